@@ -86,7 +86,6 @@ def _is_unexpected(error: Exception) -> bool:
 
 
 def _format_error(error: Exception) -> str:
-    """Return the cause and remedy of an error raised outside a command, in the site's language."""
     if not settings.configured:  # the settings themselves failed to load
         settings.configure(LANGUAGE_CODE=LANGUAGE, LOCALE_PATHS=[ROOT / "boucle/foundation/running/locale"])
         django.setup()

@@ -41,8 +41,6 @@ def get_bool(name: str, default: bool = False) -> bool:
 
 
 class InvalidNumberError(ValueError):
-    """A numeric setting has a non-numeric value."""
-
     def __init__(self, name: str, value: str) -> None:
         super().__init__(f"{name}={value}")
         self.name, self.value = name, value
@@ -207,7 +205,6 @@ def build_cache_settings(folder: Path, database: dict[str, Any]) -> dict[str, An
 
 
 def build_oidc_providers() -> dict[str, Any]:
-    """Return the staff's OpenID Connect provider, if `BOUCLE_OIDC_ISSUER` is set."""
     issuer = get_str("BOUCLE_OIDC_ISSUER")
     if not issuer:
         return {}
@@ -222,7 +219,6 @@ def build_oidc_providers() -> dict[str, Any]:
 
 
 def build_allowed_hosts(configured: list[str], origin: str) -> list[str]:
-    """Add the origin's host name to the configured ones."""
     own = urlsplit(origin).hostname
     return list(dict.fromkeys([*configured, *([own] if own else [])]))
 

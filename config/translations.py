@@ -52,7 +52,6 @@ def _compile_catalogue(path: Path, compiled: Path) -> None:
 
 
 def insert_no_break_spaces(text: str) -> str:
-    """Make the spaces around French punctuation non-breaking."""
     return re.sub(r"(?<=«) | (?=[»:;?!])", "\N{NO-BREAK SPACE}", text)
 
 
@@ -73,7 +72,6 @@ def extract_python_ids(source: str) -> Iterator[MessageId]:
 
 
 def extract_template_ids(source: str) -> Iterator[MessageId]:
-    """Uses Django's own `templatize`."""
     from django.utils.translation.template import templatize
 
     for name, arguments in TEMPLATE_CALL.findall(templatize(source)):
@@ -82,7 +80,6 @@ def extract_template_ids(source: str) -> Iterator[MessageId]:
 
 
 def _collect_used_ids() -> dict[MessageId, Path]:
-    """Map every message id to a file that uses it."""
     used: dict[MessageId, Path] = {}
     for folder in FOLDERS:
         for path in sorted((ROOT / folder).rglob("*.py")):
@@ -100,7 +97,6 @@ def _collect_translated_ids(paths: list[Path]) -> set[MessageId]:
 
 
 def _collect_third_party_ids(language: str) -> set[MessageId]:
-    """Return the ids that Django and third-party apps translate."""
     from django import conf
     from django.apps import apps
 
@@ -112,7 +108,6 @@ def _collect_third_party_ids(language: str) -> set[MessageId]:
 
 
 def find_missing(language: str = "fr") -> dict[MessageId, Path]:
-    """Map each untranslated message id to a file that uses it."""
     known = _collect_translated_ids(list_catalogues(language)) | _collect_third_party_ids(language)
     return {key: path for key, path in _collect_used_ids().items() if key not in known}
 

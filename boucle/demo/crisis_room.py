@@ -32,7 +32,6 @@ MEMBERS = (
 
 @transaction.atomic
 def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentence: None) -> Activation:
-    """Return the existing activation if it is already seeded."""
     content = json.loads((seed.DATA_DIR / "evening.json").read_text(encoding="utf-8"))
     existing = Activation.objects.filter(scenario__plan=plan, scenario__name=content["scenario"]["name"]).first()
     if existing is not None:

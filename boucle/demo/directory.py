@@ -54,7 +54,6 @@ def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], o
 
 
 def list_demo_links(territory: Territory) -> list[tuple[str, str]]:
-    """Return (title, path) of the pages to visit first."""
     return [
         ("Qui fait quoi", reverse("directory:list", args=[territory.slug])),
         ("Qui travaille avec qui", reverse("directory:picture", args=[territory.slug])),

@@ -113,7 +113,6 @@ def _seed_measures(made: Inventory, user: User) -> None:
 
 
 def _seed_challenges(made: Inventory, user: User) -> None:
-    """One challenge is accepted, another awaits its answer."""
     dependencies = Dependency.objects.filter(service__inventory=made).select_related("service__inventory", "supplier")
     by_user = lifecycle_rules.Principal(user=user)
     alarm = dependencies.get(service__code="h-beyne", supplier__code="f-beyne")

@@ -33,7 +33,6 @@ CALLS_MADE = 14  # out of thirty callees
 def seed_exchange(
     *, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None
 ) -> None:
-    """Seed the territory atomically; do nothing if it already has needs."""
     if Need.objects.filter(contribution__territory__outward__outside=territory).exists():
         return
     progress("Voisins…")
@@ -50,7 +49,6 @@ def seed_exchange(
 
 
 def _build_point(commune: Territory, row: dict[str, Any]) -> dict[str, Any]:
-    """Return a point a few hundred metres from the commune's centre."""
     assert commune.lat is not None and commune.lon is not None, "communes have a middle"
     return {"lat": round(commune.lat + row["north"], 3), "lon": round(commune.lon + row["east"], 3)}
 
@@ -107,7 +105,6 @@ def _seed_need(commune: Territory, user: User, row: dict[str, Any], offers: list
 
 
 def _seed_campaign(territory: Territory, user: User, data: dict[str, Any]) -> Campaign:
-    """Seed a half-finished campaign that a demo user can continue."""
     people = [
         ListedPerson(name, street, (f"04 65 71 09 {number:02}",), remarks)
         for number, (name, street, remarks) in enumerate(data["people"])

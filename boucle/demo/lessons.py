@@ -39,8 +39,6 @@ TimedStep = tuple[datetime, Callable[[], object]]
 
 @dataclass
 class SeedContext:
-    """The actors, and the objects created so far by their key in the data file."""
-
     plan: Plan
     user: User
     task_owner: User
@@ -236,7 +234,6 @@ def _seed_error_admission(context: SeedContext, key: str, words: str) -> None:
 
 
 def list_demo_links(plan: Plan) -> Iterator[tuple[str, str]]:
-    """Yield (title, path) of the pages to visit first."""
     yield "La boucle", reverse("lessons:loop", args=[plan.shared_with.get().slug])
     for lesson in Lesson.objects.filter(contribution__territory=plan.territory, stage="verified"):
         yield lesson.contribution.title, reverse("lessons:lesson", args=[lesson.contribution.reference])

@@ -63,7 +63,6 @@ def _seed_article(territory: Territory, user: User, row: dict[str, Any], reuse_o
 
 
 def _seed_sessions(territory: Territory, user: User) -> None:
-    """Import and publish the report; all speakers but one agree to be named."""
     report_text = (DATA_DIR / "report.txt").read_text(encoding="utf-8")
     draft = drafts.create_draft(territory=territory, user=user, words=report_text, form_key=uuid.uuid4())
     sessions = [
@@ -80,7 +79,6 @@ def _seed_sessions(territory: Territory, user: User) -> None:
 
 
 def _seed_notebook(territory: Territory, user: User) -> None:
-    """Create a public notebook about water."""
     created = notebooks_actions.create_notebook(
         territory=territory, user=user, title=NOTEBOOK_TITLE, introduction=NOTEBOOK_INTRODUCTION
     )

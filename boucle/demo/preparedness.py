@@ -88,7 +88,6 @@ def get_section(plan: Plan, title: str) -> Section:
 
 
 def _attach_dominos(plan: Plan, inventory: Inventory, user: User) -> None:
-    """Attach one evening's run to the water section and compute it."""
     schedule = Schedule.objects.select_related("inventory").get(inventory=inventory.pk, slug=SCHEDULE_SLUG)
     sections_actions.attach_run(schedule=schedule, section=get_section(plan, WATER_SECTION), user=user)
     computation = runs_actions.queue_computation(
@@ -120,7 +119,6 @@ def _seed_consultation(plan: Plan, user: User) -> None:
 
 
 def list_demo_links() -> Iterator[context.DemoLink]:
-    """Yield the pages to visit first."""
     trooz = territories_queries.find_by_code(TROOZ)
     plan = plans.find_demo_plan(trooz) if trooz else None
     if trooz is None or plan is None:

@@ -105,7 +105,6 @@ def seed_together(progress: Callable[[str], object] = lambda sentence: None) -> 
 
 
 def list_demo_links() -> list[consultations.DemoLink]:
-    """Return the consultations that a visitor can join."""
     return consultations.list_demo_links(Territory.objects.get(name=BASIN_NAME))
 
 
@@ -209,7 +208,6 @@ def _pick_point_in(rng: random.Random, shape: Any) -> tuple[float, float]:
 
 
 def _seed_decision(context: SeedContext, number: int, proposed: lifecycle_actions.ProposalResult) -> None:
-    """Cycle through the lifecycle states, leaving most fiches published."""
     contribution, by = proposed.contribution, rules.Principal(user=context.coordinator)
     author = rules.Principal(secret=proposed.secret)
     step = number % CYCLE_LENGTH

@@ -30,8 +30,6 @@ DAYS_AGO = 20
 
 @dataclass
 class DemoWorkshop:
-    """A workshop being seeded, with its facilitator and participants."""
-
     workshop: Workshop
     user: User
     people: dict[str, Participant]
@@ -43,7 +41,6 @@ class DemoWorkshop:
         return step
 
     def add_cards(self, step: Step, lines: list[list[Any]]) -> None:
-        """Add (column, text) cards without an author."""
         for lane, text in lines:
             cards.create_card(step=step, text=text, lane=lane)
 
@@ -60,7 +57,6 @@ def seed_workshops(
     user: User,
     log: Callable[[str], object] = lambda sentence: None,
 ) -> None:
-    """Seed a territory's workshops, unless it already has one."""
     if _is_seeded(territory):
         return
     log("Ateliers…")
@@ -131,7 +127,6 @@ def _seed_questions_workshop(demo: DemoWorkshop) -> None:
 
 
 def _seed_dot_vote(demo: DemoWorkshop, step: Step, options: list[Card], weights: list[int]) -> None:
-    """Place two dots per participant, plus a show of hands."""
     rng = Random(SEED)
     for participant in demo.people.values():
         first, second = rng.choices(options, weights, k=2)

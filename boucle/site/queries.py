@@ -11,15 +11,12 @@ MAX_POSTAL_CODES = 3
 
 @dataclass(frozen=True)
 class PlaceMatch:
-    """A candidate commune and the open territories that contain it, closest first."""
-
     name: str
     detail: str  # postal codes and department, to distinguish homonyms
     homes: list[Territory]
 
 
 def find_open_places(query: str) -> list[PlaceMatch]:
-    """Return the communes matching a name, postal code or point."""
     candidates = territories_queries.search_places(query).candidates
     homes = _map_open_territories([candidate.territory for candidate in candidates])
     return [
@@ -33,7 +30,6 @@ def find_open_places(query: str) -> list[PlaceMatch]:
 
 
 def _map_open_territories(communes: list[Territory]) -> defaultdict[int, list[Territory]]:
-    """Map each commune id to its enclosing open territories, itself included; one query."""
     rows = Within.objects.filter(inside__in=communes, outside__is_open=True).select_related("outside")
     homes: defaultdict[int, list[Territory]] = defaultdict(list)
     for row in rows.order_by("distance", "outside__name", "outside_id"):
@@ -42,7 +38,6 @@ def _map_open_territories(communes: list[Territory]) -> defaultdict[int, list[Te
 
 
 def get_only_territory() -> Territory | None:
-    """Return the open territory if there is exactly one, else None."""
     opened = list(territories_queries.list_open_territories()[:2])
     return opened[0] if len(opened) == 1 else None
 

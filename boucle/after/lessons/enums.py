@@ -6,16 +6,12 @@ from django.utils.translation import pgettext_lazy
 
 
 class Speaker(models.TextChoices):
-    """The witness's self-declared role."""
-
     RESIDENT = "resident", _("resident")
     FIELD = "field", _("field staff")
     VOLUNTEER = "volunteer", _("volunteer")
 
 
 class Channel(models.TextChoices):
-    """How a testimony was received."""
-
     FORM = "form", pgettext_lazy("testimony", "by form")
     PHONE = "phone", pgettext_lazy("testimony", "by telephone")
     PAPER = "paper", pgettext_lazy("testimony", "on paper")
@@ -68,8 +64,6 @@ class Target(models.TextChoices):
 
 
 class Method(models.TextChoices):
-    """How a change is verified."""
-
     EXERCISE = "exercise", _("exercise")
     RETEST = "retest", _("test done again")
     EVENT = "event", _("real event")

@@ -50,16 +50,12 @@ OPEN_LICENCE_CHOICES = [(value, label) for value, label in Licence.choices if va
 
 
 class DraftStage(models.TextChoices):
-    """Progress of an imported report."""
-
     CHECKING = "checking", _("to be checked")
     WAITING = "waiting", _("being published")
     DONE = "done", _("in the library")
 
 
 class LinkState(models.TextChoices):
-    """Result of checking an article's link."""
-
     ANSWERS = "answers", _("answers")
     MOVED = "moved", _("has moved")
     GONE = "gone", _("no longer answers")

@@ -26,7 +26,6 @@ def publish_drafts() -> int:
 
 
 def _publish_next_session(draft_id: int) -> int:
-    """Return the number of articles published; 0 if the report failed or another worker holds it."""
     try:
         return publish.publish_next(draft_id=draft_id)
     except Exception as error:  # one failing report must not block the queue

@@ -7,5 +7,4 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 def can_see_pending(contribution: Contribution, user: User | None) -> bool:
-    """Pending articles are visible to their moderators only."""
     return lifecycle_rules.has_right(contribution, user, Right.SEE)

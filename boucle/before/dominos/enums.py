@@ -48,8 +48,6 @@ VITAL_KINDS = (
 
 
 class Vulnerability(models.TextChoices):
-    """The population that a service serves."""
-
     EVERYBODY = "everybody", _("everybody")
     ELDERLY = "elderly", _("elderly people")
     CHILDREN = "children", _("children")
@@ -71,8 +69,6 @@ MIN_ANONYMOUS_GROUP = 10  # people; an unlocated group this large identifies nob
 
 
 class Change(models.TextChoices):
-    """The parameter of a service that a measure changes."""
-
     AUTONOMY = "autonomy", _("autonomy, in hours")
     REFILL = "refill", _("hours of supply that give an hour of autonomy back")
     FAILURE = "failure", _("probability that the backup fails")
@@ -81,8 +77,6 @@ class Change(models.TextChoices):
 
 
 class Confidence(models.TextChoices):
-    """How reliable a figure is."""
-
     MEASURED = "measured", _("measured")
     DECLARED = "declared", _("told by who runs it")
     ESTIMATED = "estimated", _("estimated")

@@ -69,7 +69,6 @@ def _find_free_slug(name: str) -> str:
 
 @transaction.atomic
 def update_plan(*, plan: Plan, user: User, shared_with: Iterable[Territory] | None = None, **fields: Any) -> Plan:
-    """The slug does not change."""
     rules.check_manage(plan, user)
     for name, value in fields.items():
         setattr(plan, name, value)
@@ -85,7 +84,6 @@ def update_plan(*, plan: Plan, user: User, shared_with: Iterable[Territory] | No
 
 @transaction.atomic
 def open_to_public(*, plan: Plan, user: User) -> Plan:
-    """Make the plan's published sections public; no-op if it is already open."""
     rules.check_manage(plan, user)
     if plan.opened_at is None:
         plan.opened_at = clock.now()
@@ -140,5 +138,4 @@ def add_milestone(*, plan: Plan, user: User, type: MilestoneType, on: date, note
 
 
 def invalidate_pages(plan: Plan) -> None:
-    """Invalidate the cached pages of the plan's territories."""
     territories_actions.bump_revisions(territory_ids=sorted(set(plan.place_ids)))

@@ -19,8 +19,6 @@ class Discipline(models.TextChoices):
 
 
 class Content(models.TextChoices):
-    """The type of entries that a section holds."""
-
     TEXT = "text", _("text only")
     RISKS = "risks", _("risks")
     STAKES = "stakes", _("stakes: sensitive sites, populations")
@@ -34,8 +32,6 @@ class Content(models.TextChoices):
 
 
 class EntryVerb(models.TextChoices):
-    """A change to a section's entry."""
-
     ADDED = "added", pgettext_lazy("entry", "added")
     CHANGED = "changed", pgettext_lazy("entry", "changed")
     CHECKED = "checked", pgettext_lazy("entry", "checked")
@@ -57,16 +53,12 @@ class MilestoneType(models.TextChoices):
 
 
 class Stage(models.TextChoices):
-    """When a deadline reminder is sent."""
-
     AHEAD = "ahead", _("two months before")
     CLOSE = "close", _("two weeks before")
     LATE = "late", _("once late")
 
 
 class Mark(models.TextChoices):
-    """A section's status badge."""
-
     CURRENT = "current", _("up to date")
     SOON = "soon", _("to review soon")
     LATE = "late", _("late")
@@ -80,8 +72,6 @@ class NoteType(models.TextChoices):
 
 
 class NoteFate(models.TextChoices):
-    """The outcome of a note, shown to its author."""
-
     WAITING = "waiting", _("not answered yet")
     ANSWERED = "answered", _("answered")
     TAKEN = "taken", _("taken up")
@@ -89,8 +79,6 @@ class NoteFate(models.TextChoices):
 
 
 class Speaker(models.TextChoices):
-    """The self-declared role of a note's author."""
-
     RESIDENT = "resident", _("resident")
     FIELD = "field", _("field staff")
     SERVICE = "service", _("service or association")

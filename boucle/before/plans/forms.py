@@ -18,8 +18,6 @@ from boucle.foundation.territories.models import Territory
 
 
 class TerritoriesField(forms.CharField):
-    """Territories by name or code, one per line."""
-
     widget = textarea(3)
 
     def to_python(self, value: Any) -> Any:
@@ -43,8 +41,6 @@ def _resolve_territory(name: str) -> Territory:
 
 
 class MemberField(forms.EmailField):
-    """An email address, cleaned to the active user who has it."""
-
     def clean(self, value: Any) -> Any:
         address = super().clean(value)
         if not address:

@@ -27,7 +27,6 @@ def find_plan(slug: str) -> Plan | None:
 
 
 def list_territory_plans(place: Territory) -> QuerySet[Plan]:
-    """Return the plans that a territory owns or shares, by name."""
     return _list_plans().filter(Q(territory=place) | Q(shared_with=place)).distinct().order_by("name", "id")
 
 
@@ -36,7 +35,6 @@ def list_sections() -> KindQuerySet[Section]:
 
 
 def find_section(reference: str) -> Section | None:
-    """Tolerates lower case and look-alike characters."""
     contribution = lifecycle_queries.find_by_reference(reference)
     return (
         list_sections().filter(pk=contribution.pk).first()
@@ -46,7 +44,6 @@ def find_section(reference: str) -> Section | None:
 
 
 def list_plan_contributions(plan: Plan) -> QuerySet[Contribution]:
-    """Return the plan's sections and their notes."""
     return Contribution.objects.filter(Q(section__plan=plan) | Q(note__section__plan=plan))
 
 
@@ -66,14 +63,12 @@ def find_note(reference: str) -> Note | None:
 
 
 def find_note_of_contribution(contribution: Contribution | None) -> Note | None:
-    """None for another kind or an erased note."""
     if contribution is None or contribution.kind != "note":
         return None
     return list_notes().filter(pk=contribution.pk).first()
 
 
 def _list_plan_territories(plan: Plan) -> QuerySet[Territory]:
-    """Return the plan's territories and their descendants."""
     held = Q(outside=plan.territory_id) | Q(outside__in=plan.shared_with.values("pk"))
     return Territory.objects.filter(pk__in=Within.objects.filter(held).values("inside"))
 
@@ -122,7 +117,6 @@ def serialize_section(contribution: Contribution) -> dict[str, Any]:
 
 
 def get_section_search_text(contribution: Contribution) -> str:
-    """Return the hazard, discipline, holder and evidence, for the search index."""
     section = Section.objects.filter(pk=contribution.pk).first()
     if section is None:
         return ""

@@ -47,7 +47,6 @@ LESSON_PROVIDERS: list[Callable[[LessonQuery], list[PastLesson]]] = []
 
 
 def list_past_lessons(query: LessonQuery) -> list[PastLesson]:
-    """Collect matching lessons: open ones first, then newest first."""
     past_lessons = [past_lesson for provider in LESSON_PROVIDERS for past_lesson in provider(query)]
     return sorted(
         past_lessons, key=lambda past_lesson: (not past_lesson.is_open, -past_lesson.on.toordinal(), past_lesson.title)

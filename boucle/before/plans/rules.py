@@ -14,7 +14,6 @@ from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 
 
 def can_manage(plan: Plan, user: accounts_queries.AnyUser) -> bool:
-    """Managers edit the plan, answer its notes and activate its scenarios."""
     return accounts_rules.can_coordinate(user, plan.territory_id)
 
 
@@ -24,7 +23,6 @@ def check_manage(plan: Plan, user: accounts_queries.AnyUser) -> None:
 
 
 def can_write(section: Section, user: accounts_queries.AnyUser) -> bool:
-    """Allowed for the plan's managers and the section's owner (`keeper`)."""
     return is_section_owner(section, user) or can_manage(section.plan, user)
 
 

@@ -59,7 +59,6 @@ def get_readable_section(request: HttpRequest, reference: str) -> Section:
 
 
 def _is_gone(section: Section) -> bool:
-    """Return whether the section was once public and is now archived."""
     contribution = section.contribution
     return section.plan.is_open and contribution.state == State.ARCHIVED and contribution.published_at is not None
 
@@ -74,14 +73,12 @@ def get_public_note_or_404(reference: str) -> Note:
 def render_plan_page(
     request: HttpRequest, template: str, context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
-    """Adds the plan's tabs if the context has a plan."""
     found = context.get("plan")
     context = {"parts": list_tabs(request, found, context.get("is_staff")) if found is not None else [], **context}
     return layout.render_page(request, template, context, status=status)
 
 
 def list_tabs(request: HttpRequest, plan: Plan, is_staff: bool | None = None) -> list[PlanTab]:
-    """Non-staff get only the public tabs; the first is current by default."""
     is_staff = rules.is_staff(plan, request.user) if is_staff is None else is_staff
     urls = [(label, _build_tab_url(route, plan)) for route, label in TABS if is_staff or route not in STAFF_ONLY_TABS]
     current_url = max(
@@ -99,8 +96,6 @@ def _build_tab_url(route: str, plan: Plan) -> str:
 
 @dataclass(frozen=True)
 class FormPage:
-    """The labels and back link of a single-form page."""
-
     title: Any
     lede: Any
     button: Any
@@ -108,12 +103,10 @@ class FormPage:
 
 
 def require_sign_in(view: View) -> View:
-    """Require a login and disable caching; the lookup functions check permissions."""
     return never_cache(login_required(view))
 
 
 def get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
-    """Return (plan, user); raises Http404, or ForbiddenError for non-managers."""
     plan = queries.find_plan(slug)
     if plan is None:
         raise Http404
@@ -147,7 +140,6 @@ def _get_section_and_user(request: HttpRequest, reference: str) -> tuple[Section
 def render_form(
     request: HttpRequest, form: Any, labels: FormPage, context: dict[str, Any], template: str = "form"
 ) -> HttpResponse:
-    """Render a single-form page, with an error status if the form is invalid."""
     status = form_actions.get_form_status(form)
     return render_plan_page(
         request, f"plans/work/{template}.html", {"form": form, "sheet": labels, **context}, status=status

@@ -28,7 +28,6 @@ class MapRoutes(NamedTuple):
 
 
 def build_map_config(search_filter: filters.Filter, routes: MapRoutes) -> dict[str, object]:
-    """Return the URLs that the interactive map's script needs."""
     slug = search_filter.territory.slug
     return {
         "clusters": reverse(routes.clusters, args=[slug]) + search_filter.to_query(vue="", apres=""),

@@ -11,7 +11,6 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 def can_moderate(user: User, right: Right = Right.SEE) -> bool:
-    """Return whether the user has this right in any scope."""
     return accounts_queries.list_scopes(user).filter(accounts_queries.match_right(right)).exists()
 
 

@@ -61,8 +61,6 @@ class UploadForm(forms.Form):
 
 
 class MappingForm(files_forms.ColumnMappingForm):
-    """One field per column, category and unknown place, prefilled with the guesses."""
-
     source = forms.CharField(
         label=gettext_lazy("Where the rows come from"),
         help_text=gettext_lazy("Shown on every fiche. The same name again recognises the same rows."),

@@ -8,7 +8,6 @@ TIME_BUDGET_SECONDS = 2.0  # emails and the outbox wait meanwhile
 
 
 def process_imports() -> int:
-    """Process pending runs within the time budget; return the number of rows examined."""
     deadline, processed = time.monotonic() + TIME_BUDGET_SECONDS, 0
     for run_id in queries.list_pending_run_ids():
         while time.monotonic() < deadline:

@@ -71,7 +71,6 @@ def regional_suffix(lane_: int, territory_id: int) -> str:
 
 
 def tokenize_query(query: str) -> list[str]:
-    """Return the query's distinct words in order, without stop words."""
     found = WORD.findall(text.clean_line(query[:1000]).lower().replace("œ", "oe").replace("æ", "ae"))
     significant = [word for word in dict.fromkeys(found) if text.fold(word) not in text.STOP_WORDS]
     return [word for word in significant if len(word) <= MAX_WORD_LENGTH][:MAX_WORDS]
@@ -91,7 +90,6 @@ def stem_variants(word: str) -> tuple[str, ...]:
 
 
 def stem_text(value: str) -> str:
-    """Return all the stems of a text in order, space-separated, repeats included."""
     lowered = text.clean(value).lower().replace("œ", "oe").replace("æ", "ae")
     all_stems: list[str] = []
     for word in WORD.findall(lowered):
@@ -139,7 +137,6 @@ def compute_bm25(groups: Sequence[StemGroup], title: str, body: str, names: str)
 
 
 def matches_all(words: Iterable[Iterable[str]], stems: Collection[str]) -> bool:
-    """Return whether `stems` contains a variant of every word."""
     return all(any(variant in stems for variant in variants) for variants in words)
 
 
@@ -164,7 +161,6 @@ def fuse_rankings(*orders: Sequence[int]) -> list[int]:
 
 
 def tile_to_point(tile: int) -> tuple[float, float] | None:
-    """Return the (latitude, longitude) of an index tile, exact or approximate."""
     return None if tile < 0 else tiles.tile_centre(tile % APPROXIMATE_OFFSET, tiles.ZOOM)
 
 
@@ -231,7 +227,6 @@ def summarize(markdown: str, length: int = 160) -> str:
 
 
 def strip_markdown(markdown: str) -> str:
-    """Also collapses the text to one line."""
     return " ".join(MARKDOWN.sub(lambda match: match.group(1) or "", markdown).split())
 
 
@@ -240,7 +235,6 @@ def kilometres_between(point: tuple[float, float], lat: float, lon: float) -> fl
 
 
 def parse_number(value: str) -> float | None:
-    """Parse a finite number with a decimal point or comma, or return None."""
     try:
         number = float(value.strip().replace(",", "."))
     except ValueError:

@@ -17,7 +17,6 @@ def index_changed(transition_id: int) -> None:
 
 
 def alert_followers(transition_id: int) -> None:
-    """Match a first publication against the saved searches."""
     transition = Transition.objects.select_related("contribution").get(pk=transition_id)
     if transition.source == State.PROPOSED:
         global_search_actions.match_alerts(transition=transition)

@@ -51,7 +51,6 @@ def seed_demo(
 
 
 def list_demo_links(territory: Territory) -> list[DemoLink]:
-    """Return the consultations in list order, each with its visitor code."""
     consultations = (
         Consultation.objects.filter(contribution__territory=territory).select_related("contribution").order_by("-pk")
     )

@@ -86,7 +86,6 @@ def _seed_closed(context: SeedContext, content: dict[str, Any]) -> None:
 def _resolve_objections(
     context: SeedContext, consultation: Consultation, content: dict[str, Any], objections: list[Objection]
 ) -> None:
-    """Integrate one objection into the text; its author lifts the other."""
     pairs = list(zip(objections, content["objections"], strict=True))
     integrated = {
         objection.pk: each["resolution"] for objection, each in pairs if each["fate"] == ObjectionOutcome.INTEGRATED
@@ -117,7 +116,6 @@ def _seed_decision(context: SeedContext, consultation: Consultation, content: di
 
 
 def _seed_open(context: SeedContext, content: dict[str, Any]) -> None:
-    """Stop at the objections step, where a visitor joins or uses the demo code."""
     with clock.freeze(days_ago(OPEN_STARTED_DAYS_AGO)):
         consultation = _start_process(context, content)
         participants = [answers.join_consultation(consultation=consultation) for _ in range(PARTICIPANT_COUNT)]

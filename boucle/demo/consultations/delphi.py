@@ -38,8 +38,6 @@ CODING_ERROR_RATE = 0.12  # of the second coder
 
 @dataclass
 class Person:
-    """A fictional panellist, with their invitation code and first-round scores."""
-
     family: int
     panellist: Panellist
     code: str
@@ -76,7 +74,6 @@ def seed(context: SeedContext) -> None:
 
 
 def _seed_panel(context: SeedContext, content: dict[str, Any], consultation: Consultation) -> list[Person]:
-    """One in four has no email address and gets a code on paper."""
     people: list[Person] = []
     for at, family in enumerate(content["families"]):
         group = setup_consultation.add_group(consultation=consultation, user=context.coordinator, name=family["name"])
@@ -99,7 +96,6 @@ def _seed_panel(context: SeedContext, content: dict[str, Any], consultation: Con
 
 
 def _seed_first_round(state: DelphiState) -> Round:
-    """Ask three open questions and eight measures to score."""
     user, consultation = state.context.coordinator, state.consultation
     items = [
         setup_consultation.add_item(consultation=consultation, user=user, type=ItemType.OPEN, text=q)
@@ -126,7 +122,6 @@ def _seed_first_round(state: DelphiState) -> Round:
 
 
 def _seed_open_answers(state: DelphiState, round_: Round, items: list[Item]) -> None:
-    """Deal each group's answers to its members in turn."""
     turns: dict[str, int] = defaultdict(int)
     names = [family["name"] for family in state.data["families"]]
     for answer in state.data["answers"]:
@@ -143,7 +138,6 @@ def _seed_open_answers(state: DelphiState, round_: Round, items: list[Item]) -> 
 
 
 def _seed_scores(state: DelphiState, round_: Round, item: Item, each: dict[str, Any]) -> None:
-    """The first panellists on each side also give a reason."""
     reasons = {Side.FOR: list(each["for"]), Side.AGAINST: list(each["against"])}
     for person in state.rng.sample(state.people, len(state.people)):
         if state.rng.random() < NO_OPINION_RATE:
@@ -158,7 +152,6 @@ def _seed_scores(state: DelphiState, round_: Round, item: Item, each: dict[str, 
 
 
 def _seed_coding(state: DelphiState) -> None:
-    """Code the answers twice, with some disagreement, then derive items and quote reasons."""
     user, consultation = state.context.coordinator, state.consultation
     codes = {
         code["key"]: coding_actions.add_code(
@@ -212,7 +205,6 @@ def _seed_quotes(state: DelphiState, item: Item, each: dict[str, Any]) -> None:
 
 
 def _seed_dropouts(state: DelphiState) -> None:
-    """One person from each of three groups leaves after the first round."""
     names = [family["name"] for family in state.data["families"]]
     for name in state.data["leavers"]:
         person = next(person for person in state.people if names[person.family] == name)
@@ -221,7 +213,6 @@ def _seed_dropouts(state: DelphiState) -> None:
 
 
 def _seed_second_round(state: DelphiState) -> Round:
-    """Ask the unsettled and derived items; each panellist first sees the group's scores."""
     for item in state.scale_items:
         item.refresh_from_db()
     unsettled = [item for item in state.scale_items if not item.verdict]

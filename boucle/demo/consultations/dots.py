@@ -68,7 +68,6 @@ def _open_round(context: SeedContext, consultation: Consultation, items: list[It
 
 
 def _sample_dots(rng: Random, items: list[Item], weights: Sequence[float]) -> dict[Item, int]:
-    """Put two dots on two options, or both on one."""
     first = rng.choices(items, weights)[0]
     if rng.random() < SAME_OPTION_RATE:
         return {first: DOTS_PER_PERSON}
@@ -87,7 +86,6 @@ def _cast_ballot(rng: Random, consultation: Consultation, items: list[Item], wei
 def _seed_derived_questions(
     context: SeedContext, consultation: Consultation, items: list[Item], lineages: list[dict[str, Any]]
 ) -> None:
-    """Derive burning questions from the collected ones, then powerful ones, recording their parents."""
     by_text = {item.text: item for item in items}
     for lineage in lineages:
         parents = [by_text[text] for text in lineage["from"]]
@@ -112,7 +110,6 @@ def _seed_derived_questions(
 def _seed_decision(
     context: SeedContext, consultation: Consultation, items: list[Item], lineages: list[dict[str, Any]]
 ) -> None:
-    """Retain each lineage's top question; the others are merged into it or deferred."""
     winners = {lineage["from"][0]: lineage for lineage in lineages}
     merged = {text: lineage for lineage in lineages for text in lineage["from"][1:]}
     outcomes = {

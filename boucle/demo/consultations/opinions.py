@@ -73,7 +73,6 @@ def _sample_vote(rng: Random, leaning: int) -> int:
 
 
 def _bulk_create_votes(*, consultation: Consultation, votes: list[tuple[Participant, Item, int]]) -> int:
-    """Validate and insert many participants' votes at once; return how many."""
     rules.check_accepts_votes(consultation)
     if any(
         participant.consultation_id != consultation.pk or item.consultation_id != consultation.pk
@@ -88,7 +87,6 @@ def _bulk_create_votes(*, consultation: Consultation, votes: list[tuple[Particip
 
 
 def _seed_statements(context: SeedContext, consultation: Consultation, content: dict[str, Any]) -> None:
-    """Publish three submitted statements and leave five pending."""
     with clock.freeze(days_ago(PUBLISHED_DAYS_AGO)):
         for text in content["brought"]:
             proposal = opinions_actions.submit_statement(consultation=consultation, text=text)

@@ -62,7 +62,6 @@ def seed_demo(
 
 
 def list_demo_links(territory: Territory) -> Iterator[DemoLink]:
-    """Yield the pages that a visitor should open first."""
     plan = find_demo_plan(territory)
     if plan is None:
         return

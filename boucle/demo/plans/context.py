@@ -29,8 +29,6 @@ class DemoLink:
 
 @dataclass(frozen=True)
 class SeedStep:
-    """An action to run at a simulated time."""
-
     at: datetime
     act: Callable[[], object]
 

@@ -85,7 +85,6 @@ def _seed_entries(cast: SeedContext, number: str, lines: list[dict[str, Any]]) -
 
 
 def _resolve_references(section: Section, fields: dict[str, Any]) -> dict[str, Any]:
-    """Replace a commune code and a `stands_in_for` job title with their rows."""
     if "territory" in fields:
         fields["territory"] = territories_queries.find_by_code(fields["territory"])
     if "stands_in_for" in fields:

@@ -112,7 +112,6 @@ def flag_callee(*, callee: Callee) -> None:
 
 
 def claim_need(*, need: Need, user: User) -> None:
-    """Assign the need to the user and acknowledge everything so far."""
     update_need(need, owner=user, acknowledged_at=clock.now(), attention_at=None, needs_review=False)
 
 

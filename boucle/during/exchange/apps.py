@@ -46,7 +46,6 @@ class ExchangeConfig(AppConfig):
 
 
 def _build_need_kind() -> "registry.Kind":
-    """Needs are always private."""
     from django.db.models import Q
     from django.utils.translation import gettext_lazy as _
 

@@ -30,8 +30,6 @@ ACTIVE_STATUSES = (MatchStatus.ASKED, MatchStatus.AGREED)
 
 
 class TrustLevel(models.IntegerChoices):
-    """Verification level of a volunteer."""
-
     NEW = 0, pgettext_lazy("trust", "not verified")
     REACHED = 1, _("their address or number was confirmed")
     VOUCHED = 2, _("somebody known vouches for them")
@@ -67,8 +65,6 @@ THEME_SENSITIVITIES = {
 
 
 class TravelMode(models.TextChoices):
-    """How a volunteer travels; see DEFAULT_RANGE_KM."""
-
     FOOT = "foot", _("on foot")
     BICYCLE = "bicycle", _("by bicycle")
     TRANSPORT = "transport", _("by bus, tram or train")
@@ -91,8 +87,6 @@ ANY_TIME_SLOT = sum(TimeSlot.values)
 
 
 class Outcome(models.TextChoices):
-    """Outcome of a welfare call."""
-
     WAITING = "waiting", pgettext_lazy("call", "to ring")
     AGAIN = "again", pgettext_lazy("call", "to ring again")
     VISIT = "visit", pgettext_lazy("call", "to be visited")
@@ -106,8 +100,6 @@ SAFE_OUTCOMES = (Outcome.FINE, Outcome.REFERRED)
 
 
 class Event(models.TextChoices):
-    """What a requester or a volunteer is notified of."""
-
     ASKED = "asked", pgettext_lazy("notification", "proposed match")
     UNANSWERED = "unanswered", pgettext_lazy("notification", "reminder to answer")
     AGREED = "agreed", pgettext_lazy("notification", "confirmed match")
@@ -122,8 +114,6 @@ class Event(models.TextChoices):
 
 
 class Access(models.TextChoices):
-    """What was done with the register of vulnerable people."""
-
     VIEW = "view", pgettext_lazy("register", "viewed")
     IMPORT = "import", pgettext_lazy("register", "imported")
     EDIT = "edit", pgettext_lazy("register", "added or edited")

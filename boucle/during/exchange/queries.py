@@ -55,7 +55,6 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
 
 
 def _select_reports() -> QuerySet[Match]:
-    """Return the reported matches, whatever became of their need."""
     return Match.objects.filter(is_reported=True).select_related("need__contribution", "need__owner").order_by("pk")
 
 
@@ -67,7 +66,6 @@ def select_callbacks() -> QuerySet[Notification]:
 
 
 def select_callees() -> QuerySet[Callee]:
-    """Return the people to call, the most urgent first."""
     rank = Case(
         When(outcome=Outcome.EMERGENCY, then=0),
         When(URGENT_CALLEE, then=1),

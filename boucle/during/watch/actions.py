@@ -48,5 +48,4 @@ def take_seat(*, room: Room, user: User, role: str) -> Seat:
 
 @transaction.atomic
 def leave_seat(*, room: Room, user: User) -> None:
-    """End the user's current seat, if any."""
     room.seats.filter(user=user, until=None).update(until=clock.now())

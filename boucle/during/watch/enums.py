@@ -26,8 +26,6 @@ class Direction(models.TextChoices):
 
 
 class Channel(models.TextChoices):
-    """The medium through which a logged message was received or sent."""
-
     PHONE = "phone", _("telephone")
     RADIO = "radio", _("radio")
     MAIL = "mail", _("e-mail")
@@ -43,8 +41,6 @@ class Priority(models.IntegerChoices):
 
 
 class Origin(models.TextChoices):
-    """Where a message came from."""
-
     RESIDENT = "resident", _("a resident, on this site")
     PHONE = "phone", _("a caller")
     FIELD = "field", _("a team in the field")
@@ -55,8 +51,6 @@ class Origin(models.TextChoices):
 
 
 class MessageCategory(models.TextChoices):
-    """The initial classification of a message."""
-
     REQUEST = "request", _("request for help")
     OFFER = "offer", _("offer of help")
     DAMAGE = "damage", _("damage or danger")
@@ -74,8 +68,6 @@ SHORT_CATEGORY_LABELS = {  # for buttons
 
 
 class Topic(models.TextChoices):
-    """What a signal or a notice is about."""
-
     ROAD = "road", _("closed road")
     WATER = "water", _("drinking water")
     FOOD = "food", _("food")
@@ -94,8 +86,6 @@ class Urgency(models.IntegerChoices):
 
 
 class VerificationLevel(models.TextChoices):
-    """How far a signal has been verified."""
-
     REPORTED = "reported", _("reported")
     CHECKING = "checking", _("being checked")
     CONFIRMED = "confirmed", _("confirmed")

@@ -14,12 +14,10 @@ MAX_ROOMS = 100
 
 
 def list_visible_territories(user: accounts_queries.AnyUser) -> list[Territory]:
-    """Return the territories where the user may see every theme."""
     return [scope.territory for scope in accounts_queries.list_scopes(user).filter(can_see=True, theme=None)]
 
 
 def list_situations(scope_territories: list[Territory]) -> list[Situation]:
-    """Return open situations first, then the most recently closed."""
     inside = Situation.objects.filter(
         territories_queries.match_within([place.pk for place in scope_territories], "territory")
     )
@@ -27,12 +25,10 @@ def list_situations(scope_territories: list[Territory]) -> list[Situation]:
 
 
 def find_seat(room: Room, user: accounts_queries.AnyUser) -> Seat | None:
-    """Return the user's current seat in the room, if any."""
     return room.seats.filter(user=user.pk, until=None).first() if user.is_authenticated else None
 
 
 def list_seats(room: Room) -> list[Seat]:
-    """Return the room's current seats, by role."""
     return list(room.seats.filter(until=None).select_related("user"))
 
 

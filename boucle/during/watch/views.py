@@ -41,8 +41,6 @@ TABS = (
 
 @dataclass(frozen=True)
 class RoomContext:
-    """The current user in a room; `role` is empty if they have not chosen one."""
-
     room: Room
     user: User
     seat: Seat | None
@@ -99,7 +97,6 @@ def get_public_home(slug: str) -> Territory:
 def render_room(
     request: HttpRequest, ctx: RoomContext, template: str, context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
-    """Render a room's page, adding its tabs and live-update channel (see the `live` package) to the context."""
     room = ctx.room
     base_context = {
         "room": room,
@@ -116,7 +113,6 @@ def render_room(
 
 
 def _list_tabs(request: HttpRequest, room: Room) -> list[tuple[Any, str, bool]]:
-    """Return (label, URL, is current) for each tab."""
     tabs = [(label, reverse(route, args=[room.pk])) for label, route in TABS]
     current_path = max((path for _label, path in tabs if request.path.startswith(path)), key=len, default="")
     return [(label, path, path == current_path) for label, path in tabs]

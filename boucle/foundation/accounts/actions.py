@@ -58,7 +58,6 @@ def redeem_sign_in_link(*, secret: str, name: str, password: str | None, phone: 
 
 @transaction.atomic
 def grant_scope(*, user: User, offer: rules.ScopeOffer) -> Scope:
-    """Create the scope or update its rights; raise ValidationError."""
     _validate_offer(offer)
     scope, _created = Scope.objects.update_or_create(
         user=user,

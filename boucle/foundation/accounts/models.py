@@ -41,7 +41,6 @@ class User(AbstractBaseUser, PermissionsMixin):
 
     @property
     def erased_email(self) -> str:
-        """Placeholder email of an erased account."""
         return f"erased-{self.pk}@boucle.invalid"
 
 

@@ -44,7 +44,6 @@ class Assignment(NamedTuple):
 
 
 def list_scopes(user: AnyUser) -> QuerySet[Scope]:
-    """Return a user's scopes; none if anonymous or inactive."""
     if not (user.is_authenticated and user.is_active):
         return Scope.objects.none()
     return Scope.objects.filter(user=user).select_related("territory", "theme").order_by("id")
@@ -55,7 +54,6 @@ def match_right(right: Right) -> Q:
 
 
 def match_present(on: date | None = None) -> Q:
-    """Match scopes whose holder is not absent on that day (default: today)."""
     day = on or clock.today()
     return Q(user__is_active=True) & (Q(absent_until__isnull=True) | Q(absent_until__lt=day))
 
@@ -92,7 +90,6 @@ def build_permission_filter(
 
 
 def _map_theme_descendants(theme_ids: Iterable[int]) -> dict[int, set[int]]:
-    """Map each theme id to itself and its descendants."""
     wanted = list(theme_ids)
     if not wanted:
         return {}
@@ -101,7 +98,6 @@ def _map_theme_descendants(theme_ids: Iterable[int]) -> dict[int, set[int]]:
 
 
 def _list_theme_ancestors(theme_id: int | None, parents: Mapping[int, int | None]) -> list[int]:
-    """Return a theme and its ancestors, closest first."""
     found: list[int] = []
     while theme_id and theme_id in parents and theme_id not in found:
         found.append(theme_id)
@@ -110,13 +106,11 @@ def _list_theme_ancestors(theme_id: int | None, parents: Mapping[int, int | None
 
 
 def list_permitted_territories(user: AnyUser, right: Right, *, post: Post | None = None) -> QuerySet[Territory]:
-    """Return the territories where the user has a right for at least one theme."""
     held = list_scopes(user).filter(match_right(right))
     return list_covered_territories(held.filter(post=post) if post else held)
 
 
 def list_coordinated_territories(user: AnyUser) -> QuerySet[Territory]:
-    """Return the territories that the user coordinates, descendants included."""
     return list_covered_territories(list_scopes(user).filter(post=Post.COORDINATOR))
 
 
@@ -157,24 +151,20 @@ def list_escalation_chain(territory_id: int, theme_id: int | None, *, on: date |
 
 
 def list_territory_scopes(territory_id: int) -> QuerySet[Scope]:
-    """Return the scopes held in a territory and its descendants."""
     return _sort_scopes(Scope.objects.filter(territory__outward__outside=territory_id))
 
 
 def list_coordinated_scopes(user: AnyUser) -> QuerySet[Scope]:
-    """Return the scopes held in the territories that the user coordinates."""
     return _sort_scopes(Scope.objects.filter(territory__in=list_coordinated_territories(user).order_by().values("id")))
 
 
 def _sort_scopes(scopes: QuerySet[Scope]) -> QuerySet[Scope]:
-    """Return active users' scopes by territory, then theme (every theme first), deputies last."""
     theme_order = F("theme__rank").asc(nulls_first=True)
     order = ("territory__name", "territory", theme_order, "theme", "is_deputy", "id")
     return scopes.filter(user__is_active=True).select_related("user", "territory", "theme").order_by(*order)
 
 
 def list_solely_coordinated(user: User) -> list[Territory]:
-    """Return the territories of which this user is the only coordinator."""
     own = list(list_scopes(user).filter(post=Post.COORDINATOR))
     others = Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exclude(user=user)
     still_coordinated = set(
@@ -184,7 +174,6 @@ def list_solely_coordinated(user: User) -> list[Territory]:
 
 
 def search_coordinated_territories(user: AnyUser, query: str) -> list[Territory]:
-    """Return up to ten matches by name or code, most populous first."""
     found = list_coordinated_territories(user).filter(
         Q(code__iexact=query) | Q(slug=query.lower()) | Q(name__iexact=query) | Q(postal_names__folded=text.fold(query))
     )
@@ -192,7 +181,6 @@ def search_coordinated_territories(user: AnyUser, query: str) -> list[Territory]
 
 
 def find_invitation(secret: str) -> Invitation | None:
-    """Return the invitation of an emailed or fallback link, or None."""
     invitations = Invitation.objects.select_related("territory", "theme", "invited_by")
     if not is_fallback_secret(secret):
         return invitations.filter(secret_hash=ids.hash_secret(secret)).first()
@@ -215,7 +203,6 @@ def _build_fallback_secret(invitation: Invitation) -> str:
 
 
 def list_pending_invitations(user: AnyUser, place: Territory | None = None) -> QuerySet[Invitation]:
-    """Return open invitations in the territories that the user coordinates."""
     places = list_coordinated_territories(user)
     if place:
         places = places.filter(outward__outside=place)

@@ -41,7 +41,6 @@ class ScopeOffer:
 
 
 def can(user: queries.AnyUser, right: Right, *, territory_id: int, theme_id: int | None) -> bool:
-    """Return whether one of the user's scopes grants the right on this territory and theme; one query."""
     held = queries.list_scopes(user).filter(queries.match_right(right))
     return held.filter(queries.match_covering(territory_id, theme_id)).exists()
 
@@ -52,7 +51,6 @@ def check_right(user: queries.AnyUser, right: Right, *, territory_id: int, theme
 
 
 def can_coordinate(user: queries.AnyUser, territory_id: int) -> bool:
-    """Return whether the user coordinates the territory or one of its ancestors; one query."""
     held = queries.list_scopes(user).filter(post=Post.COORDINATOR)
     return held.filter(queries.match_covering(territory_id, None)).exists()
 

@@ -5,8 +5,6 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Role(models.TextChoices):
-    """An actor's main role."""
-
     RESEARCHER = "researcher", _("research")
     PRACTITIONER = "practitioner", _("practice in the field")
     LOCAL_AUTHORITY = "authority", _("local authority")

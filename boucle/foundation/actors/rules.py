@@ -32,7 +32,6 @@ def check_actor(actor: Actor, by: Principal) -> None:
 
 
 def check_request(asker: Actor, asked: Actor, by: Principal, model: type[Tie] | type[Meeting]) -> None:
-    """Check that `asker` may send a tie or meeting request to `asked`."""
     check_actor(asker, by)
     if asker.pk == asked.pk:
         raise NotAllowedError(_("This is you: choose somebody else."))

@@ -11,12 +11,10 @@ frozen_now: ContextVar[datetime | None] = ContextVar("moved", default=None)
 
 
 def now() -> datetime:
-    """Return the current time, timezone-aware, in UTC."""
     return frozen_now.get() or timezone.now()
 
 
 def today() -> date:
-    """Return today's date in `TIME_ZONE`."""
     return timezone.localdate(now())
 
 
@@ -26,7 +24,6 @@ def from_unix_ms(milliseconds: int) -> datetime:
 
 @contextmanager
 def freeze(timestamp: datetime) -> Iterator[None]:
-    """Freeze the clock at an aware datetime."""
     token = frozen_now.set(timestamp)
     try:
         yield

@@ -46,7 +46,6 @@ def flush() -> None:
 
 
 def start_flush_thread() -> None:
-    """Flush periodically in a daemon thread, and at exit."""
     stop = threading.Event()
 
     def run() -> None:

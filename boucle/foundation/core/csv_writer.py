@@ -46,7 +46,6 @@ def format_rows(rows: Rows, *, delimiter: str = ",", newline: str = "\n", escape
 
 
 def format_cell(value: Any) -> Any:
-    """Convert lists, dicts, booleans and datetimes to text, and escape formulas."""
     if isinstance(value, str):
         return _escape_formula(value)
     convert = CONVERTERS.get(type(value))

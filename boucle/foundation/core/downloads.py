@@ -9,6 +9,5 @@ Response = TypeVar("Response", bound=HttpResponseBase)
 
 
 def as_file(response: Response, filename: str, *, inline: bool = False) -> Response:
-    """Set Content-Disposition. With `inline`, the browser shows the file instead of saving it."""
     response["Content-Disposition"] = str(content_disposition_header(not inline, filename))
     return response

@@ -44,7 +44,6 @@ def _prepare_select(model: type[Model], vendor: str) -> tuple[str, list[str], li
 
 
 def get_converter(field: "Field[Any, Any]") -> Converter | None:
-    """Return the field's database-to-Python converter, or None if it needs none."""
     if connection.vendor == "sqlite" and type(field) in SQLITE_CONVERTERS:
         return SQLITE_CONVERTERS[type(field)]
     column = Col(field.model._meta.db_table, field)

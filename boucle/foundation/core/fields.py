@@ -34,15 +34,11 @@ class TextField(forms.CharField):
 
 
 class EmailField(forms.EmailField):
-    """Email field that strips invisible characters before validation."""
-
     def to_python(self, value: Any) -> str:
         return text.clean_email(super().to_python(value) or "")
 
 
 class URLField(forms.URLField):
-    """URL field that assumes https when the scheme is missing."""
-
     def __init__(self, **options: Any) -> None:
         super().__init__(assume_scheme="https", **options)
 
@@ -51,8 +47,6 @@ class URLField(forms.URLField):
 
 
 class PhoneField(LineField):
-    """Phone number, stored as entered."""
-
     widget = forms.TextInput(attrs={"type": "tel"})
 
     def __init__(self, **options: Any) -> None:

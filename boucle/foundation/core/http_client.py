@@ -172,7 +172,6 @@ class _Fetcher:
         return allowed
 
     def connect(self, hosts: list[str], port: int) -> socket.socket:
-        """Connect to the first host that accepts."""
         if self.timed_out:
             raise TimeoutError
         try:
@@ -199,7 +198,6 @@ class _Fetcher:
 
 
 def _build_proxy_manager(scheme: str, host: str) -> urllib3.ProxyManager | None:
-    """Return a manager for the proxy that the environment sets for this host, if any."""
     proxy = None if urllib.request.proxy_bypass(host) else urllib.request.getproxies().get(scheme)
     if not proxy:
         return None

@@ -22,15 +22,12 @@ def generate_reference() -> str:
 
 
 def generate_secret() -> str:
-    """Return a URL-safe 256-bit secret."""
     return secrets.token_urlsafe(32)
 
 
 def hash_secret(secret_text: str) -> str:
-    """Return the hex SHA-256 that is stored in place of a secret."""
     return hashlib.sha256(secret_text.encode()).hexdigest()
 
 
 def normalize_code(value: str) -> str:
-    """Normalize an entered code: case, dashes, spaces and confusable characters (O for 0)."""
     return value.strip().upper().translate(CONFUSABLES)

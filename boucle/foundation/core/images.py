@@ -68,6 +68,5 @@ def convert_to_jpeg(image: bytes) -> bytes:
 
 
 def load_image(image: bytes) -> EncodedImage:
-    """Load WebP bytes produced by `reencode`."""
     opened = Image.open(io.BytesIO(image), formats=("WEBP",))
     return EncodedImage(image, opened.width, opened.height)

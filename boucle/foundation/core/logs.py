@@ -58,7 +58,6 @@ class JsonFormatter(logging.Formatter):
 
 
 def list_traceback_locations(trace: TracebackType | None) -> list[str]:
-    """Return the last five `file:line` entries, innermost last."""
     locations = []
     while trace is not None:
         locations.append(f"{trace.tb_frame.f_code.co_filename.rsplit('/', 2)[-1]}:{trace.tb_lineno}")

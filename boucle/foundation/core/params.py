@@ -10,7 +10,6 @@ T = TypeVar("T")
 
 
 def parse_int(value: str | None, default: T, max_digits: int = MAX_DIGITS) -> int | T:
-    """Return the non-negative integer written in ASCII digits, or the default."""
     return int(value) if value and value.isascii() and value.isdigit() and len(value) <= max_digits else default
 
 

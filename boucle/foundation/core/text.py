@@ -29,7 +29,6 @@ def clean(value: str) -> str:
 
 
 def clean_line(value: str) -> str:
-    """Clean the text and collapse it to one line."""
     return " ".join(clean(value).split())
 
 
@@ -57,7 +56,6 @@ def fold(value: str) -> str:
 
 
 def tokenize(value: str) -> list[str]:
-    """Return the folded words in order."""
     return WORD.findall(fold(value))
 
 

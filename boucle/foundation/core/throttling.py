@@ -61,7 +61,6 @@ ACTIVE_REQUESTS = ActiveRequests()
 
 
 def throttle(items: Iterable[Item]) -> Iterator[Item]:
-    """Yield the items, pausing for active requests every `ROWS_PER_CHECK` items."""
     for number, item in enumerate(items):
         if number % ROWS_PER_CHECK == 0:
             ACTIVE_REQUESTS.wait_until_idle()

@@ -40,7 +40,6 @@ def spread_bits(value: int) -> int:
 
 
 def _compact_bits(value: int) -> int:
-    """Inverse of `spread_bits`."""
     value &= 0x5555555555555555
     value = (value | value >> 1) & 0x3333333333333333
     value = (value | value >> 2) & 0x0F0F0F0F0F0F0F0F
@@ -70,7 +69,6 @@ def tile_corner(column: float, row: float, zoom: int) -> tuple[float, float]:
 
 
 def tile_centre(code: int, zoom: int) -> tuple[float, float]:
-    """Latitude and longitude of the middle of the tile whose code at `zoom` is `code`."""
     column, row = deinterleave(code)
     return tile_corner(column + 0.5, row + 0.5, zoom)
 

@@ -22,7 +22,6 @@ class TokenSigner:
         return signer(salt=self.salt).sign(str(value))
 
     def unsign(self, token: str) -> str:
-        """Return the signed value, or an empty string if the token is forged or has expired."""
         try:
             if self.max_age is None:
                 return signing.Signer(salt=self.salt).unsign(token)

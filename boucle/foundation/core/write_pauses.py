@@ -39,7 +39,6 @@ class WritePauses:
 
 
 def enable_write_pauses() -> None:
-    """Install `WritePauses` on each new SQLite connection of this process."""
     connection_created.connect(_install_wrapper, dispatch_uid="write pauses")
 
 

@@ -71,8 +71,6 @@ EMPTY_NODES = {"softbreak": "break", "hardbreak": "break", "hr": "rule"}
 
 @dataclass(frozen=True)
 class Image:
-    """An image that a text may show: its local URL and size in pixels."""
-
     url: str
     width: int
     height: int
@@ -117,7 +115,6 @@ def _resolve_images(tokens: list[Token], images: Mapping[str, Image]) -> None:
 
 
 def render_markdown_inline(text: str) -> str:
-    """Return safe HTML without an enclosing block."""
     return _sanitize_html(_get_parser().renderInline(text), INLINE_TAGS)
 
 
@@ -126,7 +123,6 @@ def escape_markdown(words: str) -> str:
 
 
 def to_plain_text(text: str) -> str:
-    """Return the text on one line, without markup."""
     bare = nh3.clean(BLOCK_END.sub(" ", FOOTNOTE_MARKER.sub("", render_markdown(text))), tags=set())
     return " ".join(html.unescape(bare).split())
 
@@ -203,7 +199,6 @@ def build_qr_path(url: str) -> tuple[int, str]:
 
 
 def render_qr_svg(url: str) -> str:
-    """Return a QR code as a standalone SVG document."""
     side, path = build_qr_path(url)
     box = f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {side} {side}">'
     return f'{box}<path stroke="#000" d="{path}"/></svg>'

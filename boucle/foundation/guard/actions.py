@@ -9,7 +9,6 @@ HOUR_SECONDS = 60 * 60
 
 
 def record_submission(*, network: str, scope: str = "sent") -> int:
-    """Increment the network's counter and return its total for this hour."""
     key = rules.build_throttle_key(network, scope)
     count = int(cache.get(key, 0)) + 1
     cache.set(

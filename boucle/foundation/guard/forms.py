@@ -107,7 +107,6 @@ class GuardedForm(forms.Form):
             self.handle_missing_proof()
 
     def handle_missing_proof(self) -> None:
-        """Reject the form; subclasses may offer another verification."""
         self.add_error(
             None,
             _("Many forms come from your network at this hour, and your browser could not show that you are no robot.")
@@ -116,7 +115,6 @@ class GuardedForm(forms.Form):
         )
 
     def replace_value(self, name: str, value: str) -> None:
-        """Replace a hidden field's value before the form is shown again."""
         self.data = copy_with_value(self.data, name, value)
 
 

@@ -33,8 +33,6 @@ CSRF_FAILED = "boucle.csrf_failed"  # in `request.META`; no header can set this 
 
 @dataclass(frozen=True)
 class Visitor:
-    """A client's hashed network and its number of submissions this hour."""
-
     network: str
     sent: int
     failed_csrf: bool = False

@@ -8,8 +8,6 @@ from typing import NamedTuple
 
 
 class ChainEntry(NamedTuple):
-    """The hashed fields of a transition."""
-
     contribution: str  # uid
     number: int
     verb: str

@@ -59,8 +59,6 @@ class Reason(models.TextChoices):
 
 
 class Purpose(models.TextChoices):
-    """Why personal data is stored."""
-
     AUTHOR = "author", _("to reach the author of a fiche")
     CLAIMANT = "claimant", _("to check who claims a fiche")
     SUBSCRIBER = "subscriber", _("to send what was asked for")

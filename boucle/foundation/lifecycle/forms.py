@@ -18,8 +18,6 @@ class VersionedForm(forms.Form):
 
 
 class RevisionForm(VersionedForm):
-    """Adds the author's note to the referents."""
-
     note = LineField(
         label=gettext_lazy("A word to the referents"),
         help_text=gettext_lazy("Your answer to their question, or why you correct. It stays in the history: no name."),

@@ -15,7 +15,6 @@ from boucle.foundation.lifecycle.models import Delivery
 
 
 def process_outbox(limit: int = 100) -> int:
-    """Run up to `limit` due deliveries, oldest first; return how many were attempted."""
     reset_skewed_deliveries()
     attempted = 0
     while attempted < limit and _process_next():
@@ -45,7 +44,6 @@ def _list_due_deliveries() -> QuerySet[Delivery]:
 
 
 def seconds_until_next() -> float:
-    """Return the delay until the next delivery; infinite if there is none."""
     found = Delivery.objects.order_by("next_at", "id").values_list("next_at", flat=True).first()
     return math.inf if found is None else max(0.0, (found - clock.now()).total_seconds())
 

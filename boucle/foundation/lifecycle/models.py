@@ -265,8 +265,6 @@ class Contact(models.Model):
 
 
 class ContactReading(models.Model):
-    """Audit log of access to personal data."""
-
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="readings")
     reader = models.ForeignKey(USER, models.CASCADE, related_name="+")
     at = models.DateTimeField()

@@ -44,8 +44,6 @@ REVISION_VERB_LABELS = {
 
 @dataclass(frozen=True)
 class HistoryEntry:
-    """A history entry as shown to the author."""
-
     what: Any  # lazy
     how: str
     at: datetime
@@ -54,7 +52,6 @@ class HistoryEntry:
 
 
 def _get_shared_content(contribution: Contribution) -> dict[str, Any]:
-    """Return the public fields common to all kinds, as JSON values."""
     return {
         "title": contribution.title,
         "text": contribution.text,
@@ -68,7 +65,6 @@ def _get_shared_content(contribution: Contribution) -> dict[str, Any]:
 
 
 def get_content(contribution: Contribution) -> dict[str, Any]:
-    """Return all public fields, as stored in a revision."""
     return {**_get_shared_content(contribution), **registry.get_kind(contribution.kind).content(contribution)}
 
 
@@ -79,13 +75,11 @@ def get_pending_revision(contribution: Contribution) -> Revision | None:
 
 
 def get_latest_content(contribution: Contribution) -> dict[str, Any]:
-    """Return the pending revision's content, else the current content."""
     pending = get_pending_revision(contribution)
     return pending.content if pending else get_content(contribution)
 
 
 def find_by_reference(reference: str) -> Contribution | None:
-    """Find a contribution, tolerating case and confusable characters (Crockford's base 32)."""
     normalized = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")
     if not (normalized.isascii() and normalized.isalnum()):  # PostgreSQL rejects NUL
         return None
@@ -93,7 +87,6 @@ def find_by_reference(reference: str) -> Contribution | None:
 
 
 def build_detail_path(kind: str, reference: str) -> str:
-    """Return a contribution's public path, or "" if its kind has no page."""
     url_name = registry.get_kind(kind).url_name
     if not url_name:
         return ""
@@ -109,7 +102,6 @@ def _split_detail_path(url_name: str) -> tuple[str, str]:
 
 
 def find_by_secret(secret: str) -> Contribution | None:
-    """Find the contribution of a private link, from its receipt or from a later email."""
     if ":" not in secret:
         return list_with_related().filter(secret_hash=ids.hash_secret(secret)).first() if secret else None
     uid = secret.partition(":")[0]
@@ -136,18 +128,15 @@ def build_signed_secret(contribution: Contribution) -> str:
 
 
 def build_private_path(contribution: Contribution) -> str:
-    """Return the author's private path, or "" if there is none."""
     follow = registry.get_kind(contribution.kind).follow_name
     return reverse(follow, args=[build_signed_secret(contribution)]) if follow and contribution.secret_hash else ""
 
 
 def list_with_related() -> QuerySet[Contribution]:
-    """Return contributions with the relations that their pages show."""
     return Contribution.objects.select_related("territory", "theme", "situation", "held_by", "merged_into")
 
 
 def get_user_posts(contribution: Contribution, user: User, right: Right) -> set[str]:
-    """Return the posts through which the user has a right on this contribution; one query."""
     place = accounts_queries.match_covering(contribution.territory_id, contribution.theme_id)
     return set(
         accounts_queries.list_scopes(user)
@@ -158,7 +147,6 @@ def get_user_posts(contribution: Contribution, user: User, right: Right) -> set[
 
 
 def resolve_merged(contribution: Contribution) -> Contribution:
-    """Follow `merged_into` to the final contribution."""
     while contribution.merged_into is not None:
         contribution = contribution.merged_into
     return contribution
@@ -174,13 +162,11 @@ def get_version(contribution: Contribution) -> int:
 
 
 def get_open_question(contribution: Contribution) -> str:
-    """Return the referent's question if the last transition returned it to the author, else ""."""
     last = get_last_transition(contribution)
     return last.note if last is not None and last.verb == Verb.RETURN else ""
 
 
 def list_history(contribution: Contribution) -> list[HistoryEntry]:
-    """Return the history, newest first, with referents' reasons and notes."""
     lines = contribution.transitions.order_by("-number")
     return [
         HistoryEntry(
@@ -194,7 +180,6 @@ def list_history(contribution: Contribution) -> list[HistoryEntry]:
 
 
 def get_transition_label(transition: Transition) -> Any:
-    """Return a short, lazily translated label."""
     if not transition.source == transition.target == State.PUBLISHED:
         return VERB_LABELS[Verb(transition.verb)]
     if transition.verb == Verb.REVISE and not transition.changed:

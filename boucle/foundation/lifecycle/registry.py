@@ -17,8 +17,6 @@ from boucle.foundation.territories.models import Territory
 
 @dataclass(frozen=True)
 class Column:
-    """An export column: its CSV and JSON name, description and getter."""
-
     name: str
     meaning: Any  # lazy
     read: Callable[[Any], Any]
@@ -140,7 +138,6 @@ def register_facts(name: str, provider: FactProvider) -> None:
 
 
 def list_facts(situation: Situation) -> list[Fact]:
-    """Collect a situation's facts, ordered by provider name."""
     return [fact for name in sorted(FACT_PROVIDERS) for fact in FACT_PROVIDERS[name](situation)]
 
 
@@ -158,7 +155,6 @@ def match_hidden(kinds: Iterable[str] | None = None) -> models.Q:
 
 
 def list_jobs(verb: str, kind: str) -> list[Job]:
-    """Return the jobs subscribed to a verb and kind."""
     return [
         job
         for job in JOBS.values()

@@ -51,7 +51,6 @@ class StaleError(NotAllowedError):
 
 
 def is_author(contribution: Contribution, by: Principal) -> bool:
-    """Return whether the principal is the author, by account, private link or emailed link."""
     if by.author_of is not None and by.author_of == contribution.uid and contribution.erased_at is None:
         return True
     if by.user is not None and by.user.is_active and contribution.author_id == by.user.pk:
@@ -81,7 +80,6 @@ def find_role(
 
 
 def _get_required_right(verb: Verb) -> Right:
-    """Revising needs the edit right; every other verb needs decide."""
     return Right.EDIT if verb == Verb.REVISE else Right.DECIDE
 
 
@@ -94,7 +92,6 @@ def can_move(contribution: Contribution, verb: Verb, by: Principal, posts: Posts
 
 
 def list_allowed_verbs(contribution: Contribution, verbs: Iterable[Verb], by: Principal) -> frozenset[Verb]:
-    """Return the verbs that the principal may perform now, with one query per right."""
     rights = {_get_required_right(verb) for verb in verbs}
     posts = {each: queries.get_user_posts(contribution, by.user, each) for each in rights} if by.user else {}
     return frozenset(verb for verb in verbs if can_move(contribution, verb, by, posts))
@@ -138,7 +135,6 @@ def _check_closed_situation(contribution: Contribution, verb: Verb) -> None:
 
 
 def _check_author_can_restore(contribution: Contribution) -> None:
-    """An author cannot restore what a referent archived."""
     last = queries.get_last_transition(contribution)
     if last is not None and last.role in transitions.DECIDERS:
         raise NotAllowedError(_("A referent archived this fiche: only a referent can bring it back."))
@@ -203,5 +199,4 @@ def can_read_contact(contribution: Contribution, user: User | None) -> bool:
 
 
 def can_see(contribution: Contribution, by: Principal) -> bool:
-    """The public sees what is published; authors and those in scope see the rest."""
     return contribution.is_public or is_author(contribution, by) or has_right(contribution, by.user, Right.SEE)

@@ -21,8 +21,6 @@ HEADERS = [
 
 
 class LiveMiddleware:
-    """WSGI middleware that answers polls and passes other requests on."""
-
     def __init__(self, application: Application) -> None:
         self.application = application
 

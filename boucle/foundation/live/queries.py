@@ -33,8 +33,6 @@ class Ticket:
 
 @dataclass
 class EventBuffer:
-    """A channel's latest events, already serialized."""
-
     events: deque[tuple[int, bytes]] = field(default_factory=lambda: deque(maxlen=MAX_BUFFERED_EVENTS))
     read_at: float = 0.0
     lock: threading.Lock = field(default_factory=threading.Lock)
@@ -56,7 +54,6 @@ def sign_ticket(channel: str, *, is_brief: bool = False) -> str:
 
 @lru_cache(maxsize=4096)
 def parse_ticket(ticket: str) -> Ticket | None:
-    """Return None if the signature is invalid."""
     channel, _sign, end = TICKET_SIGNER.unsign(ticket).partition("~")
     return Ticket(channel, float(end or "inf")) if channel else None
 
@@ -67,7 +64,6 @@ def get_last_event_number(channel: str) -> int:
 
 
 def render_events(channel: str, after: int) -> bytes:
-    """Return the events after a number, and the retry delay, in server-sent events format."""
     buffer = _get_buffer(channel)
     _refresh_buffer(buffer, channel, after)
     events = list(buffer.events)
@@ -87,7 +83,6 @@ def _get_buffer(channel: str) -> EventBuffer:
 
 
 def _refresh_buffer(buffer: EventBuffer, channel: str, after: int) -> None:
-    """Load new events, at most once per `REFRESH_SECONDS`."""
     if time.monotonic() - buffer.read_at < REFRESH_SECONDS:
         return
     with buffer.lock:

@@ -66,8 +66,6 @@ class Waiting(BaseEmailBackend):
 
 
 class Mailbox(BaseEmailBackend):
-    """Store emails, one row per recipient, instead of sending them."""
-
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         save_to_mailbox(email_messages)
         return len(email_messages)

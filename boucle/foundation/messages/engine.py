@@ -33,13 +33,11 @@ class ErrorClassification(NamedTuple):
 
 
 def split_subject(text: str) -> tuple[str, str]:
-    """Split a rendered template into its subject (first line) and body."""
     subject, _, body = text.strip().partition("\n")
     return " ".join(subject.split()), re.sub(r"\n{3,}", "\n\n", body.strip()) + "\n"
 
 
 def render_html(body: str) -> str:
-    """Convert plain text to escaped HTML paragraphs with links."""
     blocks = [block for block in body.strip().split("\n\n") if block.strip()]
     return "\n".join(f"<p>{_linkify(block)}</p>" for block in blocks)
 
@@ -54,7 +52,6 @@ def _linkify(block: str) -> str:
 
 
 def compute_retry_delay(attempts: int) -> timedelta | None:
-    """Return one minute, doubled at each failure up to a cap; None means give up."""
     if attempts >= MAX_ATTEMPTS:
         return None
     return min(MAX_DELAY, INITIAL_DELAY * (1 << max(0, attempts - 1)))
@@ -93,7 +90,6 @@ def _classify_basic_code(step: str, code: int, reply: str) -> ErrorClassificatio
 
 
 def format_e164(phone: str, country: str) -> str:
-    """Return a number such as `+33465710860`, or "" if it is invalid."""
     digits = "".join(char for char in phone if char.isdigit())
     if phone.strip().startswith("+"):
         number = digits

@@ -15,8 +15,6 @@ from boucle.foundation.territories.models import Territory
 
 
 class BaseSubscriptionForm(forms.Form):
-    """Email and frequency, which is all that a saved search needs."""
-
     email = forms.EmailField(
         label=gettext_lazy("Your email"),
         help_text=gettext_lazy("For this only. We write to it first, to be sure that it is yours."),

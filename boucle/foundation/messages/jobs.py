@@ -41,7 +41,6 @@ def send_due(limit: int = 50) -> int:
 
 
 def send_all_due() -> int:
-    """Send batches until one sends nothing; return the total."""
     total = 0
     while sent := send_due():
         total += sent
@@ -55,7 +54,6 @@ def _close_quietly(backend: BaseEmailBackend) -> None:
 
 
 def send_digests(limit: int = 200) -> int:
-    """Process due subscriptions, one per transaction; return how many were checked."""
     actions.reset_skewed_digests()
     checked = 0
     while checked < limit and actions.process_next_digest():
@@ -68,7 +66,6 @@ def remind_overdue_tasks() -> int:
 
 
 def notify_author(transition_id: int) -> None:
-    """Email the author the decision on their contribution."""
     transition = Transition.objects.select_related(
         "contribution__territory", "contribution__author", "contribution__merged_into__territory"
     ).get(pk=transition_id)

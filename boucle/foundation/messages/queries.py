@@ -31,7 +31,6 @@ def list_due_emails() -> QuerySet[OutgoingEmail]:
 
 
 def seconds_until_next() -> float:
-    """Return the delay until the next email is due; infinite if there is none."""
     found = OutgoingEmail.objects.filter(next_at__isnull=False).aggregate(next=Min("next_at"))["next"]
     return math.inf if found is None else max(0.0, (found - clock.now()).total_seconds())
 
@@ -45,13 +44,11 @@ def list_failed_emails() -> QuerySet[OutgoingEmail]:
 
 
 def count_failures_by_type() -> dict[str, tuple[int, str]]:
-    """Map each error type to its count and one example error."""
     emails = list_failed_emails().order_by().values("trouble").annotate(count=Count("id"), last=Max("error"))
     return {row["trouble"]: (row["count"], row["last"]) for row in emails}
 
 
 def is_mail_server_down() -> bool:
-    """Return whether the last attempt failed to reach the server."""
     return OutgoingEmail.objects.filter(trouble=ErrorType.CONNECTION, next_at__isnull=False).exists()
 
 
@@ -60,7 +57,6 @@ def has_sent_since(timestamp: datetime) -> bool:
 
 
 def get_recipient_email(email: OutgoingEmail) -> str:
-    """Return the recipient's current address, or "" if it is gone."""
     if email.contact is not None:
         return text.clean_email(email.contact.email)
     return text.clean_email(email.user.email) if email.user is not None and email.user.is_active else ""
@@ -75,7 +71,6 @@ def get_recipient_phone(email: OutgoingEmail) -> tuple[str, str]:
 
 
 def build_unsubscribe_path(email: OutgoingEmail) -> str:
-    """Return the one-click unsubscribe path, or "" if the email is not from a subscription."""
     if email.template == Template.SITUATION_REPORT:
         return str(email.once.get("leave_path", ""))
     if email.template != Template.DIGEST:
@@ -89,7 +84,6 @@ def sign_unsubscribe_token(subscription_id: int) -> str:
 
 
 def _parse_unsubscribe_token(token: str) -> str:
-    """Return the subscription id, or "" if the signature is invalid."""
     return UNSUBSCRIBE_SIGNER.unsign(token)
 
 
@@ -98,7 +92,6 @@ def is_unsubscribe_token(token: str) -> bool:
 
 
 def find_by_unsubscribe_token(token: str) -> Subscription | None:
-    """Return None if the token is forged or the subscription is gone."""
     found = _parse_unsubscribe_token(token)
     if not found:
         return None
@@ -110,7 +103,6 @@ def sign_confirm_token(subscription_id: int) -> str:
 
 
 def find_by_confirm_token(token: str) -> Subscription | None:
-    """Return None if the token is forged or over a week old."""
     if not (found := CONFIRM_SIGNER.unsign(token)):
         return None
     return Subscription.objects.select_related("contact", "territory", "theme").filter(pk=found).first()
@@ -140,14 +132,12 @@ def list_digest_items(subscription: Subscription, until: datetime) -> list[Contr
 
 
 def format_subscription(subscription: Subscription) -> str:
-    """Return a label for what is followed, in the active language."""
     if subscription.search:
         return registry.get_search_provider().format_label(subscription)
     return subscription.theme.name if subscription.theme else _("every theme")
 
 
 def build_list_path(subscription: Subscription) -> str:
-    """Return the path of the saved search, or of the closest open territory's list."""
     if subscription.search:
         return registry.get_search_provider().build_path(subscription)
     home = territories_queries.find_nearest_open(subscription.territory)
@@ -157,7 +147,6 @@ def build_list_path(subscription: Subscription) -> str:
 
 
 def format_datetime(timestamp: datetime) -> str:
-    """Format a date and time for emails, in the active language."""
     local = timezone.localtime(timestamp)
     pattern = pgettext("time in a letter", "H:i") if local.minute else pgettext("whole hour in a letter", "H:i")
     parts = {"day": formats.date_format(local, "DATE_FORMAT"), "time": formats.time_format(local, pattern)}

@@ -12,7 +12,6 @@ MAX_REQUESTS_PER_HOUR = 10
 
 
 def consume_rate_limit(request: HttpRequest) -> bool:
-    """Count this request and return whether it is within the limit."""
     address = guard_rules.get_client_ip(request)
     hashed = salted_hmac(f"boucle.messages.{clock.today()}", address, algorithm="sha256").hexdigest()[:32]
     key = f"messages:asked:{hashed}"

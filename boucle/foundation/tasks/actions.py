@@ -67,7 +67,6 @@ def _find_by_form_key(form_key: UUID | None) -> Task | None:
 def create_tasks(
     *, territory: Territory, drafts: Sequence[TaskDraft], by: User | None, situation: Situation | None = None
 ) -> list[Task]:
-    """Create tasks in bulk."""
     if by is not None:
         rules.check_create(territory.pk, by)
     now = clock.now()
@@ -110,7 +109,6 @@ def _build_first_step(task: Task, by: User | None, now: datetime) -> Step:
 
 @transaction.atomic
 def start_task(*, task: Task, by: User) -> Task:
-    """Mark a task as under way; fail if it has ended."""
     locked = _lock_task(task)
     rules.check_perform(locked, by)
     rules.check_task_open(locked)

@@ -11,8 +11,6 @@ IMMEDIATE_GRACE = timedelta(minutes=10)  # time allowed for a task that is due i
 
 
 class TaskLike(Protocol):
-    """The task attributes used here; datetimes are timezone-aware."""
-
     @property
     def standing(self) -> str: ...
     @property
@@ -49,7 +47,6 @@ class TaskCounts:
         return self.late_done + self.late_open
 
     def share(self, count: int) -> float:
-        """Return `count` as a fraction of the total; 0 if there are no tasks."""
         return count / self.total if self.total else 0.0
 
 
@@ -70,7 +67,6 @@ def count_tasks(tasks: Iterable[TaskLike], now: datetime) -> TaskCounts:
 
 
 def is_late(task: TaskLike, now: datetime) -> bool:
-    """Return whether a task is open and overdue."""
     return task.standing in OPEN_STATUSES and is_past_deadline(task, now)
 
 
@@ -87,6 +83,5 @@ def is_immediate(task: TaskLike) -> bool:
 
 
 def minutes_to_first_done(tasks: Iterable[TaskLike], start: datetime) -> int | None:
-    """Return whole minutes from `start` to the first completion, or None."""
     ended = [task.ended_at for task in tasks if task.standing == TaskStatus.DONE and task.ended_at]
     return max(0, int((min(ended) - start).total_seconds() // 60)) if ended else None

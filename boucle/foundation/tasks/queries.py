@@ -34,7 +34,6 @@ class RoleGroup:
 
 
 def list_tasks() -> TaskQuerySet:
-    """Return all tasks by deadline, with their related rows."""
     return Task.objects.select_related("territory", "situation__territory", "origin", "owner", "ended_by").order_by(
         *DEADLINE_ORDER
     )
@@ -49,12 +48,10 @@ def list_situation_tasks(situation: Situation) -> TaskQuerySet:
 
 
 def list_origin_tasks(contribution: Contribution) -> QuerySet[Task]:
-    """Return the tasks that come from a contribution, open ones first."""
     return list_tasks().filter(origin=contribution).order_by(F("ended_at").desc(nulls_first=True), *DEADLINE_ORDER)
 
 
 def group_by_role(tasks: Iterable[Task], now: datetime | None = None) -> list[RoleGroup]:
-    """Group alphabetically by role; tasks without one come last."""
     by_role: defaultdict[str, list[Task]] = defaultdict(list)
     for task in tasks:
         by_role[task.role].append(task)
@@ -64,17 +61,14 @@ def group_by_role(tasks: Iterable[Task], now: datetime | None = None) -> list[Ro
 
 
 def list_user_tasks(user: User) -> QuerySet[Task]:
-    """Return a user's open tasks."""
     return list_tasks().open().filter(owner=user)
 
 
 def list_ended_by(user: User, since: datetime) -> QuerySet[Task]:
-    """Return the tasks that a user finished or dropped, latest first."""
     return list_tasks().filter(ended_by=user, ended_at__gte=since).order_by("-ended_at", "-id")
 
 
 def list_unclaimed_tasks(user: User) -> QuerySet[Task]:
-    """Return open role tasks without an owner, in territories where the user sees every theme."""
     held = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme__isnull=True)
     places = accounts_queries.list_covered_territories(held).order_by().values("pk")
     return list_tasks().open().filter(territory__in=places, owner__isnull=True).exclude(role="")
@@ -94,7 +88,6 @@ def list_steps(task: Task) -> QuerySet[Step]:
 
 
 def list_possible_owners(task: Task) -> QuerySet[User]:
-    """Return the members who see every theme in the task's territory, and its current owner."""
     scopes = Scope.objects.filter(
         accounts_queries.match_covering(task.territory_id, None), accounts_queries.match_right(Right.SEE)
     )
@@ -108,12 +101,10 @@ def build_contact_path(contact: Contact) -> str:
 
 
 def find_contact_by_token(token: str) -> Contact | None:
-    """Return None if the token is forged or the contact is gone."""
     pk = SIGNER.unsign(token)
     return Contact.objects.filter(pk=pk).first() if pk else None
 
 
 def list_contact_tasks(contact: Contact) -> QuerySet[Task]:
-    """Return open tasks first, then the most recently ended."""
     tasks = list_tasks().filter(entrusted__contact=contact)
     return tasks.order_by(F("ended_at").desc(nulls_first=True), *DEADLINE_ORDER)

@@ -38,7 +38,6 @@ def fills_role(task: Task, user: AnyUser) -> bool:
 
 
 def can_perform(task: Task, user: AnyUser) -> bool:
-    """Return whether the user may start, finish or reopen the task."""
     return is_owner(task, user) or fills_role(task, user) or can_manage(task, user)
 
 
@@ -48,7 +47,6 @@ def check_perform(task: Task, user: AnyUser) -> None:
 
 
 def can_manage(task: Task, user: AnyUser) -> bool:
-    """Coordinators may reassign or drop any task."""
     return accounts_rules.can_coordinate(user, task.territory_id)
 
 
@@ -69,7 +67,6 @@ def check_assign(task: Task, user: User, to: User | None) -> None:
 
 
 def _can_see_task(task: Task, user: AnyUser) -> bool:
-    """Allow whoever can perform it, and members who see every theme in its territory."""
     if not (user.is_authenticated and user.is_active):
         return False
     return can_perform(task, user) or accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)

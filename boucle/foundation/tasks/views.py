@@ -146,7 +146,6 @@ def _screen_note(request: HttpRequest, task: Task) -> None:
 
 
 def _build_action_form(wanted: str, task: Task, data: Any = None) -> Any:
-    """Return the action's form, or None if it needs none; evidence is optional when finishing."""
     if wanted == "drop":
         return ReasonForm(data)
     if wanted == "give":
@@ -181,7 +180,6 @@ def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wan
 
 
 def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
-    """Check permission and set the page context, which flags exercises."""
     task = queries.find_by_uid(uid)
     if task is None:
         raise Http404
@@ -191,14 +189,12 @@ def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
 
 
 def _get_redirect_url(request: HttpRequest, task: Task) -> str:
-    """Return the `next` URL if it is local, else the task's page."""
     wanted = request.POST.get("next", "")
     is_safe = url_has_allowed_host_and_scheme(wanted, {request.get_host()}, require_https=request.is_secure())
     return wanted if wanted and is_safe else reverse("tasks:task", args=[task.uid])
 
 
 def _build_origin_url(task: Task) -> str:
-    """Return the origin's path, or "" if its kind has no page."""
     if task.origin is None:
         return ""
     try:

@@ -92,7 +92,6 @@ class PlaceForm(GeocodingMixin, forms.Form):
         return point if point is not None else (None, None)
 
     def has_stale_point(self, typed: dict[str, Any]) -> bool:
-        """Return whether the address was edited but not the point."""
         point, address = self.initial.get("point"), self.initial.get("address")
         return bool(point) and typed.get("point") == point and typed["address"] != address
 

@@ -70,7 +70,6 @@ FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
 
 
 def reverse_first(routes: Iterable[str], *args: object) -> str:
-    """Return the URL of the first route that exists, or ""."""
     for route in routes:
         try:
             return reverse(route, args=args)
@@ -80,13 +79,11 @@ def reverse_first(routes: Iterable[str], *args: object) -> str:
 
 
 def find_home_territory(territory: Territory | None) -> Territory | None:
-    """Return the territory if it is open, else the closest open one around it, else None."""
     found = territory and territories_queries.find_nearest_open(territory)
     return found if found and found.is_open else None
 
 
 def get_request_home(request: HttpRequest, territory: Territory | None) -> Territory | None:
-    """`find_home_territory`, cached on the request."""
     attributes = vars(request)
     if "home" not in attributes:
         attributes["home"] = find_home_territory(territory)
@@ -116,6 +113,5 @@ def _build_entry_url(entry: Entry, territory: Territory | None) -> str:
 
 
 def get_view_module(request: HttpRequest) -> str:
-    """Return the current view's dotted module path; for a bound method, that of its instance's class."""
     match = request.resolver_match
     return getattr(getattr(match.func, "__self__", match.func), "__module__", "") if match else ""

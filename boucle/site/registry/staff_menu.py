@@ -132,7 +132,6 @@ def _is_current(item: StaffMenuItem, url: str, request: HttpRequest) -> bool:
 
 @cache
 def _list_route_names(item: StaffMenuItem) -> frozenset[str]:
-    """Return the namespaced names of the item's routes, such as `plans:change`."""
     namespace = item.route.partition(":")[0]
     return frozenset(f"{namespace}:{pattern.name}" for pattern in import_string(item.pages))
 
@@ -143,7 +142,6 @@ def _count_waiting_items(request: HttpRequest, scopes: Scopes) -> int:
 
 
 def _pick_coordinated_territory(request: HttpRequest, scopes: Scopes) -> Territory | None:
-    """Return the page's territory if the user coordinates it, else the first one that they do."""
     own = [scope.territory for scope in scopes if scope.post == Post.COORDINATOR]
     here = getattr(request, "territory", None)
     if not own or here is None:

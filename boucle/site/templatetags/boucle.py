@@ -47,20 +47,17 @@ def foot_links(context: Context, column: str) -> list[navigation.NavLink]:
 
 @register.simple_tag
 def icon(name: str) -> SafeString:
-    """Render a decorative icon, hidden from screen readers."""
     drawing = icons.ICONS.get(name, icons.ICONS["liens"])
     return mark_safe(f'<svg class="icon" viewBox="0 0 32 32" aria-hidden="true">{drawing}</svg>')
 
 
 @register.simple_tag
 def mark(state: str, word: str = "") -> SafeString:
-    """Render a lifecycle state as a label and a shape."""
     return format_html('<span class="mark {}">{}</span>', state, word or State(state).label)
 
 
 @register.inclusion_tag("site/field.html")
 def field(bound: BoundField) -> dict[str, Any]:
-    """Render a form field with its label, help text and errors."""
     widget = bound.field.widget
     kind = getattr(widget, "input_type", "")
     is_group = kind in {"radio", "checkbox"} and hasattr(widget, "choices")
@@ -69,14 +66,12 @@ def field(bound: BoundField) -> dict[str, Any]:
 
 @register.simple_tag(takes_context=True)
 def list_url(context: Context) -> str:
-    """Return the search form's target: the territory's list, or the territory chooser."""
     territory = context.get("home_territory")
     return (territory and navigation.reverse_first(["initiatives:list"], territory.slug)) or reverse("site:home")
 
 
 @register.simple_tag(takes_context=True)
 def propose_url(context: Context) -> str:
-    """Return the territory's submission URL, or ""."""
     territory = context.get("home_territory")
     return navigation.reverse_first(["initiatives:propose"], territory.slug) if territory else ""
 
@@ -88,7 +83,6 @@ def fiche_url(row: projection.ListRow) -> str:
 
 @register.simple_tag(takes_context=True)
 def situation_url(context: Context) -> str:
-    """Return the URL of the banner's situation, else of the home page."""
     territory, situation = context.get("home_territory"), context.get("situation")
     if not territory or not situation:
         return navigation.build_home_url(territory)

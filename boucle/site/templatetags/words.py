@@ -146,6 +146,5 @@ def spaced(value: object) -> object:
 
 @register.filter
 def lowered(value: object) -> str:
-    """Lower-case the first letter: `Se réchauffer` becomes `se réchauffer`."""
     text = str(value)
     return text[:1].lower() + text[1:]

@@ -43,14 +43,12 @@ def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
-    """CSRF_FAILURE_VIEW: a cross-site or expired form."""
     if request.path.startswith(API_PREFIX):
         return _problem_response(403, reason)
     return render(request, "site/errors/forged.html", status=403)
 
 
 def server_error(request: HttpRequest) -> HttpResponse:
-    """503 if the database is unavailable, else 500."""
     return (
         service_unavailable(request)
         if _is_database_unavailable(sys.exc_info()[1])
@@ -69,7 +67,6 @@ def service_unavailable(request: HttpRequest, is_maintenance: bool = False) -> H
 
 
 def _render_standalone(request: HttpRequest, status: int, **detail: object) -> HttpResponse:
-    """Render an error page without context processors."""
     if request.path.startswith(API_PREFIX):
         return _problem_response(status)
     territory = getattr(request, "territory", None)

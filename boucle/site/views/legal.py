@@ -48,7 +48,6 @@ def get_retention_days() -> dict[str, int]:
 
 
 def _list_third_parties() -> dict[str, str]:
-    """Map each purpose to the external service used, or "" if there is none."""
     is_mailed = settings.EMAIL_BACKEND == settings.SMTP and settings.EMAIL_HOST not in LOCAL_HOSTS
     apps = settings.SOCIALACCOUNT_PROVIDERS.get("openid_connect", {}).get("APPS", [])
     return {

@@ -42,8 +42,6 @@ class ItemType(models.TextChoices):
 
 
 class BallotType(models.TextChoices):
-    """How participants express their preferences among options."""
-
     DOTS = "dots", _("dots")
     APPROVAL = "approval", _("approval")
     CUMULATIVE = "cumulative", _("points to share")
@@ -52,8 +50,6 @@ class BallotType(models.TextChoices):
 
 
 class ConsentStep(models.TextChoices):
-    """The steps of a consent process; one is open at a time."""
-
     CLARIFY = "clarify", _("clarification")
     REACT = "react", _("reactions")
     OBJECT = "object", _("objections")
@@ -69,8 +65,6 @@ class ObjectionOutcome(models.TextChoices):
 
 
 class Side(models.TextChoices):
-    """Whether a quoted reason supports the item."""
-
     FOR = "for", _("for")
     AGAINST = "against", _("against, or otherwise")
 
@@ -82,8 +76,6 @@ class RemarkType(models.TextChoices):
 
 
 class DrawState(models.TextChoices):
-    """Progress of a sortition."""
-
     WAITING = "waiting", pgettext_lazy("draw", "waiting")
     RUNNING = "running", pgettext_lazy("draw", "under way")
     DONE = "done", pgettext_lazy("draw", "drawn")

@@ -25,7 +25,6 @@ def check_facilitate(consultation: Consultation, user: accounts_queries.AnyUser)
 
 
 def can_code(consultation: Consultation, user: accounts_queries.AnyUser) -> bool:
-    """Allow facilitators and the coders they appointed."""
     if can_facilitate(consultation, user):
         return True
     return user.is_authenticated and user.is_active and consultation.coders.filter(user=user.pk).exists()

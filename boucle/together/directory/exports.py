@@ -35,7 +35,6 @@ STRING_AGG_BY_VENDOR = {"sqlite": "group_concat", "postgresql": "string_agg"}
 
 
 def _build_theme_slugs_sql(side: str) -> str:
-    """Return SQL that joins one side's theme slugs, sorted and comma-separated."""
     slugs = (
         "SELECT h.slug FROM actors_subject s JOIN situations_theme h ON h.id = s.theme_id"
         f" WHERE s.actor_id = k.contribution_id AND s.side = '{side}' ORDER BY h.slug"

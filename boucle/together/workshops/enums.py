@@ -12,8 +12,6 @@ class Stage(models.TextChoices):
 
 
 class StepType(models.TextChoices):
-    """What participants do with cards in a step."""
-
     CARDS = "cards", _("write cards")
     GROUP = "group", _("group cards")
     DOTS = "dots", _("choose with dots")
@@ -36,8 +34,6 @@ class ConsentAnswer(models.IntegerChoices):
 
 
 class DateAnswer(models.IntegerChoices):
-    """Whether someone can attend on a proposed date."""
-
     NO = 0, _("no")
     IF_NEEDED = 1, _("if need be")
     YES = 2, _("yes")

@@ -58,7 +58,6 @@ class Workshop(models.Model):
 
     @property
     def channel(self) -> str:
-        """Channel name in `foundation.live`."""
         return f"workshop {self.pk}"
 
 
@@ -96,17 +95,14 @@ class Step(models.Model):
 
     @property
     def dots(self) -> int:
-        """Dots per participant."""
         return int(self.settings.get("dots", 2))
 
     @property
     def winner_count(self) -> int:
-        """Number of cards that advance after a dot vote."""
         return int(self.settings.get("kept", 4))
 
     @property
     def revealed_events(self) -> list[str]:
-        """Scenario events revealed so far, in order."""
         return list(self.settings.get("events", []))[: int(self.settings.get("told", 0))]
 
     @property
@@ -118,7 +114,6 @@ class Step(models.Model):
         return list(self.settings.get("events", []))[int(self.settings.get("told", 0)) :]
 
     def get_remaining_seconds(self, now: datetime | None = None) -> int:
-        """Return the time left on the step's timer, 0 once it has run out."""
         if self.seconds_left is not None:
             return self.seconds_left
         if self.ends_at is None:
@@ -170,8 +165,6 @@ class NeedCount(models.Model):
 
 
 class ProposedDate(models.Model):
-    """A candidate date for the meeting."""
-
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="dates")
     starts_at = models.DateTimeField()
 
@@ -260,8 +253,6 @@ class Mark(models.Model):
 
 
 class Photo(models.Model):
-    """A photo of a paper board."""
-
     step = models.ForeignKey(Step, models.CASCADE, related_name="photos")
     key = models.CharField(max_length=64)  # hex SHA-256 of the bytes
     image = models.BinaryField()  # WebP, at most 1,600 pixels on its longer side

@@ -10,7 +10,6 @@ from boucle.together.workshops.models import Step, Workshop
 
 
 def can_facilitate(workshop: Workshop, user: accounts_queries.AnyUser) -> bool:
-    """Allow the facilitator and the territory's coordinators."""
     if not user.is_authenticated or not user.is_active:
         return False
     if workshop.facilitator_id == user.pk:

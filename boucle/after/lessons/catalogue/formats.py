@@ -43,7 +43,6 @@ class MeetingFormat:
 
     @property
     def agenda(self) -> Iterator[tuple[int, Step]]:
-        """Yield (start minute, step) pairs."""
         at = 0
         for step in self.steps:
             yield at, step

@@ -16,8 +16,6 @@ class Bar:
 
 @dataclass(frozen=True)
 class BeforeAfterChart:
-    """Two bars scaled to the larger value; the first is clay-coloured."""
-
     bars: Sequence[Bar]
 
     height = 74

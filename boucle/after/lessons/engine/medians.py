@@ -4,7 +4,6 @@ from collections.abc import Mapping
 
 
 def median(counts: Mapping[int, int]) -> float | None:
-    """Return the median of a {value: count} histogram, or None if it is empty."""
     total = sum(counts.values())
     if not total:
         return None

@@ -54,7 +54,6 @@ def _is_place(phrase: str, places: Collection[str]) -> bool:
 
 
 def mask_personal_data(text: str, place_names: Collection[str] = ()) -> str:
-    """Replace each match with MASK."""
     for span in reversed(find_personal_data(text, place_names)):
         text = text[: span.start] + MASK + text[span.end :]
     return text

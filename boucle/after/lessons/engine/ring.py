@@ -92,7 +92,6 @@ def _format_radii(radius: float) -> str:
 
 
 def _draw_return_arrow(svg: Element, last: int) -> None:
-    """Draw the dashed arrow from the last station to the first."""
     start = START_ANGLE + last * STEP_ANGLE
     shapes.add_element(
         svg,

@@ -23,11 +23,9 @@ SOLID_THRESHOLD, FAIR_THRESHOLD = 9, 6
 
 
 def score(answers: Collection[str]) -> int:
-    """Count the questions answered yes, ignoring unknown ones."""
     return len(set(answers) & set(QUESTIONS))
 
 
 def grade(answers: Collection[str]) -> str:
-    """`solid`, `fair` or `thin`."""
     number = score(answers)
     return "solid" if number >= SOLID_THRESHOLD else "fair" if number >= FAIR_THRESHOLD else "thin"

@@ -10,8 +10,6 @@ from boucle.foundation.lifecycle.registry import Column
 
 
 def _if_quotable(name: str) -> Callable[[Any], str]:
-    """Build a getter that returns a testimony field only if its author agreed to be quoted."""
-
     def get_value(row: Any) -> str:
         return str(getattr(row.testimony, name)) if row.testimony.may_quote else ""
 

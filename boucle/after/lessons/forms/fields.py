@@ -29,8 +29,6 @@ def event_field(label: Any) -> Any:
 
 
 class EventChoiceForm(forms.Form):
-    """Base form that limits its `event` field to the given events, newest first."""
-
     def __init__(self, *args: Any, events: Sequence[Situation], **options: Any) -> None:
         super().__init__(*args, **options)
         field = self.fields["event"]

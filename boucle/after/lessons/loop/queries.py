@@ -12,7 +12,6 @@ from boucle.foundation.territories.models import Territory
 
 
 def build_days_between_sql(start: str, end: str) -> str:
-    """Return SQL for the days between two date columns; NULL if either is."""
     if connection.vendor == "postgresql":
         return f"({end} - {start})"
     return f"CAST(julianday({end}) - julianday({start}) AS INTEGER)"
@@ -63,7 +62,6 @@ class LoopStats:
 
     @property
     def slowest(self) -> int | None:
-        """Index of the station followed by the longest delay."""
         known = [(delay, number) for number, delay in enumerate(self.delays) if delay is not None]
         return max(known)[1] if known else None
 
@@ -112,7 +110,6 @@ def _parse_loop_stats(figures: dict[str, dict[str, int]]) -> LoopStats:
 
 
 def _build_loop_sql() -> str:
-    """Build one statement whose rows are (name, key, number)."""
     return f"{CTE_SQL} {' UNION ALL '.join([*_build_lesson_selects(), *OTHER_SELECTS])}"
 
 

@@ -36,7 +36,6 @@ class StalledLesson:
 
 
 def list_stalled_lessons() -> Iterator[StalledLesson]:
-    """Yield lessons that exceeded their stage's time limit, longest first."""
     lessons = (
         lookups.select_lessons().filter(stage__in=list(MAX_DAYS_IN_STAGE)).exclude(contribution__state=State.WITHDRAWN)
     )

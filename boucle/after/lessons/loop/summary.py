@@ -17,8 +17,6 @@ STATION_COUNT = 6
 
 @dataclass(frozen=True)
 class Bottleneck:
-    """A count of waiting items, with its status style and explanation."""
-
     style: str
     words: str
     meaning: str
@@ -33,7 +31,6 @@ class HealthIndicator:
 
 
 def _format_days(value: float | None) -> str:
-    """Format as `6 j`, or "" for None."""
     return _("%(count)s d") % {"count": number_format(round(value))} if value is not None else ""
 
 
@@ -49,7 +46,6 @@ def _get_station_labels() -> tuple[str, ...]:
 
 
 def format_loop_summary(counts: LoopStats) -> str:
-    """Summarise whether lessons lead to changes, and where they stall."""
     if not counts.lessons:
         return _("Nothing has been written here yet: the loop begins with what somebody saw.")
     parts = [_("No lesson has gone all the way round yet.") if not counts.verified else _format_verified_count(counts)]
@@ -155,7 +151,6 @@ def _format_stopped_counts(counts: LoopStats) -> tuple[str, ...]:
 
 
 def list_bottlenecks(counts: LoopStats) -> list[Bottleneck]:
-    """Return the non-empty bottlenecks, most serious first."""
     builders = (
         (counts.stage(Stage.DECIDED), _build_no_action_bottleneck),
         (counts.late, _build_overdue_bottleneck),

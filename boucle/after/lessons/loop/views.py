@@ -43,7 +43,6 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
 
 
 def _build_example_context(place: Territory) -> dict[str, Any]:
-    """Return the public context of the latest verified lesson, as a worked example."""
     lesson = lookups.list_public_lessons(place).filter(stage=Stage.VERIFIED).select_related("review__territory").first()
     return {"example": lesson, **views.build_lesson_context(lesson, AnonymousUser())} if lesson is not None else {}
 

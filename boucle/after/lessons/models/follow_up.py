@@ -34,8 +34,6 @@ class Recommendation(models.Model):
 
 
 class Decision(models.Model):
-    """The response to a lesson's recommendations; its reason is public."""
-
     lesson = models.ForeignKey(Lesson, models.CASCADE, related_name="decisions")
     verdict = models.CharField(max_length=8, choices=Verdict.choices)
     body = models.CharField(max_length=120)  # who decides: a council, a service
@@ -70,8 +68,6 @@ class Decision(models.Model):
 
 
 class Change(models.Model):
-    """A change caused by a lesson: two revisions of a plan section, or a description with evidence."""
-
     lesson = models.ForeignKey(Lesson, models.CASCADE, related_name="changes")
     target = models.CharField(max_length=9, choices=Target.choices)
     section = models.ForeignKey(Contribution, models.PROTECT, null=True, blank=True, related_name="lesson_changes")
@@ -115,8 +111,6 @@ class Change(models.Model):
 
 
 class Check(models.Model):
-    """A verification of whether the change holds, with its evidence."""
-
     lesson = models.ForeignKey(Lesson, models.CASCADE, related_name="checks")
     method = models.CharField(max_length=9, choices=Method.choices)
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="lesson_checks")

@@ -43,7 +43,6 @@ class Review(models.Model):
 
     @property
     def lines(self) -> list[str]:
-        """The non-empty lines of `changed`, without bullets."""
         return [line.strip(" -•") for line in self.changed.splitlines() if line.strip(" -•")]
 
     def __str__(self) -> str:

@@ -37,7 +37,6 @@ def get_lesson_search_text(contribution: Contribution) -> str:
 
 
 def format_field(name: str, value: Any) -> str | None:
-    """Format a testimony or lesson field for display; None if it needs no special formatting."""
     if name == "speaker" and value in Speaker.values:
         return str(Speaker(value).label)
     if name == "loop" and value in Loop.values:
@@ -50,6 +49,5 @@ def format_field(name: str, value: Any) -> str | None:
 
 
 def build_testimony_panel(contribution: Contribution) -> Panel | None:
-    """Build the moderation panel: the original text and whether it may be shown."""
     testimony = Testimony.objects.select_related("event").filter(pk=contribution.pk).first()
     return Panel("lessons/testimony_panel.html", {"testimony": testimony}) if testimony is not None else None

@@ -24,7 +24,6 @@ def select_lessons() -> KindQuerySet[Lesson]:
 
 
 def find_lesson(reference: str) -> Lesson | None:
-    """Find by reference, tolerating lower case and look-alike characters."""
     contribution = lifecycle_queries.find_by_reference(reference)
     joined = ("contribution__territory", "contribution__theme", "event__territory", "review__territory")
     lessons = Lesson.objects.select_related(*joined)
@@ -36,7 +35,6 @@ def find_lesson(reference: str) -> Lesson | None:
 
 
 def visible_to(user: accounts_queries.AnyUser) -> Q:
-    """Filter on published items, plus drafts in territories where the user has the SEE right."""
     drafts = accounts_queries.build_permission_filter(
         user, Right.SEE, territory="contribution__territory", theme="contribution__theme", of_few=True
     )
@@ -57,14 +55,12 @@ def find_testimony(reference: str) -> Testimony | None:
 
 
 def find_contribution_testimony(contribution: Contribution | None) -> Testimony | None:
-    """Return the contribution's testimony, or None if it is of another kind or was erased."""
     if contribution is None or contribution.kind != "testimony":
         return None
     return select_testimonies().filter(pk=contribution.pk).first()
 
 
 def list_public_lessons(place: Territory) -> QuerySet[Lesson]:
-    """Return published lessons of a territory and its descendants, newest first, with their last decision."""
     last = Decision.objects.filter(lesson=OuterRef("pk")).order_by("-id")
     lessons = _select_territory_lessons(place).published()
     return lessons.annotate(
@@ -73,7 +69,6 @@ def list_public_lessons(place: Territory) -> QuerySet[Lesson]:
 
 
 def count_by_stage(place: Territory) -> dict[str, int]:
-    """Count published lessons per stage, in one query."""
     lessons = _select_territory_lessons(place).published().order_by()
     return dict(lessons.values_list("stage").annotate(n=Count("pk")))
 
@@ -84,13 +79,11 @@ def _select_territory_lessons(place: Territory) -> KindQuerySet[Lesson]:
 
 
 def list_open_lessons(place: Territory) -> QuerySet[Lesson]:
-    """Return lessons that are not verified, refused or withdrawn, oldest first."""
     lessons = _select_territory_lessons(place).exclude(stage__in=[Stage.VERIFIED, Stage.REFUSED])
     return lessons.exclude(contribution__state=State.WITHDRAWN).order_by("observed_on", "pk")
 
 
 def list_unused_testimonies(place: Territory) -> QuerySet[Testimony]:
-    """Return testimonies not yet linked to a lesson, oldest first."""
     used = Link.objects.filter(type=LinkType.LEARNT_FROM, source__kind="lesson").values("target")
     inside = territories_queries.list_descendant_ids(place)
     testimonies = select_testimonies().filter(contribution__territory__in=inside, contribution__state__in=OPEN_STATES)
@@ -98,7 +91,6 @@ def list_unused_testimonies(place: Territory) -> QuerySet[Testimony]:
 
 
 def list_events(place: Territory) -> list[Situation]:
-    """Return the latest situations of a territory, its ancestors and its descendants."""
     near = Q(territory__in=territories_queries.list_descendant_ids(place)) | Q(territory__inward__inside=place)
     situations = Situation.objects.filter(near).select_related("territory").distinct()
     return list(situations.order_by("-activated_at", "-id")[:MAX_EVENTS])
@@ -129,7 +121,6 @@ def list_positive_lessons(place: Territory) -> QuerySet[Lesson]:
 
 
 def list_possible_owners(place: Territory) -> QuerySet[User]:
-    """Return the active members with the SEE right on the territory, who can be assigned a task."""
     scopes = Scope.objects.filter(
         accounts_queries.match_covering(place.pk, None), accounts_queries.match_right(Right.SEE)
     )

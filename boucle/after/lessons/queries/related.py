@@ -15,7 +15,6 @@ DEFERRED_FIELDS = ("raw", "expected", "why", "error_words")  # long texts
 
 
 def list_related_lessons(query: LessonQuery) -> list[PastLesson]:
-    """Return the matching published lessons that were not refused, in one query."""
     links = Link.objects.filter(
         source=OuterRef("pk"), type__in=[LinkType.CHANGES, LinkType.SUPPORTS], target__in=query.contributions
     )
@@ -25,7 +24,6 @@ def list_related_lessons(query: LessonQuery) -> list[PastLesson]:
 
 
 def _filter_lessons(lessons: QuerySet[Lesson], query: LessonQuery) -> QuerySet[Lesson]:
-    """Apply the query's filters and limit; open lessons first, then newest."""
     if query.among is not None:
         lessons = lessons.filter(pk__in=query.among)
     if query.only_open:

@@ -73,7 +73,6 @@ def _render_task(task: Task) -> str:
 
 
 def _render_change(change: timeline.ChangeDisplay) -> str:
-    """Render a section's diff, or another change's description and evidence."""
     row = change.change
     name = (
         _("New in the plan") if change.is_new else _("Plan changed") if change.title else pgettext("lesson", "Changed")

@@ -23,7 +23,6 @@ class SimilarLesson:
 
 
 def list_similar_lessons(lesson: Lesson) -> list[SimilarLesson]:
-    """Return similar published lessons, best first, excluding those already linked."""
     lesson_text = _get_lesson_text(lesson)
     stems = frozenset(text.list_stems(lesson_text))
     linked = set(lesson.contribution.links_out.values_list("target", flat=True))
@@ -45,7 +44,6 @@ def _get_lesson_text(lesson: Lesson) -> str:
 
 
 def _list_candidates(lesson: Lesson, lesson_text: str) -> list[Lesson]:
-    """Return the search index's nearest lessons in the whole country."""
     rows = related.list_related(
         lesson_text, _get_root_territory(lesson), "lesson", exclude=lesson.pk, limit=MAX_CANDIDATES
     )

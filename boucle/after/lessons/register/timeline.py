@@ -34,14 +34,11 @@ class ChangeDisplay:
 
     @property
     def is_new(self) -> bool:
-        """True if the change created the section."""
         return self.change.section_id is not None and not self.change.before
 
 
 @dataclass(frozen=True)
 class LessonTimeline:
-    """Everything that happened to one lesson."""
-
     testimonies: list[Testimony]
     earlier: list[Lesson]  # lessons it was learnt from
     later: list[Lesson]  # lessons learnt from it
@@ -91,7 +88,6 @@ def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTime
 
 
 def _in_closed_plan_q() -> Q:
-    """Match changes to sections of a plan that is not public."""
     return Q(section__in=Contribution.objects.filter(registry.match_hidden()))
 
 
@@ -103,7 +99,6 @@ def _list_corrections(lesson: Lesson) -> list[versions.Change]:
 
 
 def _build_change_display(change: Change) -> ChangeDisplay:
-    """Diff the section's text, and only its text, between the change's two revisions."""
     if change.section is None:
         return ChangeDisplay(change, (), "", "")
     before, after = change.before or 0, change.after or 0
@@ -117,7 +112,6 @@ def _build_change_display(change: Change) -> ChangeDisplay:
 
 
 def get_public_url(contribution: Contribution) -> str:
-    """Return "" if the contribution is not public or has no page."""
     if not contribution.is_public:
         return ""
     try:
@@ -127,7 +121,6 @@ def get_public_url(contribution: Contribution) -> str:
 
 
 def list_nearby_sections(lesson: Lesson) -> list[tuple[Contribution, list[Revision]]]:
-    """Return published sections of related territories, each with its revisions, newest first."""
     place = lesson.contribution.territory_id
     near = Q(territory__inward__inside=place) | Q(territory__outward__outside=place)
     contributions = Contribution.objects.filter(near, kind="section", state=State.PUBLISHED)
@@ -136,7 +129,6 @@ def list_nearby_sections(lesson: Lesson) -> list[tuple[Contribution, list[Revisi
 
 
 def _list_approved_revisions(contribution: Contribution) -> list[Revision]:
-    """Return revisions up to the current one, excluding pending ones."""
     revisions = [
         revision
         for revision in contribution.revisions.all()
@@ -146,7 +138,6 @@ def _list_approved_revisions(contribution: Contribution) -> list[Revision]:
 
 
 def build_check_chart(check: Check) -> Figure | None:
-    """Return None if the check has no figures."""
     if check.before is None or check.after is None:
         return None
     before, after = _format_number(check.before), _format_number(check.after)

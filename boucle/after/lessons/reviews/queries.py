@@ -15,17 +15,14 @@ MAX_REVIEW_CHOICES = 50
 
 
 def list_reviews(place: Territory) -> QuerySet[Review]:
-    """Return the reviews of a territory and its descendants, newest first."""
     return select_reviews().filter(territory__in=territories_queries.list_descendant_ids(place))
 
 
 def find_review(place: Territory, number: int) -> Review | None:
-    """Find a review held in the territory, its ancestors or its descendants."""
     return select_reviews().filter(held_nearby_q(place), pk=number).first()
 
 
 def list_nearby_reviews(place: Territory) -> list[Review]:
-    """Return the latest reviews held in the territory, its ancestors or its descendants."""
     return list(select_reviews().filter(held_nearby_q(place))[:MAX_REVIEW_CHOICES])
 
 
@@ -39,7 +36,6 @@ def select_reviews() -> QuerySet[Review]:
 
 
 def group_lessons_by_review(review_ids: Collection[int], user: accounts_queries.AnyUser) -> dict[int, list[Lesson]]:
-    """Map review ids to the lessons they raised that the user may read."""
     lessons: dict[int, list[Lesson]] = defaultdict(list)
     for lesson in lookups.select_lessons().filter(lookups.visible_to(user), review__in=review_ids).order_by("pk"):
         lessons[lesson.review_id or 0].append(lesson)

@@ -10,7 +10,6 @@ from boucle.foundation.lifecycle.rules import ForbiddenError
 
 
 def can_manage(territory_id: int, user: accounts_queries.AnyUser) -> bool:
-    """True if the user may write, decide and close the territory's lessons."""
     return accounts_rules.can_coordinate(user, territory_id)
 
 
@@ -20,7 +19,6 @@ def check_manage(territory_id: int, user: accounts_queries.AnyUser) -> None:
 
 
 def can_see(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
-    """True if the lesson is published, or the user has the SEE right on its territory."""
     contribution = lesson.contribution
     return contribution.is_public or accounts_rules.can(
         user, Right.SEE, territory_id=contribution.territory_id, theme_id=contribution.theme_id
@@ -28,7 +26,6 @@ def can_see(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
 
 
 def can_open_facts(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
-    """True if the user coordinates the event's territory, and so may open the pages behind its statistics."""
     return lesson.event is not None and can_manage(lesson.event.territory_id, user)
 
 

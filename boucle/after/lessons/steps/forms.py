@@ -102,15 +102,12 @@ class AnalyseForm(forms.Form):
             del self.fields["reason"]
 
     def content(self) -> dict[str, Any]:
-        """Return the revision content, with the theme as a slug."""
         theme = self.cleaned_data["theme"]
         own = {name: value for name, value in self.cleaned_data.items() if name != "reason"}
         return {**own, "theme": theme.slug if theme else ""}
 
 
 class LinkSourceForm(forms.Form):
-    """A source testimony or lesson by reference, a review, or both."""
-
     reference = LineField(
         label=gettext_lazy("Reference of the testimony or of the earlier lesson"),
         help_text=gettext_lazy("Eight signs, at the top of its page."),

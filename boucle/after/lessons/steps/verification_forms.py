@@ -67,7 +67,6 @@ class ChangeForm(forms.Form):
 
 
 def _list_revision_choices(versions: Versions, since: date) -> list[tuple[str, str]]:
-    """Return a choice per pair of consecutive revisions, or per new section, newest first."""
     choices = [
         (
             after.created_at,

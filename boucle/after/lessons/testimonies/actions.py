@@ -71,7 +71,6 @@ def submit_testimony(
 
 
 def _save_original(proposal: lifecycle_actions.ProposalResult, original: str) -> lifecycle_actions.ProposalResult:
-    """Store the original text, and email a receipt if an address was given."""
     Testimony.objects.filter(pk=proposal.contribution.pk).update(words=original)
     messages_actions.send_receipt(
         contribution=proposal.contribution, path=reverse("lessons:follow", args=[proposal.secret])

@@ -16,7 +16,6 @@ SIGNER = tokens.TokenSigner("boucle.testimony.became")
 
 
 def list_source_testimonies(lesson: Lesson) -> list[Testimony]:
-    """Return a lesson's testimonies, except withdrawn and rejected ones, oldest first."""
     source_ids = Link.objects.filter(type=LinkType.LEARNT_FROM, source=lesson.pk).values("target")
     testimonies = lookups.select_testimonies().filter(pk__in=source_ids).select_related("contribution__author")
     return list(testimonies.exclude(contribution__state__in=[State.WITHDRAWN, State.REJECTED]).order_by("pk"))
@@ -28,7 +27,6 @@ def _sign_outcome_path(testimony: Testimony) -> str:
 
 
 def find_by_token(token: str) -> Testimony | None:
-    """Return None for a forged token or an erased testimony."""
     if not (uid := SIGNER.unsign(token)):
         return None
     return lookups.select_testimonies().filter(contribution__uid=uid, contribution__erased_at__isnull=True).first()

@@ -128,8 +128,6 @@ class CorrectTestimonyForm(RevisionForm, TestimonyForm):
 
 
 class StaffTestimonyForm(TestimonyForm):
-    """A testimony entered by staff, from a phone call or paper."""
-
     channel = forms.ChoiceField(
         label=gettext_lazy("How it came"),
         choices=[(channel.value, channel.label) for channel in (Channel.PHONE, Channel.PAPER)],

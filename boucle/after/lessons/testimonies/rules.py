@@ -11,7 +11,6 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 def is_embargoed(testimony: Testimony) -> bool:
-    """True during an inquiry or before the embargo date."""
     return testimony.is_inquired or (testimony.embargo_until is not None and testimony.embargo_until > clock.today())
 
 

@@ -23,8 +23,6 @@ View = Callable[..., HttpResponseBase]
 
 @dataclass(frozen=True)
 class FormPage:
-    """The text around a single-form page."""
-
     title: Any
     lede: Any
     button: Any
@@ -41,7 +39,6 @@ def get_readable_lesson(request: HttpRequest, reference: str) -> Lesson:
 
 
 def require_sign_in(view: View) -> View:
-    """Require login and disable caching."""
     return never_cache(login_required(view))
 
 
@@ -56,7 +53,6 @@ def get_managed_territory(request: HttpRequest, slug: str) -> tuple[Territory, U
 
 
 def get_managed_lesson(request: HttpRequest, reference: str) -> tuple[Lesson, User]:
-    """Return (lesson, user); raises Http404, or a permission error unless the user manages it."""
     lesson = lookups.find_lesson(reference)
     if lesson is None:
         raise Http404
@@ -74,7 +70,6 @@ def render_lessons_page(
 def render_form(
     request: HttpRequest, form: Any, form_page: FormPage, context: dict[str, Any], template: str = "form"
 ) -> HttpResponse:
-    """Render a single-form page, with an error status if the form is invalid."""
     status = form_actions.get_form_status(form)
     return render_lessons_page(
         request, f"work/{template}", {"form": form, "sheet": form_page, **context}, status=status

@@ -29,7 +29,6 @@ ARTICLE_RELATIONS = ("session", "reuse_of")
 
 
 def apply_article(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save the fields present in `content`, creating the row if needed."""
     article = fields.get_article(contribution) or Article(contribution=contribution)
     for name in (*SINGLE_LINE_FIELDS, *TEXT_FIELDS):
         if name in content:
@@ -60,12 +59,10 @@ def _parse_byline(byline: str) -> list[dict[str, str]]:
 
 
 def _find_by_reference(reference: str) -> Article | None:
-    """Return None if the reference is empty or the article is gone."""
     return Article.objects.filter(contribution__reference=reference).first() if reference else None
 
 
 def _sync_subjects(article: Article) -> None:
-    """Sync the Subject rows used to filter by theme; unknown slugs are ignored."""
     wanted = (
         set(Theme.objects.filter(slug__in=article.themes).values_list("pk", flat=True)) if article.themes else set()
     )

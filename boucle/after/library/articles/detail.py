@@ -39,8 +39,6 @@ GROUP_LABELS = {
 
 @dataclass(frozen=True)
 class LinkedContribution:
-    """A linked contribution of another kind."""
-
     kind: Any  # lazy
     title: str
     url: str
@@ -48,16 +46,12 @@ class LinkedContribution:
 
 @dataclass(frozen=True)
 class SubTheme:
-    """A session's sub-theme with its articles."""
-
     name: str
     articles: list[Article] = field(default_factory=list)
 
 
 @dataclass(frozen=True)
 class ArticleGroup:
-    """A session's articles of one type, by sub-theme."""
-
     variety: str
     label: Any  # lazy
     parts: list[SubTheme]
@@ -87,7 +81,6 @@ class ArticleDetail:
 
 
 def build_article_detail(article: Article) -> ArticleDetail:
-    """Load everything on an article's page, in a constant number of queries."""
     stored = articles_images.list_named_images(article.contribution, article.pictures)
     images = articles_images.map_markdown_images(stored)
     descriptions = {picture.name: picture.picture.description for picture in stored}
@@ -111,7 +104,6 @@ def build_article_detail(article: Article) -> ArticleDetail:
 
 
 def _list_related(article: Article) -> list[projection.ListRow]:
-    """Return similar articles from the parent territory, except those of the same session, which are already shown."""
     contribution = article.contribution
     wide = contribution.territory.parent or contribution.territory
     text = " ".join((contribution.title, contribution.text, article.keywords, article.redo))
@@ -128,7 +120,6 @@ def _list_article_themes(article: Article) -> list[tuple[str, str]]:
 
 
 def _fill_alt_text(text: str, descriptions: dict[str, str]) -> str:
-    """Use an image's stored description where the Markdown gives no alt text."""
     return EMPTY_ALT_PATTERN.sub(lambda match: f"![{booklet.escape(descriptions.get(match[1], ''))}]({match[1]})", text)
 
 
@@ -145,7 +136,6 @@ def _select_public(articles: KindQuerySet[Article]) -> QuerySet[Article]:
 
 
 def _group_session_articles(session: Article) -> list[ArticleGroup]:
-    """Group a session's articles by type and sub-theme, in report order."""
     by_type: dict[str, dict[str, SubTheme]] = {}
     for article in _select_public(session.parts.all()).order_by("position", "pk"):
         parts = by_type.setdefault(article.variety, {})
@@ -163,7 +153,6 @@ def _group_session_articles(session: Article) -> list[ArticleGroup]:
 
 
 def _list_linked_contributions(contribution: Contribution) -> list[LinkedContribution]:
-    """Return the published contributions of other kinds linked in either direction."""
     target_ids = Link.objects.filter(source=contribution).values_list("target", flat=True)
     source_ids = Link.objects.filter(target=contribution).values_list("source", flat=True)
     others = Contribution.objects.filter(pk__in=[*target_ids, *source_ids], state=State.PUBLISHED).exclude(kind="sheet")

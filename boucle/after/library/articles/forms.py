@@ -94,7 +94,6 @@ class ImageForm(forms.Form):
 
     @property
     def drawn(self) -> tuple[images.EncodedImage, str] | None:
-        """(image, description), or None if no image was uploaded."""
         picture = self.cleaned_data.get("picture")
         return (picture, self.cleaned_data["picture_description"]) if picture else None
 
@@ -226,7 +225,6 @@ class ArticleForm(forms.Form):
             licence.choices = Licence.choices
 
     def content(self) -> dict[str, Any]:
-        """The public content, as JSON values, for `lifecycle.propose` and `lifecycle.revise`."""
         data = self.cleaned_data
         return {
             **{name: data[name] for name in PLAIN_FIELDS},
@@ -240,13 +238,11 @@ class ArticleForm(forms.Form):
 
     @property
     def has_more(self) -> bool:
-        """True if a collapsed field has a value or an error."""
         names = [name for name in COLLAPSED_FIELDS if name in self.fields]
         return any(self[name].errors or self.initial.get(name) for name in names)
 
 
 def get_form_initial(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
-    """Return the initial form values for stored content."""
     return {name: value for name, value in content.items() if name in ArticleForm.base_fields}
 
 

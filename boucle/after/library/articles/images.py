@@ -24,7 +24,6 @@ class NamedImage:
 
 
 def list_named_images(contribution: Contribution, keys: Sequence[str]) -> list[NamedImage]:
-    """Return the stored images for these keys, in order, in one query and without their bytes."""
     stored = {picture.key: picture for picture in contribution.pictures.defer("image")} if keys else {}
     return [
         NamedImage(f"image:{number}", stored[key], _get_image_url(contribution, key))
@@ -47,7 +46,6 @@ def list_unreferenced_images(article: Article, shown: Sequence[NamedImage]) -> l
 
 
 def build_image_panel(contribution: Contribution) -> Panel | None:
-    """Build the moderation panel, with the pending revision's images if there is one."""
     waiting = lifecycle_queries.get_pending_revision(contribution)
     article = fields.get_article(contribution)
     keys: Any = waiting.content.get("pictures", []) if waiting else article.pictures if article else []
@@ -56,7 +54,6 @@ def build_image_panel(contribution: Contribution) -> Panel | None:
 
 
 def get_figures_by_article(articles: Iterable[Article]) -> dict[int, list[Figure]]:
-    """Map article ids to their public images, in order, in at most one query and without their bytes."""
     shown = {article.pk: article for article in articles if article.pictures}
     rows = Picture.objects.filter(contribution__in=shown).defer("image") if shown else ()
     stored = {(picture.contribution_id, picture.key): picture for picture in rows}
@@ -83,7 +80,6 @@ def _build_figure(article: Article, number: int, picture: Picture) -> Figure:
 
 
 def load_image_bytes(shown: Sequence[Figure]) -> dict[str, bytes]:
-    """Map file names to WebP bytes, in at most one query."""
     pictures = (
         Picture.objects.filter(pk__in=[figure.image_id for figure in shown]).order_by().values_list("pk", "image")
     )

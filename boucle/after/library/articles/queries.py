@@ -20,7 +20,6 @@ Rows = QuerySet[Any]
 
 
 def _filter_by_type(rows: Rows, value: str) -> Rows:
-    """`type=method`."""
     return rows.filter(sheet__variety=value) if value in ArticleType.values else rows
 
 
@@ -53,8 +52,6 @@ FILTERS: dict[str, Callable[[Rows, str], Rows]] = {
 
 @dataclass(frozen=True)
 class TypeCount:
-    """An article type with its count and filter URL."""
-
     variety: ArticleType
     label: Any  # lazy
     count: int
@@ -74,7 +71,6 @@ class ArticleRow:
 
 
 def build_article_rows(rows: list[projection.ListRow]) -> list[ArticleRow]:
-    """Add reuse counts to the list's rows, in one extra query."""
     counts = _count_reuses([row.id for row in rows])
     return [
         ArticleRow(
@@ -91,7 +87,6 @@ def build_article_rows(rows: list[projection.ListRow]) -> list[ArticleRow]:
 
 
 def _count_reuses(ids: list[int]) -> dict[int, int]:
-    """Count the published reuses of each article."""
     reuses = Article.objects.published().filter(reuse_of__in=ids).order_by()
     return {int(pk): count for pk, count in reuses.values_list("reuse_of").annotate(Count("pk"))} if ids else {}
 
@@ -103,7 +98,6 @@ def _get_summary(row: projection.ListRow) -> str:
 
 
 def count_by_type(place: Territory, search_filter: filters.Filter) -> list[TypeCount]:
-    """Count a territory's public articles per type, in one query, omitting empty types."""
     articles = Article.objects.published().filter(
         territories_queries.match_within([place.pk], "contribution__territory"),
         contribution__kind="sheet",
@@ -135,7 +129,6 @@ def list_filter_fields(search_filter: filters.Filter) -> dict[str, list[paginati
 
 
 def format_list_heading(search_filter: filters.Filter) -> str:
-    """Return the search terms, the chosen type, or the default heading."""
     heading = (
         str(PLURALS[ArticleType(search_filter.extra("type"))]).capitalize()
         if search_filter.extra("type") in ArticleType.values

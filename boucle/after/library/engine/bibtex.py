@@ -30,7 +30,6 @@ def parse(text: str) -> ParseResult:
 
 
 def _build_middlewares() -> list[Any]:
-    """Decode LaTeX first, then split names."""
     return [
         middlewares.NormalizeFieldKeys(),  # HAL exports upper-case keys such as AUTHOR
         latex.LatexDecoder(),
@@ -152,7 +151,6 @@ def _item_to_entry(item: Item) -> model.Entry:
 
 
 def _build_date_fields(item: Item) -> dict[str, str]:
-    """Return BibTeX year and month fields, and full dates as BibLaTeX fields."""
     parts = items.get_date_parts(item, "issued")
     date_fields = {"year": f"{parts[0]:04}"} if parts else {}
     if len(parts) > 1:
@@ -176,5 +174,4 @@ def _format_name(name: Item) -> str:
 
 
 def _is_plain_name(family: str) -> bool:
-    """True for capitalised words with no LaTeX special character, comma or `and`."""
     return "--" not in family and all(word[0].isupper() and word.replace("-", "").isalpha() for word in family.split())

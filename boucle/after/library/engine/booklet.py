@@ -75,7 +75,6 @@ def namespace_footnotes(text: str, replace: str) -> str:
 
 
 def list_unreferenced_images(texts: Sequence[str], figures: Sequence[Figure]) -> list[str]:
-    """Return a Markdown paragraph for each image that no text refers to."""
     referenced = {int(match[2]) - 1 for text in texts for match in IMAGE_PATTERN.finditer(text)}
     return [
         f"![{escape(figure.description)}]({figure.name})"
@@ -89,7 +88,6 @@ def escape(text: str) -> str:
 
 
 def as_list_item(text: str) -> str:
-    """Indent Markdown as a single list item."""
     first, *rest = text.strip().split("\n")
     return "\n".join([f"- {first}", *(f"  {line}" if line else "" for line in rest)])
 

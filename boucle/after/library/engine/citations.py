@@ -88,7 +88,6 @@ def build_coins(item: Item, referrer: str = "") -> str:
 
 
 def build_meta_tags(item: Item) -> list[tuple[str, str]]:
-    """Return (name, content) pairs for a page's `meta` elements."""
     first, _dash, last = str(item.get("page", "")).partition("-")
     container = "citation_journal_title" if item["type"].startswith("article") else "citation_inbook_title"
     publisher = {"report": "citation_technical_report_institution", "thesis": "citation_dissertation_institution"}

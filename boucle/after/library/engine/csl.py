@@ -6,7 +6,6 @@ from boucle.after.library.engine.items import Item, ParseResult
 
 
 def parse(text: str) -> ParseResult:
-    """Parse one object or a list of objects; other values are rejected."""
     result = ParseResult()
     try:
         given = json.loads(text)

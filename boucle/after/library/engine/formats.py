@@ -39,7 +39,6 @@ RIS_TAG_PATTERN = re.compile(r"^([A-Z][A-Z0-9]) {1,2}[-–—](?: |$)", re.MULTI
 
 
 def detect_format(text: str) -> BibliographyFormat:
-    """An array or object is CSL-JSON, `TY  -` is RIS, and anything else is BibTeX."""
     start = text.lstrip("\ufeff \n\r\t")
     if start.startswith(("[", "{")):
         return FORMATS["csl"]
@@ -49,7 +48,6 @@ def detect_format(text: str) -> BibliographyFormat:
 
 
 def parse_references(text: str) -> tuple[BibliographyFormat, ParseResult]:
-    """Detect the format and parse; a text without any reference is rejected as empty."""
     text = RIS_TAG_PATTERN.sub(r"\1  - ", text.lstrip("\ufeff").replace("\u00a0", " "))
     file_format = detect_format(text)
     result = file_format.parse(text)

@@ -31,8 +31,6 @@ MONTHS = {name: number for number, name in enumerate("jan feb mar apr may jun ju
 
 @dataclass(frozen=True)
 class Entry:
-    """A parsed reference and its starting line."""
-
     line: int
     item: Item
 
@@ -110,7 +108,6 @@ def normalize_item(item: Item) -> Item:
 
 
 def _parse_date_parts(value: Any) -> list[int]:
-    """Return [year, month, day], as far as known, from a CSL date or a string."""
     if isinstance(value, dict):
         first = next(iter(value.get("date-parts") or []), None) or []
         joined = "-".join(str(part).zfill(2 if index else 4) for index, part in enumerate(first))
@@ -119,13 +116,11 @@ def _parse_date_parts(value: Any) -> list[int]:
 
 
 def get_date_parts(item: Item, name: str) -> list[int]:
-    """Return [] if the item has no such date."""
     found: list[list[int]] = item.get(name, {}).get("date-parts", [[]])
     return found[0]
 
 
 def format_iso_date(parts: list[int], separator: str = "-") -> str:
-    """Format as `2020-05-12`, as far as known."""
     return separator.join(f"{part:04}" if index == 0 else f"{part:02}" for index, part in enumerate(parts))
 
 

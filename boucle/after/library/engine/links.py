@@ -21,7 +21,6 @@ class Link:
 
 
 def find_links(text: str) -> list[Link]:
-    """Return every URL in order, including repeats."""
     return [parse_link(match) for match in URL_PATTERN.finditer(text)]
 
 
@@ -41,8 +40,6 @@ def _strip_trailing_punctuation(url: str) -> str:
 
 
 def linkify(text: str) -> str:
-    """Wrap each URL as a Markdown autolink."""
-
     def mark(match: re.Match[str]) -> str:
         url = parse_link(match).url
         rest = "" if match["marked"] else match[0][len(_strip_trailing_punctuation(match[0])) :]

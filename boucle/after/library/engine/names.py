@@ -34,14 +34,12 @@ def normalize_name(person: Any) -> dict[str, Any]:
 
 
 def _split_particle(family: str) -> tuple[str, str]:
-    """Return (particle, rest); there is no particle if no word is capitalised."""
     words = family.split()
     first = next((index for index, word in enumerate(words) if not word[0].islower()), 0)
     return " ".join(words[:first]), " ".join(words[first:])
 
 
 def format_name(name: dict[str, Any]) -> str:
-    """Format as `Family, Given, Suffix`, or return the literal name."""
     if name.get("literal"):
         return str(name["literal"])
     family = " ".join(filter(None, (name.get("non-dropping-particle"), name.get("family"))))

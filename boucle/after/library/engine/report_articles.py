@@ -19,8 +19,6 @@ REFERENCE, FIELDWORK, SESSION = "reference", "fieldwork", "session"
 
 @dataclass(frozen=True)
 class Placeholders:
-    """Replacement text for a masked name, a removed email address and a missing role."""
-
     somebody: str
     removed: str
     speaker: str
@@ -109,7 +107,6 @@ class ArticlePlanner:
         return self.plan_article(1, self.found["key"], SESSION, title, preface or title, held_on=first or None)
 
     def plan_session(self, place: int) -> PlannedSession:
-        """Plan the session at this 0-based index, with its retained pieces."""
         before, session = self.found["sessions"][:place], self.found["sessions"][place]
         number = 2 + sum(_count_session_articles(each) for each in before)
         article = self.plan_article(

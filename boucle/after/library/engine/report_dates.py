@@ -12,7 +12,6 @@ MAX_HEADING_LENGTH = 60
 
 
 def parse_date(line: str) -> str:
-    """Return the line's first date in ISO 8601, or "" if there is none or it is invalid."""
     folded = text.fold(line)
     written = TEXT_DATE_PATTERN.search(folded)
     if written:
@@ -29,7 +28,6 @@ def _to_iso_date(year: int, month: int, day: int) -> str:
 
 
 def is_date_heading(line: str) -> bool:
-    """True for a short line that holds a date and at most an event name."""
     bare = line.strip("#* \t")
     if not bare or len(bare) > MAX_HEADING_LENGTH or not parse_date(bare) or bare.endswith((".", "?", ":", ";")):
         return False

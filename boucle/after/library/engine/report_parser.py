@@ -138,7 +138,6 @@ class ReportParser:
             self.report.preface += f"{line}\n"
 
     def handle_toc_line(self, line: str) -> bool:
-        """Consume a table of contents line (a title with its page, or a date); return False at its end."""
         entry = TOC_LINE_PATTERN.match(line)
         if entry:
             heading = SESSION_PATTERN.match(entry[1])
@@ -158,7 +157,6 @@ class ReportParser:
         self.part = "introduction"
 
     def resolve_date(self, name: str) -> str:
-        """Take the date from the table of contents, else the heading, else the last date line."""
         return self.pop_toc_date(name) or report_dates.parse_date(name) or self.date
 
     def pop_toc_date(self, name: str) -> str:
@@ -213,7 +211,6 @@ class ReportParser:
 
 
 def _parse_speaker(words: str, role: str = "") -> Speaker:
-    """Parse a name and role; `role` is the default."""
     match = SPEAKER_PATTERN.match(words)
     if match is None:
         return Speaker(words, role)
@@ -222,7 +219,6 @@ def _parse_speaker(words: str, role: str = "") -> Speaker:
 
 
 def _detect_section(line: str) -> str:
-    """Return the part of a session that this heading opens, or ""."""
     bare = core_text.fold(line.strip("#*: "))
     if not bare or len(bare) > MAX_HEADING_LENGTH or line.lstrip().startswith(("-", "→", "•")):
         return ""
@@ -239,7 +235,6 @@ def join_paragraphs(item: str, other: str) -> str:
 
 
 def _extract_title(preface: str) -> str:
-    """Return the first line that is not just a URL."""
     lines = (links.strip_links(line).strip("#*<> ") for line in preface.split("\n"))
     return next((line for line in lines if line), "")[:200]
 
@@ -287,7 +282,6 @@ def _is_same_session(session: Session, other: Session) -> bool:
 
 
 def _has_shared_content(session: Session, other: Session) -> bool:
-    """True if both have the same number, and a piece or speaker in common."""
     pieces = {core_text.fold(piece.text) for piece in session.pieces} & {
         core_text.fold(piece.text) for piece in other.pieces
     }

@@ -46,8 +46,6 @@ class Piece:
 
 @dataclass
 class PendingPiece:
-    """A piece whose lines are still being collected."""
-
     line: int
     lines: list[str]
     is_arrow: bool
@@ -84,7 +82,6 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
 
 
 def _list_next_lines(body: Sequence[tuple[int, str]]) -> list[str]:
-    """For each line, return the next non-blank one."""
     found, after = [], ""
     for _number, line in reversed(body):
         found.append(after)
@@ -93,7 +90,6 @@ def _list_next_lines(body: Sequence[tuple[int, str]]) -> list[str]:
 
 
 def _is_heading(line: str, following: str) -> bool:
-    """True for a short line that ends no sentence, and is in capitals or precedes a piece."""
     bare = line.strip()
     if len(bare) > MAX_HEADING_LENGTH or links.find_links(bare) or bare.startswith(("+", "//")):
         return False
@@ -132,7 +128,6 @@ def _build_piece(variety: str, part: str, pending: PendingPiece) -> Piece:
 
 
 def _group_paragraphs(lines: list[str]) -> list[str]:
-    """Group consecutive list items; every other line is a paragraph."""
     blocks: list[str] = []
     for line in lines:
         if blocks and line.startswith("- ") and blocks[-1].rpartition("\n")[2].startswith("- "):
@@ -143,12 +138,10 @@ def _group_paragraphs(lines: list[str]) -> list[str]:
 
 
 def _strip_markup(text: str) -> str:
-    """Remove URLs, Markdown marks and surrounding punctuation."""
     return re.sub(r"\s+", " ", re.sub(r"[*_#]", "", links.strip_links(text))).strip(" :,;.-–→/").strip()
 
 
 def _extract_title(text: str) -> str:
-    """Use the first sentence as the title."""
     first = re.split(r"(?<=[.?!])\s+(?=[A-ZÀ-Ý])", _strip_markup(text.split("\n")[0]), maxsplit=1)[0]
     if len(first) < MIN_TITLE_LENGTH:  # too short, such as a place name
         first = _strip_markup(text.split("\n")[0])
@@ -190,7 +183,6 @@ def _guess_csl_type(quoted: Any, italics: Any, result: dict[str, Any]) -> str:
 
 
 def _parse_authors(before: str) -> list[Item]:
-    """Parse `Prénom Nom, Prénom Nom et Prénom Nom`; return [] if the text does not look like names."""
     before = items.YEAR_PATTERN.sub("", before).strip(" ,")
     first = text.fold(before).split(" ")[0] if before else ""
     if not AUTHOR_LIST_PATTERN.match(before) or first in NON_NAME_WORDS or len(before) > 120:

@@ -65,7 +65,6 @@ class Writer(rispy.RisWriter):  # type: ignore[misc]  # rispy carries no types
 
 
 def parse(text: str) -> ParseResult:
-    """Parse a RIS file record by record; unreadable records are rejected individually."""
     result = ParseResult()
     offset = 0
     for end in [*(match.end() for match in END_PATTERN.finditer(text)), len(text)]:
@@ -113,7 +112,6 @@ def _record_to_item(values: dict[str, Any]) -> Item:
 
 
 def _parse_notes(data: Item, notes: list[str]) -> None:
-    """Restore CSL fields from prefixed notes, and join the others as `note`."""
     plain = []
     for note in notes:
         own = CUSTOM_NOTE_PATTERN.match(note)
@@ -133,7 +131,6 @@ def _detect_number_type(number: str) -> str:
 
 
 def _build_key(data: Item) -> str:
-    """Build a key from the first author and the year, for records that have none."""
     people: list[Item] = data.get("author") or [{}]
     first = people[0]
     return f"{first.get('family') or first.get('literal') or 'ref'}{str(data['issued'])[:4]}".replace(" ", "")
@@ -181,7 +178,6 @@ def _has_number(item: Item, name: str) -> bool:
 
 
 def _build_notes(item: Item) -> list[str]:
-    """Encode each field that has no RIS tag as a prefixed note."""
     mapped = {*TEXT_TAGS, *NAME_TAGS, *DATE_TAGS, "page", "URL", "keyword", "note"}
     number = next((name for name in ("ISSN", "ISBN") if _has_number(item, name)), "")
     lines = sorted((items.TEXT_FIELDS - mapped - {number}) & item.keys())

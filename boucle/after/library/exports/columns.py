@@ -11,12 +11,10 @@ from boucle.foundation.lifecycle.registry import Column
 
 
 def _article_field(name: str) -> Callable[[Any], Any]:
-    """Build a getter for a field of a record's article."""
     return attrgetter(f"sheet.{name}")
 
 
 def _get_themes(record: Any) -> list[str]:
-    """The contribution's theme comes first."""
     return [slug for slug in (record.theme, *record.sheet.themes) if slug]
 
 

@@ -83,17 +83,14 @@ class Article(models.Model):
 
     @property
     def byline(self) -> str:
-        """The authors in reading order: `Octave Grandpré, Ville de Bron`."""
         return ", ".join(name.get("literal") or _format_display_name(name) for name in self.authors)
 
     @property
     def site(self) -> str:
-        """The link's host, such as `example.org`."""
         return urlsplit(self.link).netloc.removeprefix("www.")
 
 
 def _format_display_name(name: dict[str, str]) -> str:
-    """Format as `Jan van der Berg Jr`."""
     order = ("given", "non-dropping-particle", "family", "suffix")
     return " ".join(name[part] for part in order if name.get(part))
 

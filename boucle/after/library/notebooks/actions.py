@@ -106,7 +106,6 @@ def _lock_notebook(notebook: Notebook, user: User) -> Notebook:
 
 
 def _save_and_invalidate(notebook: Notebook) -> Notebook:
-    """Save the notebook, update `changed_at` and invalidate its cached pages."""
     notebook.changed_at = clock.now()
     notebook.save()
     territories_actions.bump_revision(territory_id=notebook.territory_id)

@@ -25,8 +25,6 @@ from boucle.foundation.territories.models import Territory
 
 @dataclass(frozen=True)
 class EntryDisplay:
-    """An entry with its kind and URL."""
-
     entry: Entry
     kind: Any  # lazy
     url: str
@@ -34,16 +32,12 @@ class EntryDisplay:
 
 @dataclass(frozen=True)
 class NotebookChapter:
-    """Chapters are ordered by their first entry."""
-
     name: str
     entries: list[EntryDisplay]
 
 
 @dataclass(frozen=True)
 class Suggestions:
-    """One page of reader suggestions, and how many more there are."""
-
     shown: list[EntryDisplay]
     more: int
 
@@ -64,7 +58,6 @@ def find_notebook(slug: str) -> Notebook | None:
 
 
 def list_chapters(notebook: Notebook) -> list[NotebookChapter]:
-    """Return the chapters in one query, omitting contributions that are not currently public."""
     entries = _select_entries(notebook).filter(is_kept=True, contribution__state=State.PUBLISHED)
     notebook_chapters: dict[str, NotebookChapter] = {}
     for entry in entries.order_by("position", "id"):
@@ -79,7 +72,6 @@ def _select_entries(notebook: Notebook) -> QuerySet[Entry]:
 
 
 def get_suggestions(notebook: Notebook) -> Suggestions:
-    """Return suggestions, published ones first, then oldest first, in two queries."""
     priority = Case(When(contribution__state=State.PUBLISHED, then=0), default=1)
     entries = [
         _build_entry_display(entry)
@@ -89,7 +81,6 @@ def get_suggestions(notebook: Notebook) -> Suggestions:
 
 
 def list_suggested_entries(notebook: Notebook) -> QuerySet[Entry]:
-    """Return undecided reader suggestions, whether published or awaiting moderation."""
     return _select_entries(notebook).filter(is_kept=False, contribution__state__in=[State.PROPOSED, State.PUBLISHED])
 
 
@@ -106,7 +97,6 @@ def _build_entry_display(entry: Entry) -> EntryDisplay:
 
 
 def build_notebook_booklet(notebook: Notebook) -> Booklet:
-    """Assemble the introduction and chapters as one publication."""
     gathered = list_chapters(notebook)
     articles = {article.pk: article for article in lookups.select_public_articles().filter(_in_chapters_q(gathered))}
     pieces = _group_pieces_by_session(articles.values())
@@ -140,7 +130,6 @@ def _in_chapters_q(gathered: list[NotebookChapter]) -> Q:
 
 
 def _group_pieces_by_session(articles: Iterable[Article]) -> dict[int, list[Article]]:
-    """Map each session among these articles to its pieces, in report order, in one query."""
     pieces: dict[int, list[Article]] = {
         article.pk: [] for article in articles if article.variety == ArticleType.SESSION
     }

@@ -65,7 +65,6 @@ def notebook_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_readable_notebook(request: HttpRequest, slug: str) -> Notebook:
-    """Return the notebook, or raise Http404 if the user may not read it."""
     notebook = queries.find_notebook(slug)
     if notebook is None or not (notebook.is_open or accounts_rules.can_coordinate(request.user, notebook.territory_id)):
         raise Http404

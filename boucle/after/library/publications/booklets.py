@@ -19,7 +19,6 @@ TYPE_ORDER = (ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
 
 
 def build_session_booklet(article: Article) -> Booklet:
-    """Build a chapter per piece type for a session, or per session for a report, in at most four queries."""
     children = list(lookups.select_public_articles().filter(session=article).order_by("position", "pk"))
     sessions = [each for each in children if each.variety == ArticleType.SESSION]
     if not sessions:
@@ -70,7 +69,6 @@ def _build_introduction(article: Article, figures: Figures) -> Chapter:
 
 
 def _render_article_text(article: Article, figures: Figures) -> str:
-    """Render an article's text, followed by the images that no text refers to."""
     own = figures.get(article.pk, [])
     text = article.contribution.text
     return booklet.join_blocks(
@@ -89,7 +87,6 @@ def _namespace_text(article: Article, markdown: str, name: str, own: Sequence[Fi
 
 
 def render_full_article(article: Article, figures: Figures) -> list[str]:
-    """Render a standalone article: byline, text, how to reproduce it, and sources."""
     own = figures.get(article.pk, [])
     blocks = [booklet.escape(article.byline), _render_article_text(article, figures)]
     for key, name, markdown in (("b", _("How to do it again"), article.redo), ("c", _("Sources"), article.sources)):

@@ -47,8 +47,6 @@ def _embed_images(document: Document, booklet: Booklet) -> dict[str, "EmbeddedIm
 
 @dataclass(frozen=True)
 class EmbeddedImage:
-    """A figure and its URI inside the ODT file."""
-
     figure: Figure
     uri: str
 
@@ -64,8 +62,6 @@ class EmbeddedImage:
 
 @dataclass(frozen=True)
 class OdtRenderer:
-    """Convert Markdown tree nodes to ODF elements."""
-
     images: Mapping[str, EmbeddedImage]
 
     def render_blocks(self, nodes: list[dict[str, Any]]) -> list[Element]:
@@ -99,7 +95,6 @@ class OdtRenderer:
         return result
 
     def append_inline(self, into: Element, node: dict[str, Any]) -> None:
-        """Append text, emphasis, links and images to an element."""
         kind = node["kind"]
         if kind == "image":
             into.append(self.images[node["name"]].build_frame())

@@ -13,7 +13,6 @@ from boucle.foundation.situations.views import layout
 
 
 def _render_session_document(article: Article, name: str) -> RenderedDocument | None:
-    """Return None if `name` is not in FORMATS."""
     return render_document(booklets.build_session_booklet(article), name) if name in RENDERERS else None
 
 

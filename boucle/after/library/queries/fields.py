@@ -31,7 +31,6 @@ PLAIN_FIELDS = (
 
 
 def get_article(contribution: Contribution) -> Article | None:
-    """Return the contribution's cached article, or None if its author had it erased."""
     try:
         return contribution.sheet
     except Article.DoesNotExist:
@@ -39,7 +38,6 @@ def get_article(contribution: Contribution) -> Article | None:
 
 
 def get_article_content(contribution: Contribution) -> dict[str, Any]:
-    """Return the article's public fields, or {} if it was erased."""
     article = get_article(contribution)
     if article is None:
         return {}
@@ -52,7 +50,6 @@ def get_article_content(contribution: Contribution) -> dict[str, Any]:
 
 
 def get_search_text(contribution: Contribution) -> str:
-    """Return the extra text to index for search."""
     article = get_article(contribution)
     if article is None:
         return ""
@@ -65,7 +62,6 @@ def get_search_text(contribution: Contribution) -> str:
 
 
 def list_themes(slugs: Sequence[str]) -> list[tuple[str, str]]:
-    """Return (slug, name) pairs in order, skipping unknown slugs. No query for an empty list."""
     names = {theme.slug: theme.name for theme in Theme.objects.filter(slug__in=slugs)} if slugs else {}
     return [(slug, names[slug]) for slug in slugs if slug in names]
 
@@ -79,7 +75,6 @@ def get_review_months(contribution: Contribution) -> int:
 
 
 def format_field(name: str, value: Any) -> Any:
-    """Format a field's value for diffs; None if it needs no special formatting."""
     if name == "speakers" and isinstance(value, list):
         return ", ".join(" ".join(filter(None, (each.get("name"), f"({each.get('role')})"))) for each in value)
     if name == "authors" and isinstance(value, list):

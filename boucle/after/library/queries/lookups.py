@@ -25,17 +25,14 @@ def select_public_articles() -> QuerySet[Article]:
 
 
 def find_article(reference: str) -> Article | None:
-    """Find by reference, tolerating lower case and look-alike characters."""
     return find_contribution_article(lifecycle_queries.find_by_reference(reference))
 
 
 def find_contribution_article(contribution: Contribution | None) -> Article | None:
-    """Return the contribution's article, or None if it is of another kind or was erased."""
     if contribution is None or contribution.kind != "sheet":
         return None
     return _select_articles().filter(pk=contribution.pk).first()
 
 
 def get_home_territory(contribution: Contribution) -> Territory:
-    """Return the nearest open territory at or above the article's, or its own if none is open."""
     return territories_queries.find_nearest_open(contribution.territory)

@@ -67,7 +67,6 @@ def publish_if_allowed(contribution: Contribution, by: lifecycle_rules.Principal
 
 
 def _build_source_key(territory: Territory, item: Item) -> str:
-    """Build the deduplication key from the DOI, or else title, year, first author and URL."""
     found = str(item.get("DOI", "")).lower() or "|".join(items.get_fingerprint(item))
     return f"{territory.code}:{found}"[:200]
 
@@ -92,7 +91,6 @@ def _build_reference_content(territory: Territory, item: Item) -> dict[str, obje
 
 
 def _build_reference_text(item: Item) -> str:
-    """Build a text from the full title, the publication details and the abstract."""
     found = (item.get("container-title"), item.get("publisher"), items.get_year(item))
     where = ", ".join(str(each) for each in found if each)
     return text.clean(f"{item['title']}\n\n{where}\n\n{item.get('abstract', '')}").strip() or _("A reference.")

@@ -19,7 +19,6 @@ CSL_TYPES = {
 
 
 def build_item(article: Article) -> Item:
-    """Build CSL-JSON. An imported reference retains its data, with the article's title and link."""
     contribution = article.contribution
     item = dict(article.item)
     own = {
@@ -45,11 +44,9 @@ def build_item(article: Article) -> Item:
 
 
 def _choose_title(short_title: str, full_title: str) -> str:
-    """Use the reference's full title if the article's is a truncation of it."""
     is_cut = short_title.endswith("…") and full_title.startswith(short_title[:-1].rstrip())
     return full_title if is_cut else short_title
 
 
 def serialize_references(articles: Iterable[Article], name: str) -> str:
-    """Serialise articles, in order, in the format `name` of FORMATS."""
     return FORMATS[name].serialize([build_item(article) for article in articles])

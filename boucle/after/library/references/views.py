@@ -116,7 +116,6 @@ def _run_import(place: Territory, user: User, text: str) -> dict[str, Any]:
 
 
 def _build_retry_form(text: str) -> ReferencesForm:
-    """Prefill a form with the rejected entries, to be fixed and resubmitted."""
     form = ReferencesForm(initial={"text": text})
     form.fields["text"].label, form.fields["text"].required = _("Correct them, and send them again"), True
     return form

@@ -23,8 +23,6 @@ class DraftCounts:
 
 @dataclass(frozen=True)
 class DraftWarning:
-    """A parser warning's message and line number."""
-
     words: str
     line: int
 
@@ -39,7 +37,6 @@ def _select_light_drafts() -> QuerySet[Draft]:
 
 
 def list_queued_draft_ids() -> list[int]:
-    """Return the ids of drafts queued for publication, oldest request first."""
     return list(Draft.objects.filter(stage=DraftStage.WAITING).order_by("asked_at", "pk").values_list("pk", flat=True))
 
 

@@ -48,8 +48,6 @@ class ReportForm(TextFileForm):
 
 
 class SessionForm(forms.Form):
-    """One session of a draft; speakers and pieces are selected by index."""
-
     title = forms.CharField(label=gettext_lazy("Theme"), max_length=120)
     date = DateField(label=gettext_lazy("Day"), required=False)
     agreed = forms.TypedMultipleChoiceField(coerce=int, required=False, widget=forms.CheckboxSelectMultiple)
@@ -94,8 +92,6 @@ class SessionForm(forms.Form):
 
 
 class DraftForm(forms.Form):
-    """A draft's title, preface and licence, with one SessionForm per session."""
-
     title = forms.CharField(label=gettext_lazy("Title of the report"), max_length=120)
     preface = forms.CharField(
         label=gettext_lazy("Preface"),

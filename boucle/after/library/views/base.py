@@ -11,7 +11,6 @@ from boucle.foundation.situations.views import layout
 
 
 def get_readable_article(request: HttpRequest, reference: str) -> Article:
-    """Return the article, or raise Http404 if the user may not read it."""
     article = lookups.find_article(reference)
     if article is None or not _can_read(request, article):
         raise Http404

@@ -66,7 +66,6 @@ class ChallengeForm(GuardedForm):
 
 
 def _add_value_fields(form: forms.Form, figure: Figure) -> list[str]:
-    """Add the figure's value fields to the form and return their names."""
     fields: dict[str, forms.Field]
     if figure == Figure.AUTONOMY:
         fields = {
@@ -89,7 +88,6 @@ def _add_value_fields(form: forms.Form, figure: Figure) -> list[str]:
 
 
 def _serialize_value(form: forms.Form, figure: Figure, cleaned: dict[str, Any]) -> str:
-    """Return the value in the history's format, or "" if none was entered."""
     if figure == Figure.AUTONOMY:
         if cleaned["likely"] is None:
             return ""

@@ -66,8 +66,6 @@ def to_minutes(found: Floats) -> Ints:
 
 
 class LabelEncoder:
-    """Assigns integer codes to strings in order of first appearance."""
-
     def __init__(self, *first: str) -> None:
         self.known = {word: code for code, word in enumerate(first)}
 
@@ -80,5 +78,4 @@ class LabelEncoder:
 
 
 def lookup_rows(column: Sequence[str], rows: dict[str, int]) -> Ints:
-    """Return the row index that each cell names, or -1."""
     return np.array([rows.get(cell, -1) for cell in column], np.int32)

@@ -44,7 +44,6 @@ def _find_stuck(model: Model, is_down: Flags) -> Flags:
 
 
 def _pick_blockers(model: Model, stuck: Longs) -> Longs:
-    """For each stuck service, return the index of a stuck supplier in its first failing gate."""
     position = np.full(len(model), -1, np.int64)
     position[stuck] = np.arange(len(stuck))
     edge_gate = np.repeat(np.arange(model.gates), np.diff(model.fed_from))

@@ -59,7 +59,6 @@ def _concatenate_parts(parts: list[Dependencies]) -> Dependencies:
 
 
 def _parse_block(block: Block, rows: dict[str, int], groups: cells.LabelEncoder) -> Dependencies:
-    """Includes the invalid rows."""
     low, likely, high, refill = (cells.parse_hours(block.get(name)) for name in DURATION_COLUMNS)
     need = cells.parse_numbers(block.get("k"))
     codes = {gate: code for code, gate in enumerate(GATES)} | {"": GATES.index(ALL)}
@@ -81,7 +80,6 @@ def _parse_block(block: Block, rows: dict[str, int], groups: cells.LabelEncoder)
 
 
 def _validate_block(block: Block, part: Dependencies, problems: list[Problem]) -> Longs:
-    """Return the indexes of the valid rows."""
     is_valid = np.ones(len(block.lines), bool)
 
     def reject(is_bad: Flags, sentence: str, column: str) -> None:
@@ -110,7 +108,6 @@ def _select_rows(dependencies: Dependencies, valid: NDArray[Any]) -> Dependencie
 def _validate_gates(
     services: Services, dependencies: Dependencies, lines: Longs, problems: list[Problem]
 ) -> Dependencies:
-    """Drop duplicate rows, and gates that need more suppliers than they have."""
     is_duplicate = _flag_duplicates(services, dependencies)
     problems += [Problem(int(lines[row]), DUPLICATE_DEPENDENCY) for row in np.flatnonzero(is_duplicate)]
     dependencies, lines = _select_rows(dependencies, ~is_duplicate), lines[~is_duplicate]
@@ -132,7 +129,6 @@ def _validate_gates(
 
 
 def _flag_duplicates(services: Services, dependencies: Dependencies) -> Flags:
-    """Flag rows that repeat a supplier within one gate, or among a service's ungrouped "all" rows."""
     pair = dependencies.service.astype(np.int64) * max(len(services), 1) + dependencies.supplier
     kind = (dependencies.group.astype(np.int64) + 1) * len(GATES) + dependencies.gate
     order = np.lexsort((kind, pair))

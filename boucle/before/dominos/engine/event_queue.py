@@ -31,7 +31,6 @@ class EventQueue:
         self.waiting: dict[int, dict[str, list[Longs]]] = {}
 
     def add(self, kind: str, items: Longs, when: Times) -> None:
-        """`when` holds one minute per item."""
         soon = when < self.horizon
         if not soon.all():
             items, when = items[soon], when[soon]
@@ -75,7 +74,6 @@ def _group_by_kind(rows: list[tuple[str, Longs, Times]]) -> dict[str, list[tuple
 
 
 def _split_by_key(items: Longs, when: Times, keys: Times) -> Iterator[tuple[int, Longs, Times]]:
-    """Yield (key, items, times) in key order."""
     first, last = int(keys.min()), int(keys.max())
     if first == last:
         yield first, items, when

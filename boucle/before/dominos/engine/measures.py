@@ -78,7 +78,6 @@ def apply_measure(model: Model, outages: Outages, measure: Measure) -> tuple[Mod
 
 
 def _shelter_service(outages: Outages, part: Part) -> Outages:
-    """End the service's outages at `part.start`."""
     is_target = outages.service == part.service
     end = np.where(is_target, np.minimum(outages.end, part.start), outages.end).astype(np.int32)
     is_nonempty = outages.start < end
@@ -86,7 +85,6 @@ def _shelter_service(outages: Outages, part: Part) -> Outages:
 
 
 def _list_target_rows(model: Model, part: Part) -> list[int]:
-    """Return the service for a restart, else its gates."""
     return [part.service] if part.what == Change.RESTART else _select_gates(model, part).tolist()
 
 

@@ -135,7 +135,6 @@ def compile(services: Services, given: Dependencies) -> Model:  # noqa: A001  # 
 
 
 def _flag_cycles(given: Dependencies, count: int) -> Flags:
-    """Flag the services in a dependency cycle; self-dependencies are rejected earlier."""
     edges = scipy.sparse.coo_array(
         (np.ones(len(given), np.int8), (given.supplier, given.service)), shape=(count, count)
     )

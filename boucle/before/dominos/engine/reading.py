@@ -59,7 +59,6 @@ def territory(services_file: BinaryIO, dependencies_file: BinaryIO) -> Territory
 
 
 def parse_services(file: BinaryIO, problems: list[Problem]) -> tuple[Services, list[int]]:
-    """Return the services and their line numbers."""
     encoders = {name: cells.LabelEncoder("") for name in CATEGORICAL_COLUMNS}
     rows: dict[str, int] = {}
     parts: dict[str, list[Any]] = {name: [] for name in (*COLUMNS, "line")}
@@ -82,7 +81,6 @@ def parse_services(file: BinaryIO, problems: list[Problem]) -> tuple[Services, l
 
 
 def _validate_block(block: Block, rows: dict[str, int], problems: list[Problem]) -> Flags:
-    """Flag the valid rows, and add their ids to `rows`."""
     people, restart = cells.parse_numbers(block.get("people"), is_whole=True), cells.parse_hours(block.get("restart"))
     table_reader.note_ambiguous_numbers(block, "people", problems)
     is_valid = np.ones(len(block.lines), bool)

@@ -83,7 +83,6 @@ def schedule(file: BinaryIO, services: Services) -> Plan:
 def _parse_times(
     block: Block, rows: dict[str, int], tranches: dict[str, Longs], problems: list[Problem]
 ) -> tuple[Longs, Longs, Longs]:
-    """Return the start and end minutes, and the indexes of the valid rows."""
     is_valid = np.ones(len(block.lines), bool)
 
     def reject(is_bad: Flags, sentence: str, column: str) -> None:

@@ -26,7 +26,6 @@ class Cut:
 
 
 def _build_rotation(tranches: Sequence[str], windows: Iterable[tuple[int, int]]) -> list[Cut]:
-    """Assign tranches to the windows, round-robin."""
     return [Cut(tranches[index % len(tranches)], start, end) for index, (start, end) in enumerate(windows)]
 
 
@@ -53,7 +52,6 @@ def outages(services: Services, cuts: Sequence[Cut]) -> Outages:
 
 
 def group_by_tranche(services: Services) -> dict[str, Longs]:
-    """Map each named tranche to its service rows."""
     names, codes = services.tranche.names, services.tranche.codes
     order = np.argsort(codes, kind="stable")
     bounds = np.searchsorted(codes[order], np.arange(len(names) + 1))

@@ -196,12 +196,10 @@ class State:
 
 
 def _expand_if_changing(values: Ints, size: int, changes: Longs) -> Ints:
-    """Give each copy its own values if any are to change."""
     return np.repeat(values, size // max(len(values), 1)) if len(changes) else values
 
 
 def sort_by_wave_descending(numbers: Longs, waves: Ints) -> Longs:
-    """Ties are broken by descending number."""
     size = int(numbers.max(initial=0)) + 1
     found: Longs = np.sort(waves * np.int64(size) + numbers)[::-1] % size
     return found

@@ -73,7 +73,6 @@ def iter_blocks(
 
 
 def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[str]:
-    """Map headers to column names; of two with the same meaning, the first wins."""
     header: list[str] = []
     for name in columns:
         folded = normalize_header(name)
@@ -83,7 +82,6 @@ def _resolve_header(columns: Sequence[str], known: Mapping[str, str]) -> list[st
 
 
 def note_ambiguous_numbers(block: Block, column: str, problems: list[Problem]) -> None:
-    """Add a note for each distinct ambiguous cell of a column of counts."""
     cells = block.get(column)
     lines = {cell: int(line) for cell, line in zip(reversed(cells), reversed(block.lines), strict=True)}
     sign = numbers.detect_decimal_separator(lines)
@@ -155,7 +153,6 @@ def _iter_csv_blocks(file: BinaryIO, table: files.Table, header: list[str], prob
 
 
 def _pad_row(row: list[str], width: int, line: int, problems: list[Problem]) -> list[str] | None:
-    """Pad a row to the header's width; None if it is blank or too wide."""
     if len(row) == width:
         return row if any(row) else None
     if any(row[width:]):

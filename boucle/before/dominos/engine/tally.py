@@ -44,7 +44,6 @@ def tally(model: Model, losses: Losses) -> Tally:
 
 
 def compute_person_minutes(model: Model, losses: Losses) -> Longs:
-    """One value per loss."""
     return model.services.people[losses.service // _count_copies(model, losses)] * losses.minutes
 
 
@@ -57,7 +56,6 @@ def sum_by_column(column: Column, model: Model, losses: Losses) -> Floats:
 
 
 def sum_by_copy(model: Model, losses: Losses) -> Floats:
-    """In person-hours."""
     copies = _count_copies(model, losses)
     return np.bincount(losses.service % copies, compute_person_minutes(model, losses), copies) / HOUR
 

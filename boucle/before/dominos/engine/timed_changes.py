@@ -33,12 +33,10 @@ class TimedChanges:
         return len(self.row)
 
     def find_rows(self, what: Change) -> Longs:
-        """Return the indexes of the changes of one kind."""
         return np.flatnonzero(self.what == KINDS.index(what))
 
 
 def build_changes(rows: list[tuple[Change, int, int, float]]) -> TimedChanges:
-    """Build from (what, row, minute, value) tuples, sorted by minute."""
     ordered = sorted(rows, key=lambda row: row[2])
     return TimedChanges(
         np.array([KINDS.index(what) for what, *_ in ordered], np.int8),
@@ -103,5 +101,4 @@ class SampledGate:
 
 
 def _broadcast_change(what: int, row: Longs, minute: int, values: Floats) -> TimedChanges:
-    """The same change on many rows."""
     return TimedChanges(np.full(len(row), what, np.int8), row, np.full(len(row), minute, np.int32), values)

@@ -22,7 +22,6 @@ class Outages:
         return len(self.service)
 
     def in_each(self, copies: int) -> "Outages":
-        """Repeat the outages in each of `copies` copies of a territory."""
         service = np.add.outer(self.service * copies, np.arange(copies)).ravel()
         return Outages(service, np.repeat(self.start, copies), np.repeat(self.end, copies))
 
@@ -65,17 +64,14 @@ class Losses:
 
     @property
     def minutes(self) -> Longs:
-        """Each loss's duration within the horizon."""
         return np.minimum(self.end, self.horizon).astype(np.int64) - self.start
 
     def first(self) -> Longs:
-        """Return the row of each affected service's first loss."""
         is_first = np.ones(len(self), bool)
         is_first[1:] = self.service[1:] != self.service[:-1]
         return np.flatnonzero(is_first)
 
     def of(self, service: int) -> slice:
-        """Return the slice of one service's rows."""
         low, high = np.searchsorted(self.service, [service, service + 1])
         return slice(int(low), int(high))
 
@@ -86,7 +82,6 @@ class Losses:
         return row if row >= rows.start and minute < self.end[row] else NOBODY
 
     def down_at(self, minute: int) -> Flags:
-        """Flag the services that are down at this minute."""
         found = np.zeros(self.services, bool)
         found[self.service[(self.start <= minute) & (minute < self.end)]] = True
         return found

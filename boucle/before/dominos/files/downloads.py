@@ -101,7 +101,6 @@ def render_schedule_csv(town: Town, schedule: Schedule) -> str:
 
 
 def _render_measures_csv(town: Town, inventory: Inventory) -> str:
-    """A measure's whole price is on its first row."""
     rows = []
     for measure in inventory.measures.prefetch_related("parts"):
         parts = [part for part in measure.parts.all() if has_part(town, part)]
@@ -172,7 +171,6 @@ def _render_timeline_csv(run: Run) -> str:
 
 
 def _build_snapshot_geojson(run: Run, at: Snapshot) -> dict[str, Any]:
-    """Each feature's `state` is lost, reserve or up."""
     states = {**dict.fromkeys(at.on_reserve, "reserve"), **dict.fromkeys(at.lost, "lost")}
     return {
         "type": "FeatureCollection",

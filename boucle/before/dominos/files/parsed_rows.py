@@ -116,7 +116,6 @@ def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO
 
 
 def _read_dependency_extras(file: BinaryIO) -> tuple[list[str], ExtraCells]:
-    """Return the group names in the engine's code order, and each dependency's first line and extra cells."""
     names, found = cells.LabelEncoder(), ExtraCells()
     for block in table_reader.iter_blocks(
         file, {**dependency_parser.HEADER_ALIASES, **EXTRA_HEADER_ALIASES}, ("service",), []

@@ -44,7 +44,6 @@ def parse_files(
     source: str,
     cuts: BinaryIO | None = None,
 ) -> ParsedFiles:
-    """If a file is unreadable as a whole, the result carries that error."""
     file_contents = ParsedFiles(source)
     services_by_code = {service.code: service for service in inventory.services.select_related("place")}
     try:
@@ -78,7 +77,6 @@ def _parse_services_file(
 
 
 def _read_extra_columns(file: BinaryIO) -> dict[int, dict[str, str]]:
-    """Return the columns that the engine ignores, by line."""
     rows: dict[int, dict[str, str]] = {}
     for block in table_reader.iter_blocks(
         file, {**reading.HEADER_ALIASES, **EXTRA_HEADER_ALIASES}, ("id",), [], fallback="name"
@@ -90,8 +88,6 @@ def _read_extra_columns(file: BinaryIO) -> dict[int, dict[str, str]]:
 
 
 class CommuneResolver:
-    """Cached lookup of a territory's communes by name or code."""
-
     def __init__(self, territory: Territory) -> None:
         self.territory = territory
         self.known: dict[str, Territory | None] = {"": None}
@@ -157,7 +153,6 @@ def _parse_service_row(
 
 
 def _geocode_service(service: Service, territory: Territory, cell: dict[str, str]) -> bool:
-    """Locate a service from its address; return False if the address does not resolve."""
     if not geocoder.has_addresses(territory):
         return True
     commune = f"{cell.get('postcode', '')} {cell.get('place', '')}".strip()
@@ -178,8 +173,6 @@ def _snapshot_values(service: Service) -> tuple[Any, ...]:
 
 
 def _parse_service_fields(arrays: Services, row: int, cell: dict[str, str], places: CommuneResolver) -> dict[str, Any]:
-    """Return only the fields whose column is in the file."""
-
     def word(name: str) -> str:
         return _get_label(arrays, name, row)
 

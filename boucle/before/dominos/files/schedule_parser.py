@@ -119,7 +119,6 @@ def _parse_time_span(cell: dict[str, str]) -> TimeSpan:
 
 
 def _get_or_add_schedule(known_schedules: list[KnownSchedule], cell: dict[str, str]) -> KnownSchedule:
-    """Match by name, and by day if the row has one."""
     name = text.clean_line(cell["event"])[:120]
     if not name:
         raise errors.TranslatableError(MISSING_NAME)

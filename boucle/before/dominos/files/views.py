@@ -95,7 +95,6 @@ def _build_preview_context(parsed: ParsedFiles) -> dict[str, Any]:
 
 
 def _format_counts(parsed: ParsedFiles) -> list[str]:
-    """Return one message per non-zero count."""
     new = sum(service.pk is None for service in parsed.services)
     changed = len(parsed.services) - new
     needs = len(parsed.needs)

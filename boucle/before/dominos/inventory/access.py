@@ -93,12 +93,10 @@ class ManageTab:
 
 
 def require_sign_in(view: View) -> View:
-    """Require a login and disable caching; `get_managed_inventory` checks the permission."""
     return never_cache(login_required(view))
 
 
 def get_managed_inventory(request: HttpRequest, slug: str) -> tuple[Inventory, User]:
-    """Return (inventory, user); raises Http404, or ForbiddenError for non-coordinators."""
     inventory = _get_inventory_or_404(request, slug)
     rules.check_manage(inventory, request.user)
     assert isinstance(request.user, User)

@@ -81,7 +81,6 @@ def pick_free_slug(base: str, taken: set[str]) -> str:
 
 @transaction.atomic
 def update_inventory(*, inventory: Inventory, user: User, name: str, introduction: str) -> Inventory:
-    """The slug does not change."""
     rules.check_manage(inventory, user)
     inventory.name, inventory.introduction = _clean_name(name), text.clean(introduction)
     inventory.save(update_fields=["name", "introduction"])
@@ -90,7 +89,6 @@ def update_inventory(*, inventory: Inventory, user: User, name: str, introductio
 
 @transaction.atomic
 def open_to_public(*, inventory: Inventory, user: User) -> Inventory:
-    """Publish the inventory's public services; no-op if it is already open."""
     rules.check_manage(inventory, user)
     if inventory.opened_at is None:
         inventory.opened_at = clock.now()
@@ -102,7 +100,6 @@ def open_to_public(*, inventory: Inventory, user: User) -> Inventory:
 
 @transaction.atomic
 def close_to_public(*, inventory: Inventory, user: User) -> Inventory:
-    """Restrict the inventory to crisis staff again; reversible."""
     rules.check_manage(inventory, user)
     if inventory.opened_at is not None:
         inventory.opened_at = None
@@ -203,7 +200,6 @@ def check_own_services(inventory: Inventory, *services: Service) -> None:
 
 
 def _check_gates(service: Service) -> None:
-    """Reject a gate that needs more suppliers than it has."""
     sizes = Counter(service.needs.values_list("gate", "group"))
     for dependency in service.needs.filter(gate=Gate.SOME):
         if dependency.need > sizes[dependency.gate, dependency.group]:

@@ -63,8 +63,6 @@ class InventoryForm(forms.Form):
 
 
 class SourcedForm(forms.Form):
-    """Adds the provenance of the form's figures."""
-
     source = forms.CharField(
         label=gettext_lazy("Where these figures come from"),
         help_text=gettext_lazy("A visit, an exercise, who runs it, a plan of the network."),
@@ -214,7 +212,6 @@ def _build_service_initial(service: Service) -> dict[str, Any]:
 
 
 def build_typical_initial(kind: str) -> dict[str, Any]:
-    """Return initial form values from the library's entry for this kind."""
     if kind not in Kind.values:
         return {}
     typical = library.get_typical_values(kind)

@@ -58,7 +58,6 @@ def _parse_rule(data: dict[str, Any]) -> Rule:
 
 
 def get_typical_values(kind: str) -> dict[str, Any]:
-    """Return a kind's restart time, vulnerability and source, or {} if unknown."""
     typical: dict[str, Any] = _load_library()["kinds"].get(kind, {})
     return typical
 
@@ -89,7 +88,6 @@ def preview_rules(inventory: Inventory, chosen: Sequence[Rule]) -> list[Addition
 
 
 def _list_updates(dependencies: Sequence[Dependency], chosen: Sequence[Rule]) -> list[Addition]:
-    """Return the untouched rule-made dependencies whose rule now has other figures."""
     by_code = {rule.code: rule for rule in chosen}
     return [
         Addition(

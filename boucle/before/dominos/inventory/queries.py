@@ -31,7 +31,6 @@ def find_inventory(slug: str) -> Inventory | None:
 
 
 def list_inventories(territory: Territory, *, drafts: bool = False) -> QuerySet[Inventory]:
-    """Return the inventories of a territory, its descendants and ancestors, with service and schedule counts."""
     near = Q(territory__outward__outside=territory) | Q(territory__inward__inside=territory)
     inventories = Inventory.objects.filter(near).select_related("territory")
     if not drafts:
@@ -52,7 +51,6 @@ def find_schedule(inventory: Inventory, slug: str) -> Schedule | None:
 
 
 def list_services(inventory: Inventory, *, is_whole: bool) -> QuerySet[Service]:
-    """Private services are included only with `is_whole`."""
     services = inventory.services.select_related("place")
     return services if is_whole else services.filter(is_open=True)
 
@@ -62,7 +60,6 @@ def find_service(inventory: Inventory, code: str, *, is_whole: bool) -> Service 
 
 
 def list_tranches(inventory: Inventory) -> list[str]:
-    """Numeric names first, in numeric order."""
     services = inventory.services.exclude(tranche="").values_list("tranche", flat=True).distinct().order_by("tranche")
     return sorted(set(services), key=lambda name: (not name.isdigit(), int(name) if name.isdigit() else 0, name))
 
@@ -172,13 +169,11 @@ def _build_dependency_arrays(dependency_rows: Sequence[Dependency], rows: dict[i
 
 
 def count_kinds(town: Town) -> list[tuple[str, int]]:
-    """Return (kind label, count) pairs, largest first."""
     found = Counter(service.kind for service in town.services)
     return [(str(Kind(kind).label), count) for kind, count in sorted(found.items(), key=lambda one: (-one[1], one[0]))]
 
 
 def count_confidences(inventory: Inventory) -> list[tuple[str, int]]:
-    """Count the public figures by their latest confidence level."""
     open_services = Q(service__inventory=inventory, service__is_open=True)
     open_needs = Q(
         dependency__service__inventory=inventory,
@@ -193,7 +188,6 @@ def count_confidences(inventory: Inventory) -> list[tuple[str, int]]:
 
 
 def list_challenges(inventory: Inventory) -> list[Challenge]:
-    """Return the published challenges to public figures, newest first."""
     challenges = Challenge.objects.filter(
         service__inventory=inventory, service__is_open=True, contribution__state=State.PUBLISHED
     )
@@ -206,7 +200,6 @@ def list_service_sources(service: Service) -> list[Provenance]:
 
 
 def list_dependency_sources(dependency_rows: list[Dependency]) -> dict[int, list[Provenance]]:
-    """Map each dependency id to its provenance history; one query."""
     provenances: dict[int, list[Provenance]] = {dependency.pk: [] for dependency in dependency_rows}
     for provenance in Provenance.objects.filter(dependency__in=list(provenances)).order_by("pk"):
         if provenance.dependency_id is not None:

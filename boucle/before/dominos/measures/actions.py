@@ -37,7 +37,6 @@ def save_measure(
     cost: int | None = None,
     delay: str = "",
 ) -> Measure:
-    """Create the measure with this name, or replace its changes."""
     rules.check_manage(inventory, user)
     name = text.clean_line(name)[:120]
     if not name:

@@ -11,8 +11,6 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 class Fate(models.TextChoices):
-    """The outcome of a challenge, shown to its author."""
-
     WAITING = "waiting", _("not answered yet")
     KEPT = "kept", _("the figure is kept")
     CHANGED = "changed", _("the figure is changed")

@@ -100,7 +100,6 @@ class Service(models.Model):
 
     @property
     def must_be_private(self) -> bool:
-        """Whether the database constraint forbids making it public."""
         is_of_homes = self.kind in HOME_KINDS or (
             self.kind == Kind.OTHER and self.vulnerability in HOME_VULNERABILITIES
         )

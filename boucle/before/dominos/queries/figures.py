@@ -44,7 +44,6 @@ def serialize_figures(row: Service | Dependency) -> dict[str, str]:
 
 
 def format_figure(figure: str, value: str) -> str:
-    """An empty value is a doubt without a proposed figure."""
     if not value:
         return _("not that")
     if figure == Figure.PEOPLE:
@@ -60,7 +59,6 @@ def format_figure(figure: str, value: str) -> str:
 
 
 def list_figures(row: Service | Dependency, sources: Iterable[Provenance]) -> list[SourcedFigure]:
-    """Return every figure with its latest provenance."""
     last: dict[str, Provenance] = {}
     for provenance in sources:
         if provenance.figure not in last or provenance.pk > last[provenance.figure].pk:
@@ -71,7 +69,6 @@ def list_figures(row: Service | Dependency, sources: Iterable[Provenance]) -> li
 
 
 def parse_figure(figure: str, value: str) -> dict[str, int | float]:
-    """Convert a stored value to model fields."""
     if figure == Figure.AUTONOMY:
         low, likely, high = (int(part) for part in value.split("/"))
         return {"low": low, "likely": likely, "high": high}

@@ -14,7 +14,6 @@ MAX_SHOWN_AS_MINUTES = 120
 
 
 def format_number(number: float) -> str:
-    """`14 930`."""
     return number_format(round(number), 0, use_l10n=True, force_grouping=True)
 
 
@@ -23,7 +22,6 @@ def format_decimal(number: float, places: int = 2) -> str:
 
 
 def format_compact(number: float) -> str:
-    """`9`, `4,2`: one decimal, unless it is zero."""
     return format_decimal(number, 0 if round(number, 1) == round(number) else 1)
 
 
@@ -47,18 +45,15 @@ def format_clock(minute: int) -> str:
 
 
 def format_start(minute: int) -> str:
-    """Empty for a change that applies from the beginning."""
     return _("from %(hour)s") % {"hour": format_clock(minute)} if minute else ""
 
 
 def format_availability(measure: Measure) -> str:
-    """Return a measure's lead time and the hours from which it applies."""
     hours = dict.fromkeys(format_start(part.start) for part in measure.parts.all())
     return ", ".join(filter(None, (measure.delay, *hours)))
 
 
 def format_duration(minutes: float) -> str:
-    """`30 min`, `3 h`, `3 h 20`."""
     minutes = round(minutes)
     if minutes < HOUR:
         return f"{minutes}{NBSP}min"
@@ -67,7 +62,6 @@ def format_duration(minutes: float) -> str:
 
 
 def format_autonomy(low: int, likely: int, high: int) -> str:
-    """`no reserve`, `70 min (50–100)`, `8 h (5–12)`."""
     if not high:
         return _("no reserve")
     if low == likely == high:
@@ -84,14 +78,12 @@ def format_people(count: int) -> str:
 
 
 def join_names(names: list[str]) -> str:
-    """`A, B et C`."""
     if len(names) < 2:
         return "".join(names)
     return _("%(first)s and %(last)s") % {"first": ", ".join(names[:-1]), "last": names[-1]}
 
 
 def get_loss_label(kind: str) -> str:
-    """Return what people lose with this kind of service, or ""."""
     return {
         Kind.MAST: pgettext("lost", "the telephone"),
         Kind.EXCHANGE: pgettext("lost", "the telephone"),

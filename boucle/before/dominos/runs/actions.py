@@ -38,7 +38,6 @@ def start_computations() -> int:
 
 
 def queue_missing() -> None:
-    """Queue one computation per schedule of each published inventory, at its current revision."""
     schedules = Schedule.objects.filter(inventory__opened_at__isnull=False, cuts__isnull=False).distinct()
     for schedule in _list_missing(schedules):
         Computed.objects.get_or_create(

@@ -27,7 +27,6 @@ class Explanation:
 
 
 def _pick_lost_service(run: Run, affected_services: list[AffectedService], code: str) -> AffectedService | None:
-    """Return the requested service if it is lost indirectly, else the costliest, preferring longer chains."""
     lost = [affected for affected in affected_services if affected.wave > 0]
     named = next((affected for affected in lost if affected.service.code == code), None)
     return named or max(lost, key=lambda affected: (affected.wave > 1, affected.person_hours), default=None)
@@ -83,7 +82,6 @@ def _find_branch(run: Run, affected_services: list[AffectedService], main: list[
 
 
 def _map_link_dependencies(run: Run, pairs: list[StepPair]) -> LinkDependencies:
-    """Map each (cause, effect) pair of services to the dependency between them."""
     dependencies = {
         (run.town.rows[dependency.supplier_id], run.town.rows[dependency.service_id]): dependency
         for dependency in reversed(run.town.needs)
@@ -94,7 +92,6 @@ def _map_link_dependencies(run: Run, pairs: list[StepPair]) -> LinkDependencies:
 
 
 def _find_autonomy_sources(links: list[Dependency]) -> dict[int, Provenance]:
-    """Map each dependency id to its autonomy's latest provenance."""
     provenances = Provenance.objects.filter(
         dependency__in=[dependency.pk for dependency in links], figure="autonomy"
     ).order_by("id")

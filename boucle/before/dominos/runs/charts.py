@@ -30,7 +30,6 @@ class MeasureEffect:
 
 
 def _list_effects(run: Run, stored: Results) -> list[MeasureEffect]:
-    """Return each measure's saving, largest first; without stored results, computed now and without a band."""
     measures_by_id = {measure.pk: measure for measure in run.schedule.inventory.measures.prefetch_related("parts")}
     if stored.result:
         return [
@@ -168,14 +167,12 @@ def build_breakdown_chart(key: str, rows: Sequence[tuple[str, float]]) -> Figure
 
 
 def list_named_deadlocks(run: Run, stored: Results) -> list[tuple[list[str], int]]:
-    """Return (service names, number of services blocked) for each deadlock after this schedule."""
     names = {row.code: row.name for row in run.town.services}
     rows = stored.result["deadlocks"] if stored.result else []
     return [([names.get(code, code) for code in row["loop"]], row["held"]) for row in rows]
 
 
 def build_ranking_chart(run: Run, rows: Sequence[dict[str, Any]], *, is_pair: bool) -> Figure | None:
-    """Chart the costliest single or paired losses."""
     names = {row.code: row.name for row in run.town.services}
     cases = [(" + ".join(names.get(code, code) for code in row["services"]), row["cost"], row["more"]) for row in rows]
     if not cases:
@@ -208,7 +205,6 @@ def build_ranking_chart(run: Run, rows: Sequence[dict[str, Any]], *, is_pair: bo
 
 
 def build_tornado_chart(run: Run, rows: Sequence[dict[str, Any]]) -> Figure | None:
-    """Chart how far the total varies with each family's autonomy."""
     if not rows:
         return None
     ends = [value for row in rows for value in (row["least"], row["most"])] + [run.tally.total]

@@ -28,7 +28,6 @@ class Fairness:
 
 
 def measure_fairness(inventory: Inventory, schedule: Schedule, *, is_whole: bool) -> Fairness | None:
-    """None if no tranche serves anyone or nothing is cut."""
     town = inventory_queries.get_town(inventory, is_whole=is_whole)
     season = [item for item in inventory_queries.list_schedules(inventory) if item.season == schedule.season]
     hours = np.zeros(len(town.services))

@@ -34,7 +34,6 @@ class AffectedService:
 
 
 def list_affected(run: Run) -> list[AffectedService]:
-    """Return the services lost or on reserve: direct losses first, then by cost."""
     cost = np.bincount(
         run.losses.service, tally.compute_person_minutes(run.town.model, run.losses), len(run.town.services)
     )
@@ -55,7 +54,6 @@ def list_affected(run: Run) -> list[AffectedService]:
 
 
 def _affected_sort_key(affected: AffectedService) -> tuple[bool, bool, bool, float, int]:
-    """Direct losses, then indirect ones (vital, then costly first), then services that hold on a reserve."""
     return (
         affected.wave != 0,
         not affected.lost,
@@ -66,7 +64,6 @@ def _affected_sort_key(affected: AffectedService) -> tuple[bool, bool, bool, flo
 
 
 def _pick_chart_rows(affected_services: list[AffectedService]) -> list[AffectedService]:
-    """Take a few direct, indirect and holding services; indirect ones in order of loss."""
     direct = [affected for affected in affected_services if affected.wave == 0][:2]
     chained = [affected for affected in affected_services if affected.wave > 0][: MAX_CHART_ROWS - 3]
     holding = [affected for affected in affected_services if affected.wave < 0][
@@ -128,7 +125,6 @@ def _compute_ticks(start: int, end: int) -> list[tuple[float, str]]:
 
 
 def _format_timeline_headline(run: Run, affected_services: list[AffectedService]) -> str:
-    """State the cut's duration and when the last loss ends."""
     if not affected_services:
         return _("Nothing falls: this schedule cuts no service of the inventory.")
     minutes = max(high - low for low, high in _merge_cuts(run))
@@ -203,7 +199,6 @@ def _format_hours_lost(affected: AffectedService) -> str:
 
 
 def format_run_title(schedule: Schedule) -> str:
-    """For example "If tranche 4 is cut from 17:00 to 20:00"."""
     cuts = list(schedule.cuts.all())
     if not cuts:
         return schedule.name
@@ -229,7 +224,6 @@ def summarise_run(run: Run, affected_services: list[AffectedService]) -> str:
 
 
 def _summarise_losses(affected_services: list[AffectedService]) -> str:
-    """Name the two indirect losses that affect the most people."""
     people: dict[str, int] = {}
     for affected in affected_services:
         what = formatting.get_loss_label(affected.service.kind) if affected.wave > 0 else ""
@@ -286,7 +280,6 @@ def list_breaks(run: Run) -> list[tuple[str, str, str, str]]:
 
 
 def break_down_losses(run: Run) -> tuple[list[tuple[str, float]], list[tuple[str, float]]]:
-    """Return non-zero indirect person-hours by commune and by vulnerability, largest first."""
     town, cost = run.town, tally.compute_person_minutes(run.town.model, run.losses) * (run.losses.wave > 0)
     by_service = np.bincount(run.losses.service, cost, len(town.services)) / tally.HOUR
     places: dict[str, float] = {}
@@ -305,7 +298,6 @@ def _sort_amounts(amounts: dict[str, float]) -> list[tuple[str, float]]:
 
 
 def list_explainable(run: Run, affected_services: list[AffectedService]) -> list[tuple[str, str]]:
-    """Return (code, name) of the services lost indirectly."""
     return [(affected.service.code, affected.service.name) for affected in affected_services if affected.wave > 0][
         :MAX_TABLE_ROWS
     ]

@@ -126,7 +126,6 @@ def _compute_measure_band(
 
 
 def _list_saved_services(schedule_run: Run, measure: measures.Measure) -> list[str]:
-    """Return the codes of the vital services that the measure saves."""
     model, outages, later = measures.apply_measure(schedule_run.town.model, schedule_run.outages, measure)
     left = set(run.run(model, outages, schedule_run.horizon, later=later).service.tolist())
     lost = sorted(set(schedule_run.losses.service.tolist()) - left)

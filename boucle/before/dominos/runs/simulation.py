@@ -58,7 +58,6 @@ def run_schedule(schedule: Schedule, *, is_whole: bool) -> Run:
 
 
 def list_outages(town: Town, cuts: Sequence[Cut]) -> Outages:
-    """Expand cuts into one outage per service, ignoring services that are not in this town."""
     members: dict[str, list[int]] = {}
     for row, service in enumerate(town.services):
         if service.tranche:
@@ -94,7 +93,6 @@ def flag_on_reserve(schedule_run: Run, minute: int) -> Flags:
 
 
 def flag_affected(schedule_run: Run) -> Flags:
-    """Flag the services that are ever lost or on reserve."""
     graph = schedule_run.town.model
     affected = np.zeros(len(graph), bool)
     affected[schedule_run.losses.service] = True

@@ -60,7 +60,6 @@ def build_snapshot(run: Run, minute: int) -> Snapshot:
 
 
 def _sort_by_people(run: Run, rows: Sequence[int]) -> list[int]:
-    """Vital services first, then by people served."""
     services = run.town.services
     return sorted((int(row) for row in rows), key=lambda row: (not services[row].is_vital, -services[row].people, row))
 
@@ -92,7 +91,6 @@ def _truncate_names(names: list[str]) -> str:
 
 
 def _format_reserve_names(run: Run, rows: Sequence[int], minute: int) -> str:
-    """Add the time left for those that will be lost."""
     return _truncate_names(
         [_format_time_left(run.town.services[row], _find_time_left(run, row, minute)) for row in rows]
     )
@@ -113,7 +111,6 @@ def _find_time_left(run: Run, row: int, minute: int) -> int | None:
 
 
 def _find_next_break(run: Run, minute: int) -> tuple[str, str]:
-    """Return the time of the next loss and the names of the services lost then."""
     later = run.losses.start[run.losses.start > minute]
     if not len(later):
         return "", ""
@@ -155,7 +152,6 @@ class SnapshotMap:
 
 
 def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
-    """None if no service is located."""
     services = run.town.services
     placed = [row for row, service in enumerate(services) if service.lat is not None and service.lon is not None]
     if not placed:
@@ -201,7 +197,6 @@ def _project_services(view: outlines.Viewport, run: Run, rows: Sequence[int]) ->
 
 
 def _spread_marks(marks: list[MapMark]) -> list[MapMark]:
-    """Shift overlapping marks apart."""
     map_marks: list[MapMark] = []
     for map_mark in marks:
         x, y = (
@@ -225,7 +220,6 @@ def _list_communes(territory: Territory) -> list[Territory]:
 
 
 def _place_commune_labels(view: outlines.Viewport, communes: Sequence[Territory]) -> list[tuple[str, float, float]]:
-    """Label the communes whose centre is in view, skipping overlaps."""
     names: list[tuple[str, float, float]] = []
     for territory in communes:
         if territory.lat is None or territory.lon is None:

@@ -18,8 +18,6 @@ TEMPLATE = "dominos/run.html"
 
 @dataclass(frozen=True)
 class Slider:
-    """The selectable range of minutes and the selected one."""
-
     first: int
     last: int
     minute: int
@@ -46,7 +44,6 @@ def run_detail(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -
 
 
 def build_slider(run: Run, requested: str) -> Slider:
-    """Clamp the requested minute to the chart; default to the middle of the first cut."""
     first, last = simulation.find_window(run)
     default = run.cuts[0].start + (run.cuts[0].end - run.cuts[0].start) // 2 if run.cuts else first
     minute = min(max(parse_int(requested, default, max_digits=6), first), last)

@@ -47,7 +47,6 @@ def detach_run(*, attachment: Attachment, user: User) -> None:
 
 @transaction.atomic
 def copy_measure_to_plan(*, section: Section, measure: Measure, user: User, role: str) -> PlanMeasure:
-    """Returns the section's existing measure of that title, if any."""
     rules.check_write(section, user)
     existing = section.measures.filter(title=measure.name[:160]).first()
     if existing is not None:

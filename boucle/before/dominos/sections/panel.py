@@ -13,8 +13,6 @@ TEMPLATE = "dominos/panel.html"
 
 @dataclass(frozen=True)
 class SecondaryRisk:
-    """A vital service that the cut brings down."""
-
     name: str
     kind: str
     when: str

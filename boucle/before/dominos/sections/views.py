@@ -71,7 +71,6 @@ def _load_schedule(request: HttpRequest, slug: str, schedule: str) -> tuple[Inve
 
 
 def _list_writable_sections(inventory: Inventory, user: User) -> list[Section]:
-    """Return the sections that the user may edit, in plans of this territory, its ancestors or descendants."""
     places = {inventory.territory_id, *territories_queries.list_descendant_ids(inventory.territory)}
     places |= set(territories_queries.list_ancestor_ids(inventory.territory_id))
     sections = Section.objects.filter(plan__territory__in=places, contribution__state__in=ACTIVE_STATES)
@@ -147,12 +146,10 @@ def _list_risk_notes(attachment: Attachment, run: AttachedRun) -> list[tuple[Any
 
 
 def _list_readable_sections(plan: Plan) -> list[tuple[Section, str]]:
-    """Return the public sections with their numbers, in plan order."""
     return [(node.section, node.label) for node in tree.build_tree(plan, is_staff=False).nodes]
 
 
 def _find_notes(keys: dict[object, str]) -> dict[str, list[Note]]:
-    """Group the notes with these form keys by risk; one query."""
     notes = Note.objects.filter(contribution__form_key__in=list(keys))
     found: dict[str, list[Note]] = {}
     for note in notes.select_related("contribution", "section__contribution").order_by("contribution"):

@@ -33,8 +33,6 @@ class BoardRow:
 
 @dataclass(frozen=True)
 class Lane:
-    """A role's tasks: late ones first, then by due time; finished ones last."""
-
     role: str
     lines: list[BoardRow]
     tally: engine.TaskCounts
@@ -96,7 +94,6 @@ def list_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
 
 
 def list_played(activation: Activation, role: str = "") -> list[Played]:
-    """Return the injects played so far; for a role, those addressed to it or to everybody."""
     played_injects = Played.objects.filter(activation=activation).select_related("inject")
     if role:
         played_injects = played_injects.filter(Q(inject__role="") | Q(inject__role__iexact=role))
@@ -105,8 +102,6 @@ def list_played(activation: Activation, role: str = "") -> list[Played]:
 
 @dataclass(frozen=True)
 class InjectCue:
-    """An inject's scheduled time and status, for the exercise controller."""
-
     inject: Inject
     expected_at: datetime
     played: Played | None
@@ -114,7 +109,6 @@ class InjectCue:
 
 
 def list_cues(activation: Activation, now: datetime) -> list[InjectCue]:
-    """Return playable and played injects in order; two queries."""
     played = {
         played_inject.inject_id: played_inject for played_inject in activation.played.select_related("inject", "by")
     }
@@ -151,7 +145,6 @@ def compute_stats(activation: Activation) -> ActivationStats:
 
 
 def list_facts(situation: Situation) -> list[Fact]:
-    """Registered with the lifecycle; empty if no plan was activated."""
     activation = Activation.objects.filter(situation=situation).select_related("situation").first()
     if activation is None:
         return []

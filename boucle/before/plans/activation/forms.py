@@ -72,7 +72,6 @@ class ActivateForm(forms.Form):
         return self.cleaned_data["form_key"] or uuid4()
 
     def nature_options(self) -> list[tuple[Any, Any]]:
-        """Return (radio button, help text) pairs."""
         return [(button, NATURE_HELP_TEXTS[Nature(str(button.data["value"]))]) for button in self["nature"]]
 
 
@@ -84,8 +83,6 @@ class TaskIdsField(forms.MultipleChoiceField):
 
 
 class EndActivationForm(forms.Form):
-    """Choose which open tasks to drop; the others stay open."""
-
     dropped = TaskIdsField(label=gettext_lazy("Drop"), required=False, widget=forms.CheckboxSelectMultiple)
     reason = forms.CharField(
         label=gettext_lazy("Why they are dropped"),
@@ -206,12 +203,10 @@ class ScenarioForm(forms.Form):
         self.fields["name"].error_messages["required"] = _("Give the scenario a name: what happens, and where.")
 
     def chosen(self) -> set[str]:
-        """Return the selected measure ids as strings."""
         value = self["measures"].value() or []
         return {str(getattr(each, "pk", each)) for each in value}
 
     def sections(self) -> list[tuple[Section, list[tuple[Measure, bool]]]]:
-        """Return (measure, is selected) pairs grouped by section."""
         selected = self.chosen()
         return [
             (section, [(measure, str(measure.pk) in selected) for measure in rows]) for section, rows in self.offered

@@ -33,8 +33,6 @@ ACTIVE_MEASURES = Q(is_retired=False) & ~Q(section__contribution__state__in=INAC
 
 @dataclass(frozen=True)
 class ScenarioHistory:
-    """What earlier activations of a scenario left behind."""
-
     last: Activation | None
     changes: list["ChangedSection"]  # since the last activation
     tasks: list[Task]  # still open
@@ -55,7 +53,6 @@ class ChangedSection:
 
 
 def get_scenario_history(scenario: Scenario, activation: Activation | None = None) -> ScenarioHistory:
-    """Summarise all the scenario's activations, or only those before `activation`."""
     used = find_last_activation(scenario, activation)
     return ScenarioHistory(
         last=used,
@@ -67,7 +64,6 @@ def get_scenario_history(scenario: Scenario, activation: Activation | None = Non
 
 
 def list_scenarios(plan: Plan) -> list[Scenario]:
-    """Return scenarios annotated with their measure count and last activation time, in one query."""
     measure_count = Count("measures", filter=Q(measures__is_retired=False), distinct=True)
     scenarios = Scenario.objects.filter(plan=plan).select_related("template")
     annotated = scenarios.annotate(measures_count=measure_count, last_used_at=Max("activations__started_at"))
@@ -84,13 +80,11 @@ def find_activation_by_key(key: UUID | None) -> Activation | None:
 
 
 def list_active_measures(scenario: Scenario) -> QuerySet[Measure]:
-    """Return the measures that an activation turns into tasks, in section order."""
     measures = scenario.measures.filter(ACTIVE_MEASURES).select_related("section__contribution")
     return measures.order_by("section__position", "section", "position", "id")
 
 
 def list_measure_choices(plan: Plan) -> list[tuple[Section, list[Measure]]]:
-    """Return the plan's active measures grouped by section, in one query."""
     measures = Measure.objects.filter(ACTIVE_MEASURES, section__plan=plan).select_related("section__contribution")
     groups: dict[int, tuple[Section, list[Measure]]] = {}
     for measure in measures.order_by("section__position", "section", "position", "id"):
@@ -99,7 +93,6 @@ def list_measure_choices(plan: Plan) -> list[tuple[Section, list[Measure]]]:
 
 
 def list_injects(scenario: Scenario) -> QuerySet[Inject]:
-    """Return the injects that are not retired, in order."""
     return scenario.injects.filter(is_retired=False).order_by("minutes", "id")
 
 
@@ -109,7 +102,6 @@ def list_activations(plan: Plan) -> QuerySet[Activation]:
 
 
 def get_section_revisions(plan: Plan) -> dict[str, int]:
-    """Map each active section's reference to its current revision number."""
     sections = plan.sections.exclude(contribution__state__in=INACTIVE_STATES).order_by("position", "contribution")
     return dict(sections.values_list("contribution__reference", "contribution__number"))
 
@@ -137,7 +129,6 @@ def list_changed_sections(
 
 
 def list_leftover_tasks(scenario: Scenario, before: Activation | None = None) -> list[Task]:
-    """Return the tasks of earlier activations that are still open."""
     used = Activation.objects.filter(scenario=scenario)
     if before is not None:
         used = used.filter(pk__lt=before.pk)
@@ -145,14 +136,12 @@ def list_leftover_tasks(scenario: Scenario, before: Activation | None = None) ->
 
 
 def _list_lessons(scenario: Scenario) -> list[PastLesson]:
-    """Return the lessons about the plan's sections or the scenario's activations, open ones first."""
     sections = Section.objects.filter(plan=scenario.plan_id).values_list("pk", flat=True)
     used = Activation.objects.filter(scenario=scenario).values_list("situation", flat=True)
     return registry.list_past_lessons(registry.LessonQuery(sections, used))
 
 
 def list_recent_debriefs(scenario: Scenario, before: Activation | None = None) -> list[Debrief]:
-    """Return the latest debriefs that recommend next steps, newest first."""
     debriefs = Debrief.objects.filter(activation__scenario=scenario).exclude(next="")
     if before is not None:
         debriefs = debriefs.filter(activation__lt=before.pk)
@@ -197,20 +186,17 @@ def list_offered_lessons(plan: Plan, among: Collection[int] | None = None) -> li
 
 
 def build_unique_title(plan: Plan, title: str) -> str:
-    """Append a number to the title if a scenario of the plan already uses it."""
     taken = set(Scenario.objects.filter(plan=plan, name__startswith=title).values_list("name", flat=True))
     numbered = (f"{title} ({number})" for number in range(2, len(taken) + 3))
     return title if title not in taken else next(name for name in numbered if name not in taken)
 
 
 def suggest_date() -> date:
-    """Return the first Thursday that leaves time to prepare."""
     day = clock.today() + DEFAULT_LEAD_TIME
     return day + timedelta(days=(THURSDAY - day.isoweekday()) % 7)
 
 
 def list_managed_plans(place: Territory, user: accounts_queries.AnyUser) -> Sequence[Plan]:
-    """Return the plans that the user manages in a territory, its ancestors and its descendants."""
     inside, around = territories_queries.list_descendant_ids(place), territories_queries.list_ancestor_ids(place.pk)
     plans = Plan.objects.filter(Q(territory__in=inside) | Q(territory__in=around))
     managed = plans.filter(territory__in=accounts_queries.list_coordinated_territories(user)).select_related(
@@ -220,7 +206,6 @@ def list_managed_plans(place: Territory, user: accounts_queries.AnyUser) -> Sequ
 
 
 def get_exercise_url(exercise: Exercise) -> str:
-    """Return the staff URL of an exercise."""
     if exercise.scenario_id is None:
         return reverse("plans:scenarios", args=[exercise.plan.slug])
     return reverse("plans:scenario", args=[exercise.plan.slug, exercise.scenario_id])

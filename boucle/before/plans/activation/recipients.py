@@ -31,7 +31,6 @@ class ListedPerson:
         return self.contact.email.casefold() if self.contact else ""
 
     def is_responsible_for(self, measure: Measure) -> bool:
-        """Match by role name or by discipline."""
         return fold(measure.role) in self.names or measure.discipline in self.disciplines
 
 
@@ -66,7 +65,6 @@ def list_people(plan: Plan) -> list[ListedPerson]:
 
 
 def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
-    """Return the contacts who fill a role in a territory's plans."""
     people = (person for plan in Plan.objects.filter(territory=territory) for person in list_people(plan))
     return [person.contact for person in people if person.contact and person.email and fold(role) in person.names]
 

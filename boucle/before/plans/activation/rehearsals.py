@@ -14,8 +14,6 @@ from boucle.foundation.accounts import queries as accounts_queries
 
 @dataclass(frozen=True)
 class Rehearsal:
-    """An exercise that tests a lesson."""
-
     title: str
     on: date
     url: str  # empty except for its organisers

@@ -11,7 +11,6 @@ from boucle.foundation.tasks.models import Task
 
 
 def _can_follow(activation: Activation, user: accounts_queries.AnyUser) -> bool:
-    """True for the plan's crisis staff and for owners of one of the activation's tasks."""
     if rules.is_staff(activation.scenario.plan, user):
         return True
     return user.is_authenticated and Task.objects.filter(situation=activation.situation_id, owner=user.pk).exists()
@@ -23,7 +22,6 @@ def check_follow(activation: Activation, user: accounts_queries.AnyUser) -> None
 
 
 def can_run(activation: Activation, user: accounts_queries.AnyUser) -> bool:
-    """True for plan managers, who play injects, end the activation and write its debrief."""
     return rules.can_manage(activation.scenario.plan, user)
 
 
@@ -53,7 +51,6 @@ def check_ended(activation: Activation) -> None:
 
 
 def _can_read_debrief(activation: Activation, user: accounts_queries.AnyUser) -> bool:
-    """True for followers of the activation, and for everyone once the debrief is public."""
     debrief = getattr(activation, "debrief", None)
     return (debrief is not None and debrief.is_open) or _can_follow(activation, user)
 

@@ -15,7 +15,6 @@ def get_axis_labels() -> tuple[str, str, str, str]:
 
 
 def build_placement_chart(placed_subjects: Sequence[placements.PlacedSubject]) -> Figure | None:
-    """Return None until at least one subject has enough placements."""
     shown = [placed_subject for placed_subject in placed_subjects if placed_subject.summary is not None]
     if not shown:
         return None
@@ -48,7 +47,6 @@ def build_placement_chart(placed_subjects: Sequence[placements.PlacedSubject]) -
 
 
 def _format_headline(placed_subjects: Sequence[placements.PlacedSubject]) -> str:
-    """Describe where people place the current plan, if enough of them did."""
     today = next(
         (
             placed_subject.summary

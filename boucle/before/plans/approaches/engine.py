@@ -16,8 +16,6 @@ TOP_LABEL_Y, AXIS_LABEL_OFFSET, BOTTOM_LABEL_OFFSET = 12, 6, 8
 
 @dataclass(frozen=True)
 class Spread:
-    """The median and the lower and upper quartiles on one axis."""
-
     median: float
     low: float
     high: float

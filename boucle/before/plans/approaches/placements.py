@@ -48,7 +48,6 @@ def _parse_approach(data: dict[str, Any], language: str) -> Approach:
 
 
 def list_approaches() -> tuple[Approach, ...]:
-    """Return the approaches in the reader's language, defaulting to French."""
     return _load_approaches("en" if (get_language() or "fr").startswith("en") else "fr")
 
 
@@ -57,7 +56,6 @@ def find_approach(code: str) -> Approach | None:
 
 
 def list_subjects() -> list[tuple[str, str]]:
-    """Return (code, name) for everything that people place: each approach, and the current plan."""
     return [
         *((approach.code, approach.name) for approach in list_approaches()),
         (CURRENT_PLAN_CODE, _("This plan, as it is made today")),

@@ -43,8 +43,6 @@ ROW_LABELS = {
 
 @dataclass(frozen=True)
 class PlacementRow:
-    """The fields for one subject: an "I place it" checkbox and two sliders."""
-
     code: str
     name: str
     box: forms.BoundField
@@ -121,7 +119,6 @@ def approach_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_participant_token(request: HttpRequest) -> str:
-    """Return the browser's token, or "" if its cookie is missing or forged."""
     signed_cookie = request.get_signed_cookie(COOKIE_NAME, default="", salt="boucle.plans.way", max_age=COOKIE_MAX_AGE)
     return str(signed_cookie)
 

@@ -21,7 +21,6 @@ class StaleEntryError(NotAllowedError):
 
 
 def can_read_section(section: Section, user: accounts_queries.AnyUser) -> bool:
-    """True for published sections of a public plan; the plan's staff can also read drafts."""
     return _is_public(section) or rules.is_staff(section.plan, user)
 
 
@@ -30,7 +29,6 @@ def _is_public(section: Section) -> bool:
 
 
 def can_export(plan: Plan, user: accounts_queries.AnyUser) -> bool:
-    """True for crisis staff who also hold the export right."""
     exporting = (accounts_rules.can(user, Right.EXPORT, territory_id=place, theme_id=None) for place in plan.place_ids)
     return rules.is_staff(plan, user) and any(exporting)
 

@@ -57,7 +57,6 @@ def _is_sensitive(entry: Entry) -> bool:
 
 
 def _snapshot_entry(entry: Entry) -> dict[str, str]:
-    """Return the entry's editable fields as text, without its contact."""
     names = (*types.get_entry_type(entry).fields, *EXTRA_LOGGED_FIELDS)
     return {name: queries.format_value(entry, name)[:MAX_LOGGED_VALUE_LENGTH] for name in names}
 
@@ -83,7 +82,6 @@ def _renumber_ranks(entry: Entry) -> None:
 
 
 def _swap_with_neighbour(entry: Entry, *, is_up: bool) -> bool:
-    """Swap with the adjacent entry in the same ordering; return False if there is none."""
     name = "rank" if isinstance(entry, Person) and entry.rank is not None else "position"
     ordered: list[Entry] = list(
         _list_section_people(entry).filter(rank__isnull=entry.rank is None)
@@ -117,8 +115,6 @@ def _renumber_entries(ordered: Sequence[Entry], name: str) -> None:
 
 @dataclass(frozen=True)
 class EntryDraft:
-    """An unsaved entry parsed from an imported file."""
-
     fields: Mapping[str, Any]
     contact: ContactDetails | None = None
 
@@ -252,7 +248,6 @@ def remove_entry(*, entry: Entry, user: User, seen: int | None = None) -> None:
 
 @transaction.atomic
 def move_entry(*, entry: Entry, user: User, is_up: bool) -> bool:
-    """Move an entry one place up or down; return whether it moved."""
     check_can_edit(entry.section, user)
     _lock_section(entry.section)
     entry = _reload_entry(entry)
@@ -276,7 +271,6 @@ def _lock_section(section: Section) -> None:
 
 
 def _reload_entry(entry: Entry) -> Entry:
-    """Refetch an entry; raises if it was deleted."""
     reloaded = type(entry)._default_manager.select_related("section__plan").filter(pk=entry.pk).first()
     if reloaded is None:
         raise NotAllowedError(_("Somebody removed this line meanwhile: add it again if it is still true."))
@@ -284,7 +278,6 @@ def _reload_entry(entry: Entry) -> Entry:
 
 
 def _save_entry(entry: Entry) -> None:
-    """Save an entry, turning a constraint violation into a user-facing error."""
     try:
         entry.validate_constraints()
     except ValidationError as error:
@@ -293,7 +286,6 @@ def _save_entry(entry: Entry) -> None:
 
 
 def _update_contact(entry: Entry, details: ContactDetails) -> bool:
-    """Create, update or delete the entry's contact; return whether it changed."""
     contact: Contact | None = entry.contact  # type: ignore[attr-defined]  # the caller checked has_contact
     if contact is not None and not details:
         entry.contact = None  # type: ignore[attr-defined]  # as above
@@ -321,7 +313,6 @@ def _save_directory_contact(details: ContactDetails, contact: Contact | None) ->
 
 @transaction.atomic
 def verify_entry(*, entry: Entry, user: User) -> None:
-    """Mark an entry as verified today. Idempotent within a day."""
     check_can_edit(entry.section, user)
     _lock_section(entry.section)
     _mark_verified([_reload_entry(entry)], user)
@@ -330,7 +321,6 @@ def verify_entry(*, entry: Entry, user: User) -> None:
 
 @transaction.atomic
 def verify_entries(*, section: Section, user: User) -> int:
-    """Mark all entries of a section as verified today; return how many were not already."""
     check_can_edit(section, user)
     _lock_section(section)
     type_ = types.BY_CONTENT.get(section.content)

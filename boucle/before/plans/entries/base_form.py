@@ -100,14 +100,12 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         return data
 
     def own(self) -> list[forms.BoundField]:
-        """Return the entry's own bound fields, in the order of its type."""
         return [self[name] for name in self.type.labels] + ([self["point"]] if "point" in self.fields else [])
 
     def contact_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in CONTACT_FIELDS if name in self.fields]
 
     def get_entry_values(self) -> dict[str, Any]:
-        """Return the cleaned values to save on the entry."""
         data = self.cleaned_data
         names = [*self.type.labels, *(["is_open"] if "is_open" in self.fields else [])]
         fields = {name: _clean_value(data[name]) for name in names}
@@ -116,7 +114,6 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         return fields
 
     def get_contact_details(self) -> ContactDetails | None:
-        """Return None if this entry type has no contact."""
         if not self.type.has_contact:
             return None
         name, phone, email = (text.clean_line(self.cleaned_data[field]) for field in CONTACT_FIELDS)
@@ -161,6 +158,5 @@ def build_entry_form(section: Section, *args: Any, **options: Any) -> EntryForm:
 
 
 def list_model_fields(content: str) -> tuple[str, ...]:
-    """Return the model fields that a content type's form edits, besides the point and contact."""
     type_ = types.BY_CONTENT[content]
     return (*type_.labels, *(() if type_.is_never_public else ("is_open",)))

@@ -79,7 +79,6 @@ def guess_fields(columns: Sequence[str], content: str) -> dict[str, str]:
 
 
 def list_headers(content: str) -> list[str]:
-    """Return all folded header aliases for a content type."""
     return [normalize_header(header) for headers in HEADERS[content].values() for header in headers.split("|")]
 
 

@@ -52,7 +52,6 @@ class PersonForm(EntryForm):
         return rank
 
     def clean_stands_in_for(self) -> Person | None:
-        """Reject a cycle of deputies."""
         chosen: Person | None = self.cleaned_data["stands_in_for"]
         current = chosen
         seen: set[Any] = set()
@@ -227,7 +226,6 @@ class MessageForm(EntryForm):
         return [self[name] for name in MESSAGE_PARTS]
 
     def compose_text(self) -> str:
-        """Join the five submitted parts into a message."""
         return sms.compose_message([text.clean_line(str(self.data.get(name, ""))) for name in MESSAGE_PARTS])
 
     def clean_text(self) -> str:

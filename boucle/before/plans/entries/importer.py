@@ -29,8 +29,6 @@ CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
 
 @dataclass(frozen=True)
 class ImportedRow:
-    """The outcome of one row of the file."""
-
     line: int
     title: str
     outcome: Outcome
@@ -88,7 +86,6 @@ def import_entries(
 
 
 def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
-    """Return the rows, the column names and the parser's notes."""
     try:
         table = files.read_table(file, known=engine.list_headers(content))
         rows = list(table.rows)
@@ -115,8 +112,6 @@ def _list_samples(rows: Iterable[files.Row], header: Iterable[str]) -> dict[str,
 
 
 class RowImporter:
-    """Validate and deduplicate the rows of one file; existing entries are loaded once."""
-
     def __init__(
         self, section: Section, type_: EntryType, columns: Mapping[str, str], rows: Sequence[files.Row], variety: str
     ) -> None:
@@ -140,7 +135,6 @@ class RowImporter:
         )
 
     def process_row(self, row: files.Row, report: ImportReport) -> actions.EntryDraft | None:
-        """Add the row's outcome to the report and return its draft, or None if it is not imported."""
         if row.problem:
             report.rows.append(
                 ImportedRow(row.line, "", Outcome.SKIPPED, opendata_rows.format_parse_error(row.problem))
@@ -180,7 +174,6 @@ def _has_choices(form_field: Any) -> bool:
 
 
 def _get_choice_labels(form_field: Any) -> dict[str, list[str]]:
-    """Map each choice value to its labels in both languages."""
     choices: dict[str, list[str]] = {}
     for language in CHOICE_LANGUAGES:
         with override(language):

@@ -16,8 +16,6 @@ IS_PUBLIC = Q(is_open=True, section__contribution__state=State.PUBLISHED, sectio
 
 @dataclass(frozen=True)
 class PresetMessage:
-    """A public message written before the crisis."""
-
     title: str
     text: str
     language: str

@@ -46,7 +46,6 @@ class EntryRow:
 
     @property
     def size(self) -> sms.MessageSize | None:
-        """The SMS size of a message entry."""
         return sms.measure_message(self.entry.text) if isinstance(self.entry, Message) else None
 
 
@@ -61,8 +60,6 @@ class EntryGroup:
 
 @dataclass(frozen=True)
 class CallChainLink:
-    """One rank in the call order, with the deputies to try in turn."""
-
     row: EntryRow
     deputies: list[EntryRow]
 
@@ -79,12 +76,10 @@ class EntryList:
 
     @property
     def headers(self) -> list[tuple[Any, bool]]:
-        """(label, is numeric) for each column."""
         return [(self.type.labels[name], _is_number_field(self.type, name)) for name in self.type.columns]
 
 
 def list_entries(section: Section, *, is_staff: bool) -> EntryList | None:
-    """Return a section's entries in order, in one query, or None for a text-only section."""
     type_ = types.BY_CONTENT.get(section.content)
     if type_ is None:
         return None
@@ -152,7 +147,6 @@ def _sum_column(rows: Iterable[EntryRow], name: str) -> int:
 
 
 def _group_rows(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[EntryGroup]:
-    """Group rows by the type's grouping field, in the order of its choices."""
     for value, label in type_.model._meta.get_field(type_.groups).flatchoices:  # type: ignore[union-attr]  # a plain field
         members = [row for row in rows if getattr(row.entry, type_.groups) == value]
         if members:
@@ -169,7 +163,6 @@ def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, int]]:
 
 
 def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
-    """Return a directory's call chain with deputies, and the people outside it."""
     people = [row for row in rows if isinstance(row.entry, Person)]
     deputies_by_id: dict[int, list[EntryRow]] = {}
     for row in people:
@@ -184,7 +177,6 @@ def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
 
 
 def _list_deputies(row: EntryRow, deputies_by_id: dict[int, list[EntryRow]], seen: set[int]) -> Iterator[EntryRow]:
-    """Yield a person's deputies recursively, stopping at cycles."""
     for deputy in deputies_by_id.get(row.entry.pk, []):
         if deputy.entry.pk not in seen:
             seen.add(deputy.entry.pk)
@@ -205,7 +197,6 @@ def find_plan(slug: str) -> Plan | None:
 
 
 def list_public_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
-    """Return the public entries of the published sections of a public plan."""
     return _filter_published(_filter_public(list_all_entries(model, plan))).exclude(section__plan__opened_at=None)
 
 
@@ -235,8 +226,6 @@ def list_means(plan: Plan) -> QuerySet[Means]:
 
 @dataclass(frozen=True)
 class Lender:
-    """A plan and the means it pools."""
-
     plan: Plan
     means: list[Means]
 
@@ -259,7 +248,6 @@ def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
 
 
 def _list_neighbours(plan: Plan) -> list[Plan]:
-    """Return the plans that share a territory or a basin with this one."""
     basins = Territory.objects.filter(level=Level.BASIN, inward__inside__in=plan.place_ids)
     same_basin = Within.objects.filter(outside__in=basins.order_by().values("pk")).values("inside")
     near = Q(territory__in=plan.place_ids) | Q(shared_with__in=plan.place_ids) | Q(territory__in=same_basin)
@@ -280,7 +268,6 @@ def find_verification_date(plan: Plan) -> date | None:
 
 
 def find_unrecorded_verification(plan: Plan) -> date | None:
-    """Return the date to record as "contacts verified", or None if there is no new one."""
     day = find_verification_date(plan)
     if day is None or plan.milestones.filter(type=MilestoneType.CONTACTS, on__gte=day - VERIFICATION_WINDOW).exists():
         return None

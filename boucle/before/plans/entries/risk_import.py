@@ -84,7 +84,6 @@ class FrenchRiskParser:
 
 
 def _map_gaspar_columns(header: Sequence[str]) -> dict[str, str]:
-    """Map our field names to the file's column names."""
     folded = {normalize_header(column): column for column in reversed(header)}
     candidates = {name: [folded[each] for each in known if each in folded] for name, known in GASPAR_HEADERS.items()}
     return {name: matches[0] for name, matches in candidates.items() if matches}
@@ -118,7 +117,6 @@ PARSERS: Mapping[str, NationalRiskParser] = {each.country: each for each in (Fre
 
 
 def get_risk_section(plan: Plan) -> Section:
-    """Return the plan's first risks section; raises if there is none."""
     sections = plan.sections.filter(content=Content.RISKS).select_related("contribution", "plan__territory")
     section = sections.order_by("parent", "position", "pk").first()
     if section is None:
@@ -174,8 +172,6 @@ def drop_other_communes(text: str, report: ImportReport) -> str:
 
 
 class RiskImporter:
-    """Classify the rows of one file against communes and existing risks, which are loaded once."""
-
     def __init__(self, section: Section, rows: Iterable[RiskRow]) -> None:
         codes = {row.commune for row in rows}
         self.section = section
@@ -204,7 +200,6 @@ class RiskImporter:
         return ImportedRow(row.line, title, Outcome.IMPORTED)
 
     def get_rejection_reason(self, row: RiskRow) -> str:
-        """Return why the row is rejected, or ""."""
         if row.problem in ("quote", "cells", "empty"):
             return opendata_rows.format_parse_error(row.problem)
         if row.problem == "commune":

@@ -49,7 +49,6 @@ class RowParser:
         self.variety = variety or self.guess_default_type(rows)
 
     def guess_default_type(self, rows: Sequence[files.Row]) -> str:
-        """Return the most common type guessed from the rows' names, or ""."""
         column = next((column for column, name in self.columns.items() if name == "name"), "")
         guessed = Counter(kinds.guess_kind(row.cells.get(column, ""), self.names) for row in rows)
         del guessed[""]
@@ -83,7 +82,6 @@ class RowParser:
         return cell
 
     def fill_type(self, parsed: ParsedRow) -> None:
-        """Take the type from its cell, else from the row's name, else from the default."""
         text = parsed.data.get("variety", "")
         found = engine.find_choice(text, self.choices["variety"]) or kinds.guess_kind(text, self.names)
         if not found:
@@ -97,14 +95,12 @@ class RowParser:
 def _format_parsed_number(
     cell: str, reading: ParsedCell[float], notes: list[str], formatter: Callable[[float], str]
 ) -> str:
-    """Format a parsed number; unparseable text is returned as is, for the form to reject."""
     if reading.note:
         notes.append(files_queries.format_cell_note(reading))
     return cell if reading.is_unclear else "" if reading.value is None else formatter(reading.value)
 
 
 def _normalize_contact(data: dict[str, Any]) -> None:
-    """Merge first and last names, and move a phone number found in the name to the phone field."""
     first = data.pop("contact_first_name", "")
     name = " ".join(part for part in (first, data.get("contact_name", "")) if part)
     if name and not data.get("contact_phone") and scalars.PHONE_NUMBER.fullmatch(name):

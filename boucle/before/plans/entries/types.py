@@ -33,7 +33,6 @@ class EntryType:
 
     @property
     def fields(self) -> tuple[str, ...]:
-        """The editable model fields."""
         return tuple(self.labels) + (POINT_FIELDS if has_point(self.model) else ())
 
 

@@ -33,7 +33,6 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
 
 
 def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
-    """Format as `32 of 42 points are covered, 4 are missing, 2 are late`, omitting zeros."""
     covered, total = counts[Verdict.COVERED], sum(counts.values())
     message = ngettext("%(n)s of %(all)s points is covered", "%(n)s of %(all)s points are covered", covered)
     return ", ".join([message % {"n": covered, "all": total}, *_format_gaps(counts)])
@@ -60,12 +59,10 @@ def _format_chart_description(counts: Mapping[Verdict, int]) -> str:
 
 
 def format_chapter_label(chapter: EvaluatedChapter) -> str:
-    """Format as `5 of 7, 1 is missing, 1 is late`."""
     return ", ".join([_format_covered_share(chapter), *_format_gaps(_count_verdicts(chapter))])
 
 
 def _format_short_chapter_label(chapter: EvaluatedChapter) -> str:
-    """Format as `5 of 7, 1 is missing`, which fits next to the chapter's name on a phone."""
     return ", ".join([_format_covered_share(chapter), *_format_gaps({**_count_verdicts(chapter), Verdict.LATE: 0})])
 
 

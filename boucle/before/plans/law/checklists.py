@@ -48,7 +48,6 @@ def find_newer_version(regime: LegalRegime, since: date) -> Version | None:
 
 
 def get_checklist_error(code: str, since: date) -> str:
-    """Return a message explaining why the checklist does not exist, or "" if it does."""
     regime = _find_regime(code)
     if regime is None:
         codes = ", ".join(each.upper() for each in load_regimes())

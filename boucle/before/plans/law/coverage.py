@@ -89,7 +89,6 @@ class ChecklistCoverage:
 
 
 def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
-    """Return the coverage of each of the plan's checklists, in the order they were chosen."""
     chosen = list(plan.regimes.all())
     if not chosen:
         return []
@@ -122,7 +121,6 @@ def _build_has_entries_expression() -> Case:
 
 
 def _build_has_content_expression() -> Combinable:
-    """True if the section has measures, staff-only text, or a published subsection with text."""
     measures = Measure.objects.filter(section=OuterRef("section"), is_retired=False)
     texts = StaffText.objects.filter(section=OuterRef("section")).exclude(text="")
     subsections = Section.objects.published().filter(parent=OuterRef("section"))
@@ -196,7 +194,6 @@ def _build_covered_point(line: engine.EvaluatedPoint) -> CoveredPoint:
 
 
 def filter_chapters(covered_list: ChecklistCoverage, verdicts: frozenset[Verdict]) -> list[CoveredChapter]:
-    """Keep only the points with these verdicts, and drop empty chapters."""
     filtered = (
         replace(chapter, lines=[line for line in chapter.lines if line.verdict in verdicts])
         for chapter in covered_list.chapters
@@ -206,8 +203,6 @@ def filter_chapters(covered_list: ChecklistCoverage, verdicts: frozenset[Verdict
 
 @dataclass(frozen=True)
 class SectionPoint:
-    """A checklist point that a section covers."""
-
     regime: str
     title: str
     article: str
@@ -215,7 +210,6 @@ class SectionPoint:
 
 
 def list_section_points(section: Section) -> list[SectionPoint]:
-    """Return the points that a section covers in its plan's checklists, in order, in two queries."""
     tagged = {(point.regime, point.code): point for point in section.points.all()}
     answered_points = []
     for chosen in section.plan.regimes.all():

@@ -54,7 +54,6 @@ class Deadline:
 
     @property
     def is_planned_late(self) -> bool:
-        """True if the next exercise is scheduled after the deadline."""
         return self.planned_on is not None and self.due_on is not None and self.planned_on > self.due_on
 
 
@@ -74,7 +73,6 @@ def list_legal_deadlines(plan: Plan, *, is_staff: bool = False) -> list[Deadline
 
 
 def compute_deadlines(chosen: Iterable[Regime], milestones: Iterable[Milestone]) -> list[Deadline]:
-    """Evaluate the clocks of these regimes; an unknown regime or version has none."""
     facts = [DatedMilestone(milestone.type, milestone.on) for milestone in milestones]
     today = clock.today()
     clocks = [
@@ -130,7 +128,6 @@ def render_calendar(plan: Plan, *, is_staff: bool = False) -> bytes:
 
 
 def _list_deadline_events(plan: Plan) -> Iterator[Event]:
-    """Yield an event per legal deadline that has a due date."""
     for deadline in list_legal_deadlines(plan):
         if deadline.due_on is not None and deadline.status != Status.IDLE:
             yield _build_event(
@@ -144,7 +141,6 @@ def _list_deadline_events(plan: Plan) -> Iterator[Event]:
 
 
 def _list_review_events(plan: Plan) -> Iterator[Event]:
-    """Yield an event per published section that has a review date."""
     for section in _list_published_sections(plan):
         contribution = section.contribution
         if contribution.review_on is not None:
@@ -179,7 +175,6 @@ def _list_published_sections(plan: Plan) -> Iterable[Section]:
 
 
 def _get_dtstamp(plan: Plan, started_on: date | None) -> datetime:
-    """Return when the milestone that starts a deadline was recorded."""
     timestamps = [milestone.written_at for milestone in plan.milestones.all() if milestone.on == started_on]
     return max(timestamps, default=plan.created_at)
 

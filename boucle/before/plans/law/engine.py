@@ -202,8 +202,6 @@ def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:
 
 @dataclass(frozen=True)
 class WaffleRow:
-    """One chapter: its name, its right-hand label and the verdict of each point."""
-
     name: str
     label: str
     verdicts: Sequence[Verdict]

@@ -39,7 +39,6 @@ class ChecklistForm(forms.Form):
         widget.choices = [("", ""), *_list_version_choices(plan)]
 
     def clean_chosen(self) -> ChecklistKey:
-        """Parse `pcs:2022-12-10` into (code, date)."""
         code, _sign, day = self.cleaned_data["chosen"].partition(":")
         try:
             since = date.fromisoformat(day)
@@ -51,7 +50,6 @@ class ChecklistForm(forms.Form):
 
 
 def _list_version_choices(plan: Plan) -> Iterator[tuple[str, list[tuple[str, str]]]]:
-    """Yield grouped choices: the plan's country first, and newest versions first."""
     ordered = sorted(checklists.load_regimes().values(), key=lambda regime: regime.country != plan.territory.country)
     for regime in ordered:
         name = f"{regime.code.upper()} · {checklists.localize(regime.name)} ({regime.country})"
@@ -81,8 +79,6 @@ class MilestoneForm(forms.Form):
 
 
 class PointsForm(forms.Form):
-    """One choice per point of the plan's checklists: not covered, partly or fully."""
-
     def __init__(self, *args: Any, section: Section, **options: Any) -> None:
         super().__init__(*args, **options)
         self.section = section
@@ -112,7 +108,6 @@ class PointsForm(forms.Form):
             yield checklists.localize(checklist.regime.name), chapters
 
     def get_points(self) -> Mapping[str, dict[str, bool]]:
-        """Map each checklist code to {point code: is partial} for the covered points."""
         return {
             code: {
                 point.code: value == PART

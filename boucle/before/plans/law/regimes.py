@@ -26,8 +26,6 @@ class BilingualText:
 
 @dataclass(frozen=True)
 class LegalText:
-    """A law, decree or circular on which a version is based."""
-
     name: BilingualText
     date: date
     articles: str  # empty if the whole text applies
@@ -104,7 +102,6 @@ class LegalRegime:
         return next((version for version in self.versions if version.since == since), None)
 
     def find_version_in_force(self, on: date) -> Version | None:
-        """Return the newest version in force on a date, or None before the first one."""
         return next((version for version in reversed(self.versions) if version.since <= on), None)
 
     def at(self, version: Version) -> "Checklist":
@@ -118,8 +115,6 @@ class LegalRegime:
 
 @dataclass(frozen=True)
 class Checklist:
-    """The points and clocks of one version of a regime."""
-
     regime: LegalRegime
     version: Version
     chapters: Sequence[Chapter]
@@ -155,8 +150,6 @@ class RewordedPoint:
 
 @dataclass(frozen=True)
 class ChecklistDiff:
-    """Points added, removed or reworded between two versions."""
-
     added: Sequence[Point] = field(default_factory=list)
     removed: Sequence[Point] = field(default_factory=list)
     reworded: Sequence[RewordedPoint] = field(default_factory=list)
@@ -187,8 +180,6 @@ class InvalidRegimeError(ValueError):
 
 @dataclass(frozen=True)
 class Vocabulary:
-    """The enum values that a regime file may use."""
-
     milestones: Collection[str]
     phases: Collection[str]
     disciplines: Collection[str]
@@ -295,7 +286,6 @@ def _list_date_errors(dated: Iterable[Any], days: Collection[date]) -> Iterable[
 
 
 def _list_overlap_errors(dated: Iterable[Any]) -> Iterable[str]:
-    """Report codes that have two wordings in force on the same day."""
     wordings: defaultdict[str, list[Dated]] = defaultdict(list)
     for each in dated:
         wordings[each.code].append(each)

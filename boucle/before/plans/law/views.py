@@ -90,7 +90,6 @@ def download_calendar(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _set_cache_headers(response: HttpResponse, plan: Plan, *, is_staff: bool) -> HttpResponse:
-    """Cache publicly for a public plan, but privately for staff."""
     if plan.is_open and not is_staff:
         return page_cache.mark_public(response, plan.territory)
     return page_cache.mark_private(response)
@@ -210,7 +209,6 @@ def _get_plan_or_404(slug: str) -> Plan:
 
 
 def _get_readable_plan(request: HttpRequest, slug: str) -> Plan:
-    """Return the plan, or raise Http404 if the user may not read it."""
     plan = _get_plan_or_404(slug)
     if not rules.can_read(plan, request.user):
         raise Http404
@@ -219,7 +217,6 @@ def _get_readable_plan(request: HttpRequest, slug: str) -> Plan:
 
 
 def _get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
-    """Return (plan, user); raises Http404, or PermissionDenied unless the user manages it."""
     plan = _get_plan_or_404(slug)
     rules.check_manage(plan, request.user)
     _set_plan_context(request, plan)
@@ -227,7 +224,6 @@ def _get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
 
 
 def _get_editable_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    """Return (section, user); raises Http404, or PermissionDenied unless the user can edit it."""
     sections = Section.objects.select_related("contribution", "plan__territory").prefetch_related(
         "plan__regimes", "points"
     )

@@ -228,8 +228,6 @@ class Reserve(Entry):
 
 
 class Return(Entry):
-    """A recovery step."""
-
     title = models.CharField(max_length=160)
     service = models.CharField(max_length=120, blank=True)
     delay = models.CharField(max_length=80, blank=True)  # "within 24 hours"

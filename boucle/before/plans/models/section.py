@@ -60,8 +60,6 @@ class Section(models.Model):
 
 
 class Point(models.Model):
-    """A legal checklist point that a section covers, fully or partly."""
-
     section = models.ForeignKey(Section, models.CASCADE, related_name="points")
     regime = models.CharField(max_length=12)
     code = models.CharField(max_length=30)

@@ -29,7 +29,6 @@ NOTE_FIELDS = ("variety", "passage", "proposed", "speaker", "revision")
 
 
 def apply_note(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Copy a revision's content to the Note row. The section is set once, on creation."""
     note = Note.objects.filter(pk=contribution.pk).first() or Note(contribution=contribution)
     if note._state.adding:
         note.section = Section.objects.get(contribution__reference=content["section"])
@@ -93,7 +92,6 @@ def revise_note(
 
 
 def _build_note_content(text: str, fields: dict[str, Any]) -> dict[str, Any]:
-    """Build the contribution content, deriving the title from the start of the text."""
     text = core_text.clean(text)
     if not text:
         raise NotAllowedError(_("Say in a few words what should be known, or changed."))
@@ -158,7 +156,6 @@ def accept_note(
 
 
 def _lock_note(note: Note, user: User) -> Note:
-    """Lock and refetch a note, checking that it is published and that the user may answer it."""
     Note.objects.select_for_update().values_list("pk").get(pk=note.pk)
     notes = Note.objects.select_related("contribution__territory", "section__contribution", "section__plan__territory")
     locked = notes.get(pk=note.pk)

@@ -14,8 +14,6 @@ from boucle.foundation.lifecycle.forms import VersionedForm
 
 
 class NoteForm(forms.Form):
-    """A remark on a passage, or a replacement for the whole text."""
-
     passage = LineField(
         label=gettext_lazy("About which words"),
         help_text=gettext_lazy("Copy the words of the section that you speak of; leave it empty for the whole of it."),
@@ -52,7 +50,6 @@ class NoteForm(forms.Form):
             del self.fields["proposed"]
 
     def get_note_fields(self) -> dict[str, Any]:
-        """Return the cleaned fields stored on the Note row, which excludes `text`."""
         return {name: self.cleaned_data[name] for name in ("passage", "proposed", "speaker") if name in self.fields}
 
 

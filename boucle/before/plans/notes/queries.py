@@ -39,7 +39,6 @@ class NoteDisplay:
 
 
 def list_public_notes(section: Section) -> list[Note]:
-    """Return published notes, newest first, each with a `style` attribute."""
     notes = queries.list_notes().published().filter(section=section)
     public_notes = list(notes.order_by("-contribution__published_at", "-contribution"))
     for note in public_notes:
@@ -48,7 +47,6 @@ def list_public_notes(section: Section) -> list[Note]:
 
 
 def list_notes_accepted_into(section: Section) -> list[Note]:
-    """Return published notes on other sections that were accepted into this one, newest first."""
     notes = queries.list_notes().published().filter(taken_into=section).exclude(section=section)
     return list(notes.order_by("-answered_at", "-contribution"))
 
@@ -63,27 +61,23 @@ def build_note_display(note: Note) -> NoteDisplay:
 
 
 def _diff_note(note: Note) -> list[moderation_engine.DiffChunk]:
-    """Diff the proposed text against the revision that the author read."""
     if note.variety != NoteType.CHANGE:
         return []
     return moderation_engine.diff_texts(_get_base_text(note), note.proposed)
 
 
 def _get_base_text(note: Note) -> str:
-    """Return the text of the revision that the author read, or the current text if it is not stored."""
     revisions = note.section.contribution.revisions
     content = revisions.filter(number=note.revision).values_list("content", flat=True).first() or {}
     return str(content.get("text", note.section.contribution.text))
 
 
 def list_unanswered_notes(plan: Plan) -> QuerySet[Note]:
-    """Return published notes awaiting an answer, oldest first."""
     notes = queries.list_notes().published().filter(section__plan=plan, fate=NoteFate.WAITING)
     return notes.order_by("contribution__published_at", "contribution")
 
 
 def build_note_panel(contribution: Contribution) -> Panel | None:
-    """Build the moderation panel: the section, the passage and a word diff."""
     note = queries.find_note_of_contribution(contribution)
     if note is None:
         return None
@@ -100,7 +94,6 @@ def format_note_field(name: str, value: Any) -> str | None:
 
 
 def render_note_markdown(contribution: Contribution) -> str:
-    """Render a note's text, diff and outcome as Markdown."""
     note = queries.find_note_of_contribution(contribution)
     blocks = [contribution.text] if note is None else [contribution.text, *_list_note_blocks(note)]
     return "\n\n".join(block for block in blocks if block.strip())

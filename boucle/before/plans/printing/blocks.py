@@ -55,7 +55,6 @@ class Table(BaseBlock):
 
     @property
     def labelled_rows(self) -> list[list[tuple[str, str]]]:
-        """Rows of (column label, cell) pairs, for narrow screens."""
         return [list(zip(self.head, row, strict=True)) for row in self.rows]
 
 
@@ -95,8 +94,6 @@ class Directory(BaseBlock):
 
 @dataclass(frozen=True)
 class Lines(BaseBlock):
-    """Blank lines for handwriting."""
-
     count: int
 
 
@@ -105,8 +102,6 @@ Block = Prose | Table | Card | Message | Directory | Lines
 
 @dataclass(frozen=True)
 class Part:
-    """A section of the plan, or a chapter of a document."""
-
     title: str
     number: str = ""
     depth: int = 1
@@ -158,7 +153,6 @@ def build_typst_data(document: Paper) -> dict[str, Any]:
 
 
 def _serialize_block(value: Any) -> Any:
-    """Convert to plain data: dataclasses get a `kind`, Markdown becomes a tree, strings get French spacing."""
     if isinstance(value, Markdown):
         return _add_french_spaces(documents_engine.parse_tree(value.source))
     if is_dataclass(value) and not isinstance(value, type):
@@ -170,7 +164,6 @@ def _serialize_block(value: Any) -> Any:
 
 
 def _add_french_spaces(nodes: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Apply French typographic spacing to a Markdown tree."""
     return [
         {
             **node,
@@ -199,7 +192,6 @@ def _get_static_labels() -> dict[str, str]:
 
 
 def _format_datetime(at: datetime) -> str:
-    """Format as `28 novembre 2026, 14:05`."""
     return f"{format_date(at)}, {formats.date_format(timezone.localtime(at), 'H:i')}"
 
 
@@ -212,7 +204,6 @@ def _format_as_of(at: datetime | None) -> str:
 
 
 def get_document_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str = "") -> dict[str, Any]:
-    """Return the Paper fields common to all documents of a plan."""
     return {
         "plan": plan.name,
         "place": plan.territory.name,

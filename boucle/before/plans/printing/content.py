@@ -51,7 +51,6 @@ class PlanContent:
 
     @property
     def revised_at(self) -> datetime | None:
-        """When a section was last published or verified."""
         dates = [placed.section.contribution.verified_at for placed in self.sections]
         return max((date for date in dates if date), default=None)
 
@@ -61,7 +60,6 @@ class PlanContent:
 
     @cached_property
     def roles(self) -> list[str]:
-        """The distinct roles named in measures and cards, sorted."""
         names = [measure.role for placed in self.sections for measure in placed.measures]
         names += [card.role for card in self.cards]
         return _deduplicate_roles(names)
@@ -158,12 +156,10 @@ def _get_latest_staff_texts(sections: Sequence[Section]) -> dict[int, str]:
 
 
 def find_section(whole_plan: PlanContent, section: Section) -> NumberedSection | None:
-    """Return None if the reader cannot see the section."""
     return next((placed for placed in whole_plan.sections if placed.section.pk == section.pk), None)
 
 
 def list_roles(plan: Plan, section: Section | None = None, *, is_staff: bool) -> list[str]:
-    """Return the roles that have a pack, in a section or the whole plan, in two queries."""
     scope = Q(section=section) if section is not None else Q(section__plan=plan)
     shown = (
         ~Q(section__contribution__state__in=REMOVED_STATES)
@@ -178,7 +174,6 @@ def list_roles(plan: Plan, section: Section | None = None, *, is_staff: bool) ->
 
 
 def _deduplicate_roles(names: Iterable[str]) -> list[str]:
-    """Deduplicate ignoring case and accents, and sort."""
     by_key: dict[str, str] = {}
     for role in names:
         if role.strip():
@@ -187,7 +182,6 @@ def _deduplicate_roles(names: Iterable[str]) -> list[str]:
 
 
 def strip_personal_data(whole_plan: PlanContent) -> PlanContent:
-    """Return the content without its directory and contacts."""
     return replace(whole_plan, sections=[_strip_section_contacts(placed) for placed in whole_plan.sections])
 
 

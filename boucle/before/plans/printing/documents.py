@@ -22,7 +22,6 @@ EMPTY_ROWS = 5
 
 
 def build_plan_document(whole_plan: PlanContent) -> Paper:
-    """Build the whole plan: cover, contents, sections and legal coverage."""
     introduction = Part(_("What it is for"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
     parts = (
         *([introduction] if whole_plan.plan.introduction else []),
@@ -39,7 +38,6 @@ def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]
 
 
 def build_section_document(whole_plan: PlanContent, placed: NumberedSection) -> Paper:
-    """Build one section as a quick-reference sheet."""
     part = printing_parts.build_section_part(placed)
     url = queries.build_section_url(whole_plan.plan, placed.section.contribution.reference)
     return Paper(
@@ -61,7 +59,6 @@ def build_card_document(whole_plan: PlanContent, placed: NumberedSection, card: 
 
 
 def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Paper:
-    """Build a role's pack, compact enough to pin on a wall, with its tasks first."""
     lede = _("All that this role does.")
     return Paper(
         "pages",
@@ -86,7 +83,6 @@ def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
 
 
 def _list_contact_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
-    """Yield the people to call and the call chain; the public version only gets a notice."""
     if pack.people:
         yield Part(_("Whom to call"), blocks=(printing_parts.build_people_block(pack.people),))
     if pack.chain:
@@ -137,7 +133,6 @@ def build_directory_document(whole_plan: PlanContent) -> Paper:
 
 
 def build_blank_debrief(activation: Activation, figures: ActivationStats) -> Paper:
-    """Build the meeting agenda, then the four questions with space to write."""
     metadata = blocks.get_document_metadata(
         activation.scenario.plan, is_staff=True, at=None, url=reverse("plans:debrief", args=[activation.pk])
     )
@@ -157,7 +152,6 @@ def _list_debrief_parts(figures: ActivationStats) -> Iterator[Part]:
 
 
 def _build_agenda_table() -> Table:
-    """Build the same agenda as the HTML page."""
     rows = (
         ("15 min", _("Welcome: nobody is judged here, the plan is"), _("facilitator, who had no part in it")),
         ("30 min", _("1. What was expected: the plan, the scenario, each role"), _("whoever keeps the plan")),

@@ -22,16 +22,12 @@ STANDALONE_CONTENTS = (Content.CARDS, Content.MESSAGES, Content.DIRECTORY)  # ea
 
 @dataclass(frozen=True)
 class PackTask:
-    """A measure with the section that it comes from."""
-
     measure: Measure
     placed: NumberedSection
 
 
 @dataclass(frozen=True)
 class RolePack:
-    """Everything that one role needs, with its tasks in deadline order."""
-
     role: str
     tasks: Sequence[PackTask]
     cards: Sequence[Card]
@@ -43,7 +39,6 @@ class RolePack:
 
     @property
     def contacts(self) -> list[Contact]:
-        """The distinct contacts that appear in the pack."""
         rows = [*self.people, *(row for link in self.chain for row in (link.row, *link.deputies))]
         contacts = [row.contact for row in rows if row.contact]
         contacts += [contact for placed in self.lists for contact in placed.contacts]
@@ -89,7 +84,6 @@ def _is_for_role(row: Measure | Card, wanted: str) -> bool:
 
 
 def _infer_disciplines(role: str) -> set[str]:
-    """Infer disciplines from a role's name, such as “Logistics”, when the plan sets none."""
     return {
         discipline.value for discipline in Discipline if role and fold(role) in fold(str(discipline.label)).split(" ")
     }
@@ -104,7 +98,6 @@ def _list_messages(
 
 
 def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) -> str:
-    """Return the folded text of all the role's tasks and cards."""
     parts = [f"{task.measure.title} {task.measure.detail}" for task in tasks]
     parts += [" ".join([card.title, card.trigger, *map(str, card.steps)]) for card in cards]
     return fold(" ".join(parts))
@@ -149,7 +142,6 @@ def _is_first_word_in(name: str, text: str) -> bool:
 def _list_resource_sections(
     whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str]
 ) -> list[NumberedSection]:
-    """Return the role's sections that have entries, and those its disciplines use anywhere in the plan."""
     own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
     section_ids = {placed.section.pk for placed in sections}
     return [

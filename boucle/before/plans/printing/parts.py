@@ -69,14 +69,12 @@ def format_measure(measure: Measure) -> str:
 
 
 def format_timing(measure: Measure) -> str:
-    """Return the measure's free-text timing, or else its delay after the start."""
     if measure.moment:
         return measure.moment
     return "" if measure.minutes is None else after_start(measure.minutes)
 
 
 def list_entry_blocks(entry_list: EntryList) -> Iterator[Block]:
-    """Yield the blocks suited to the section's entry type."""
     if not entry_list.rows:
         return
     if entry_list.type.model is Card:
@@ -92,7 +90,6 @@ def list_entry_blocks(entry_list: EntryList) -> Iterator[Block]:
 
 
 def _build_entries_table(entry_list: EntryList, rows: Sequence[EntryRow], caption: str) -> blocks.Table:
-    """Build a table of the non-empty columns, with a contact column if any row has one."""
     labels = [str(label) for label, _number in entry_list.headers]
     used_columns = [index for index in range(len(labels)) if any(row.cells[index].value for row in rows)]
     has_contact = any(row.contact for row in rows)
@@ -130,7 +127,6 @@ def list_message_blocks(rows: Iterable[EntryRow]) -> Iterator[blocks.Message]:
 
 
 def _list_message_tags(message: Message) -> Iterator[str]:
-    """Yield the channel, the hazard, and the language if it is not the reader's."""
     tags = (entries_queries.format_value(message, "channel"), entries_queries.format_value(message, "hazard"))
     yield from (each for each in tags if each)
     if message.language[:2] != (get_language() or "fr")[:2]:
@@ -156,7 +152,6 @@ def build_call_chain_block(links: Iterable[CallChainLink]) -> blocks.Directory:
 
 
 def build_people_block(rows: Iterable[EntryRow]) -> blocks.Directory:
-    """Build a flat directory, without a call chain."""
     return blocks.Directory((), tuple(_build_person(row) for row in rows))
 
 
@@ -177,7 +172,6 @@ def _build_person(row: EntryRow, deputies: Sequence[blocks.Person] = ()) -> bloc
 
 
 def list_coverage_parts(covered_lists: Iterable[ChecklistCoverage]) -> Iterator[Part]:
-    """Yield the part on legal coverage, or nothing if the plan has no checklist."""
     shown = [covered_list for covered_list in covered_lists if covered_list.figure is not None]
     body = tuple(block for covered_list in shown for block in _list_coverage_blocks(covered_list))
     if body:

@@ -23,7 +23,6 @@ MEASURE_MAX_LENGTHS = {"title": 160, "role": 60, "moment": 60}
 
 
 def apply_section(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Copy a revision's content to the Section row. The plan is set once, on creation."""
     section = Section.objects.filter(pk=contribution.pk).first() or Section(contribution=contribution)
     if section._state.adding:
         section.plan = Plan.objects.get(slug=content["plan"])
@@ -127,7 +126,6 @@ def archive_section(*, section: Section, user: User, note: str = "", seen: int |
 
 @transaction.atomic
 def restore_section(*, section: Section, user: User, note: str = "", seen: int | None = None) -> Section:
-    """Restore an archived or withdrawn section to its earlier state."""
     rules.check_manage(section.plan, user)
     is_draft = section.contribution.state == State.WITHDRAWN
     by = lifecycle_rules.Principal(user=user, author_of=section.contribution.uid if is_draft else None)

@@ -45,8 +45,6 @@ def _walk_tree(
 
 
 class HistoryStep(NamedTuple):
-    """One lifecycle transition."""
-
     number: int
     verb: str
     note: str

@@ -24,8 +24,6 @@ MINUTES_PER_MONTH = 43_200
 
 
 class SectionForm(VersionedForm):
-    """The content of a section revision, and the reason for it."""
-
     title = LineField(
         label=gettext_lazy("Title"),
         max_length=120,
@@ -85,8 +83,6 @@ class SectionForm(VersionedForm):
 
 
 class AcceptNoteForm(SectionForm):
-    """A section revision, with a reply to the note's author."""
-
     answer = TextField(
         label=gettext_lazy("A word to whoever brought it"),
         help_text=gettext_lazy("Shown beside the note, and sent to them if they left an address."),
@@ -102,8 +98,6 @@ def get_section_initial(contribution: Contribution, section: Section) -> dict[st
 
 
 class MoveSectionForm(forms.Form):
-    """A section's parent, position and owner."""
-
     parent = forms.ChoiceField(label=gettext_lazy("Below"), required=False)
     position = forms.IntegerField(label=gettext_lazy("Place among its sisters"), min_value=1, max_value=999, initial=1)
     keeper = MemberField(
@@ -125,8 +119,6 @@ class MoveSectionForm(forms.Form):
 
 
 class NewSectionForm(MoveSectionForm, SectionForm):
-    """A new section, placed last among its siblings."""
-
     position = None  # type: ignore[assignment]  # None removes an inherited field
     why = None  # type: ignore[assignment]  # no revision to explain yet
 

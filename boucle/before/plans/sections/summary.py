@@ -27,8 +27,6 @@ MAX_RECENT_CHANGES = 5
 
 @dataclass(frozen=True)
 class LinkedContribution:
-    """A public contribution that may change a section, such as a consultation or a lesson."""
-
     kind: Any  # lazy
     title: str
     url: str
@@ -36,14 +34,11 @@ class LinkedContribution:
 
 @dataclass(frozen=True)
 class ChangedSection:
-    """A section whose public text changed recently."""
-
     node: SectionNode
     transition: Transition
 
 
 def list_plans_with_counts(place: Territory) -> QuerySet[Plan]:
-    """Return a territory's plans, annotated with their numbers of published and overdue sections."""
     published = Q(sections__contribution__state=State.PUBLISHED)
     late = published & Q(sections__contribution__review_on__lt=clock.today())
     return queries.list_territory_plans(place).annotate(
@@ -53,7 +48,6 @@ def list_plans_with_counts(place: Territory) -> QuerySet[Plan]:
 
 
 def format_plan_summary(tree: PlanTree, changed: list[ChangedSection]) -> str:
-    """`Dix-neuf sections. Treize sont à jour, une est en retard. La section 4.3 a changé le 14 janvier.`"""
     number = len(tree.nodes)
     if not number:
         return _("No section yet.")
@@ -94,7 +88,6 @@ def _capitalise(text: str) -> str:
 
 
 def _spell_number(number: int) -> str:
-    """Spell out a number of sections up to twenty (`une`, `treize`); use digits above."""
     names = [
         pgettext("number", "none"),
         pgettext("number of sections", "one"),
@@ -122,7 +115,6 @@ def _spell_number(number: int) -> str:
 
 
 def list_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSection]:
-    """Return the visible sections most recently republished, newest first, in one query."""
     nodes = {node.section.pk: node for node in tree.nodes}
     publications = Transition.objects.filter(
         contribution__in=nodes, verb=Verb.PUBLISH, source=State.PUBLISHED, contribution__state=State.PUBLISHED
@@ -134,7 +126,6 @@ def list_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSection]:
 
 
 def list_linked_contributions(section: Section, besides: Collection[str] = ()) -> list[LinkedContribution]:
-    """Return the public contributions that may change this section, except those with a URL in `besides`."""
     contributions = Contribution.objects.filter(
         links_out__target=section.pk,
         links_out__type=LinkType.CHANGES,
@@ -156,7 +147,6 @@ def list_linked_contributions(section: Section, besides: Collection[str] = ()) -
 
 
 def list_measures(section: Section) -> list[Measure]:
-    """Return the measures that are not retired, in order."""
     return list(section.measures.filter(is_retired=False))
 
 
@@ -166,8 +156,6 @@ def find_staff_text(section: Section) -> StaffText | None:
 
 @dataclass(frozen=True)
 class PendingWork:
-    """What awaits a plan's managers."""
-
     plan: Plan
     revisions: list[Section]
     drafts: int

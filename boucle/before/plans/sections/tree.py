@@ -51,8 +51,6 @@ class SectionNode:
 
 @dataclass(frozen=True)
 class PlanTree:
-    """`nodes` in reading order; `roots` with their children."""
-
     nodes: list[SectionNode]
     roots: list[SectionNode]
 
@@ -68,7 +66,6 @@ class PlanTree:
         return next((node for node in self.nodes if node.section.pk == section.pk), None)
 
     def get_neighbours(self, section: Section) -> tuple[SectionNode | None, SectionNode | None]:
-        """Return the previous and next nodes in reading order."""
         rank = next((rank for rank, node in enumerate(self.nodes) if node.section.pk == section.pk), None)
         if rank is None:
             return None, None
@@ -115,8 +112,6 @@ def _find_visible_parent(above: Iterable[int], nodes: dict[int, SectionNode]) ->
 
 @dataclass(frozen=True)
 class SectionVersion:
-    """A published version of a section, with its date and reason."""
-
     number: int
     content: dict[str, Any]
     at: datetime
@@ -129,8 +124,6 @@ class SectionVersion:
 
 @dataclass(frozen=True)
 class VersionChange:
-    """The field-by-field diff between two versions."""
-
     before: SectionVersion
     after: SectionVersion
     fields: Sequence[changes.FieldDiff]
@@ -169,10 +162,8 @@ def compare_versions(before: SectionVersion, after: SectionVersion) -> VersionCh
 
 
 def find_last_change(section_versions: Sequence[SectionVersion]) -> VersionChange | None:
-    """Diff the current published version against the previous one."""
     return compare_versions(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None
 
 
 def compare_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
-    """Return a word diff."""
     return moderation_engine.diff_texts(before, after)

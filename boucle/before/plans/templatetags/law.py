@@ -12,23 +12,19 @@ register = template.Library()
 
 @register.filter
 def localized(text: BilingualText) -> str:
-    """Return a bilingual text in the reader's language."""
     return checklists.localize(text)
 
 
 @register.simple_tag
 def coverage_of(plan: Plan) -> list[coverage.ChecklistCoverage]:
-    """Return the coverage of each of a plan's checklists."""
     return coverage.list_coverage(plan)
 
 
 @register.simple_tag(takes_context=True)
 def clocks_of(context: Context, plan: Plan) -> list[deadlines.Deadline]:
-    """Return a plan's legal deadlines, in three queries."""
     return deadlines.list_legal_deadlines(plan, is_staff=bool(context.get("is_staff")))
 
 
 @register.simple_tag
 def points_of(section: Section) -> list[coverage.SectionPoint]:
-    """Return the checklist points that a section covers, in two queries."""
     return coverage.list_section_points(section)

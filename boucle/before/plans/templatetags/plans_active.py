@@ -35,6 +35,5 @@ def _format_duration(minutes: int) -> str:
 
 @register.simple_tag
 def find_service_phone(contact: Contact | None) -> str:
-    """The office number of a person in a plan's directory, for those who have no personal one."""
     person = contact and Person.objects.filter(contact=contact).first()
     return person.public_phone if person else ""

@@ -43,7 +43,6 @@ def _list_short_documents(plan: Plan, section: Section | None, *, is_staff: bool
 
 @register.simple_tag
 def all_documents(seen: PlanContent) -> list[DocumentLink]:
-    """Return all of a plan's documents except single sections, with no query."""
     return list(_list_plan_documents(seen))
 
 
@@ -66,7 +65,6 @@ def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
 
 @register.simple_tag
 def list_section_pdfs(seen: PlanContent) -> list[DocumentLink]:
-    """Return one link per section, in plan order, with no query."""
     titled = [(f"{placed.number} {placed.section.contribution.title}", placed.section) for placed in seen.sections]
     return [
         DocumentLink(title, _get_section_pdf_url(section, is_staff=seen.is_staff), "PDF") for title, section in titled

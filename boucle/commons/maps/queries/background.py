@@ -49,7 +49,6 @@ def project_points(view: outlines.Viewport, points: Sequence[Point]) -> list[Poi
 
 
 def list_largest_communes(territory: Territory) -> list[Territory]:
-    """Return the territory's most populous communes; itself if it is one."""
     if territory.level == Level.COMMUNE:
         return [territory]
     found = territories_queries.list_communes(territory).order_by("-population", "code")
@@ -78,7 +77,6 @@ def build_border_paths(communes: Sequence[Territory], box: tiles.Box, width: int
 
 
 def place_town_labels(communes: Sequence[Territory], view: outlines.Viewport) -> list[TownLabel]:
-    """Label the largest communes in view, without overlap."""
     placed: list[TownLabel] = []
     for commune in communes:
         if commune.lat is None or commune.lon is None or len(placed) == MAX_TOWN_LABELS:
@@ -117,7 +115,6 @@ def serialize_background(territory: Territory) -> dict[str, object]:
 
 
 def _unproject(view: outlines.Viewport, x: float, y: float) -> list[float]:
-    """Return the latitude and longitude of a point of the drawing."""
     lon = math.degrees(view.middle[0] + (x - view.width / 2) / view.scale)
     lat = math.degrees(math.atan(math.sinh(view.middle[1] - (y - view.height / 2) / view.scale)))
     return [lat, lon]

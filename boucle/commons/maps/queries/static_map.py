@@ -98,7 +98,6 @@ def _get_row_point(row: projection.ListRow, *, by_commune: bool) -> tuple[float 
 
 
 def _choose_box(search_filter: filters.Filter, points: Sequence[tuple[float | None, float | None]]) -> tiles.Box | None:
-    """Return the filter's box or circle, else the box around the results or the territory."""
     if search_filter.box is not None:
         return search_filter.box
     if search_filter.point is not None and search_filter.distance:
@@ -125,7 +124,6 @@ def _place_pins(
     start: int,
     labels: MapLabels,
 ) -> list[Pin]:
-    """Pin each row that is in view, shifting overlapping pins aside."""
     pins: list[Pin] = []
     located = [
         (number, row, (lat, lon))
@@ -184,7 +182,6 @@ def _format_box(box: tiles.Box) -> str:
 
 
 def build_detail_map(territory: Territory, lat: float | None, lon: float | None, title: str) -> StaticMap | None:
-    """Return a contribution's small map: its pin, or only its commune."""
     has_point = lat is not None and lon is not None
     if lat is not None and lon is not None:
         street_tiles = streets.place_tiles(

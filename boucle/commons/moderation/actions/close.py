@@ -78,7 +78,6 @@ def process_closing(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
 
 
 def process_pending() -> int:
-    """Periodic task: continue unfinished closings and reopenings."""
     unsettled = Situation.objects.filter(closed_at__isnull=False, settled_at__isnull=True)
     rows = unsettled.select_related("territory").order_by("closed_at", "id")
     return sum(process_closing(situation=situation) for situation in rows) + reopen.restore_all()

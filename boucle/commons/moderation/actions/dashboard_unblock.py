@@ -55,7 +55,6 @@ def remind(*, contribution: Contribution, by: User) -> int:
 
 
 def _remind_author(contribution: Contribution) -> int:
-    """Resend the referent's question, in the fiche's language."""
     contact = contribution.contacts.authors().with_email().order_by("id").first()
     if contact is None and contribution.author is None:
         return 0

@@ -15,8 +15,6 @@ HOLD = "hold"
 
 @dataclass(frozen=True)
 class Outcome:
-    """The result for one item; `error` is empty on success."""
-
     row: Contribution
     refusal: str = ""
 
@@ -31,7 +29,6 @@ def decide_item(
     reason: str = "",
     note: str = "",
 ) -> Contribution:
-    """Apply a lifecycle verb; the lifecycle's errors propagate."""
     arguments_by_verb: dict[Verb, dict[str, str]] = {
         Verb.RETURN: {"question": question},
         Verb.REJECT: {"reason": reason, "note": note},

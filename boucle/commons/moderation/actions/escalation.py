@@ -49,7 +49,6 @@ def _save_assignment(contribution: Contribution, before: ScopeKey) -> None:
 
 
 def reassign_unattended() -> int:
-    """Reassign items that are unassigned or whose scope has no available referent; return the count."""
     available = Scope.objects.filter(accounts_queries.match_present(), accounts_queries.match_right(Right.DECIDE))
     staffed: set[ScopeKey] = set(available.values_list("territory", "theme"))
     pairs = queue.select_waiting().order_by().values_list("asked_territory", "asked_theme").distinct()
@@ -58,7 +57,6 @@ def reassign_unattended() -> int:
 
 
 def _list_orphan_ids(pairs: Iterable[ScopeKey]) -> list[int]:
-    """Return the ids of items assigned to these scopes that can be reassigned."""
     found: list[int] = []
     for territory, theme in pairs:
         contributions = queue.select_waiting().filter(_match_assigned(territory, theme)).order_by("due_at", "id")

@@ -51,7 +51,6 @@ def send_review_requests() -> int:
 
 
 def compute_request_date(contribution: Contribution) -> date:
-    """Return the day on which the next review request is sent."""
     assert contribution.review_on is not None and contribution.verified_at is not None, "a public fiche has both"
     interval_days = (contribution.review_on - timezone.localdate(contribution.verified_at)).days
     return contribution.review_on - timedelta(days=max(0, min(MAX_NOTICE_DAYS, interval_days // 2)))
@@ -94,7 +93,6 @@ def build_confirmation_path(contribution: Contribution) -> str:
 
 
 def parse_token(token: str) -> UUID | None:
-    """Return the contribution's uid, or None if the token is forged or expired."""
     try:
         return UUID(signing.loads(token, salt=SALT, max_age=LINK_MAX_AGE))
     except (signing.BadSignature, ValueError):

@@ -21,8 +21,6 @@ from boucle.foundation.territories.models import Territory
 
 @dataclass(frozen=True)
 class Invitee:
-    """A referent to invite by email, for one theme or (None) for all."""
-
     email: str
     theme: Theme | None = None
 
@@ -62,18 +60,15 @@ def _invite(by: User, territory: Territory, invitee: Invitee) -> None:
 def update_texts(
     *, situation: Situation, by: User, seen: str = "", **fields: Unpack[queries.SituationFields]
 ) -> Situation:
-    """Check that `by` is a coordinator, then update the texts."""
     accounts_rules.check_coordinate(by, situation.territory_id)
     return situations_actions.update_texts(situation=situation, seen=seen, **fields)
 
 
 def change_phase(*, situation: Situation, by: User, phase: Phase) -> Situation:
-    """Check that `by` is a coordinator, then change the phase."""
     accounts_rules.check_coordinate(by, situation.territory_id)
     return situations_actions.change_phase(situation=situation, phase=phase)
 
 
 def postpone_end_review(*, situation: Situation, by: User, day: date) -> Situation:
-    """Check that `by` is a coordinator, then postpone the end review."""
     accounts_rules.check_coordinate(by, situation.territory_id)
     return situations_actions.postpone_end_review(situation=situation, day=day)

@@ -14,7 +14,6 @@ from boucle.foundation.situations.models import Situation
 
 
 def remind_all() -> int:
-    """Hourly task; return the number of situations reminded."""
     return sum(_remind(situation=situation) for situation in queries.list_due_for_reminder())
 
 

@@ -20,7 +20,6 @@ BATCH_SIZE = 2000
 
 
 def stream(rows: QuerySet[ArchiveRow], extension: str) -> Iterator[bytes]:
-    """`extension` is a key of FORMATS."""
     contents = rows.values_list("content", flat=True).iterator(chunk_size=BATCH_SIZE)
     return {"csv": _stream_csv, "geojson": _stream_geojson, "json": _stream_json}[extension](contents)
 

@@ -47,7 +47,6 @@ SHARED_COLUMNS = (
 
 
 def stream(user: User) -> Iterator[bytes]:
-    """Yield the header, then the rows in creation order, in constant memory."""
     return csv_writer.stream_rows(_list_rows(user))
 
 
@@ -78,7 +77,6 @@ def _list_rows(user: User) -> Iterator[Sequence[object]]:
 
 
 def _iter_lookup_annotations(kind: registry.Kind) -> Iterator[tuple[str, RawSQL]]:
-    """Yield the subqueries that a kind's columns need from other tables."""
     table = connection.ops.quote_name(kind.model._meta.db_table)
     for name, sql in kind.lookups.items():
         yield name, RawSQL(KIND_TABLE_ALIAS.sub(f"{table}.", sql), [])

@@ -28,8 +28,6 @@ OPTIONAL_FIELD_LABELS = {
 
 
 class LinesField(forms.CharField):
-    """A list, one entry per line."""
-
     widget = forms.Textarea
 
     def prepare_value(self, value: Any) -> Any:
@@ -47,8 +45,6 @@ class LinesField(forms.CharField):
 
 
 class ThemesField(forms.MultipleChoiceField):
-    """Root theme slugs, cleaned to Theme instances."""
-
     widget = forms.CheckboxSelectMultiple
 
     def clean(self, value: Any) -> Any:
@@ -56,8 +52,6 @@ class ThemesField(forms.MultipleChoiceField):
 
 
 class TextsForm(forms.Form):
-    """A situation's texts and deadlines."""
-
     name = forms.CharField(label=gettext_lazy("Name of the situation"), max_length=120)
     banner = forms.CharField(
         label=gettext_lazy("Banner"),
@@ -131,8 +125,6 @@ class TextsForm(forms.Form):
 
 
 class ActivateForm(TextsForm):
-    """Adds the immutable nature and the referents to invite."""
-
     nature = forms.ChoiceField(
         label=gettext_lazy("Nature"),
         help_text=gettext_lazy("It never changes afterwards. What belongs to an exercise never mixes with the rest."),

@@ -18,8 +18,6 @@ class IdSetField(forms.MultipleChoiceField):
 
 
 class CloseForm(forms.Form):
-    """Whole themes and individual fiches to hand over."""
-
     themes = IdSetField(required=False)
     fiches = IdSetField(required=False)
 

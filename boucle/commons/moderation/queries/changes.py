@@ -29,8 +29,6 @@ SHARED_LABELS = {
 
 @dataclass(frozen=True)
 class FieldDiff:
-    """A field's display value, with its diff chunks if it changed."""
-
     name: str
     label: Any
     value: str
@@ -56,7 +54,6 @@ class Changes:
 
 
 def compute_changes(contribution: Contribution) -> Changes:
-    """Four queries: two for the contents, two for theme and territory names."""
     before, after, since, number = _load_contents(contribution)
     names = _load_names(before, after)
     fields = tuple(
@@ -84,7 +81,6 @@ def _load_contents(contribution: Contribution) -> tuple[dict[str, Any], dict[str
 
 
 def _merge_coordinates(content: Mapping[str, Any]) -> dict[str, Any]:
-    """Replace `lat` and `lon` with a single `point` field."""
     fields = {name: value for name, value in content.items() if name not in {"lat", "lon"}}
     lat, lon = content.get("lat"), content.get("lon")
     fields["point"] = f"{lat:.5f}, {lon:.5f}" if lat is not None and lon is not None else ""
@@ -92,7 +88,6 @@ def _merge_coordinates(content: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _load_names(*contents: Mapping[str, Any]) -> dict[tuple[str, Any], str]:
-    """Return the names of the themes and territories that the contents mention."""
     slugs = {content.get("theme") for content in contents} - {None, ""}
     codes = {content.get("territory") for content in contents} - {None, ""}
     themes = {("theme", theme.slug): theme.name for theme in Theme.objects.filter(slug__in=slugs)}
@@ -124,7 +119,6 @@ def _format_value(kind: str, name: str, value: Any, names: Mapping[tuple[str, An
 
 
 def _get_choice_label(kind: str, name: str, value: Any) -> str:
-    """Return the label of a choice field of the kind's model, or ""."""
     try:
         field = registry.get_kind(kind).model._meta.get_field(name)
     except FieldDoesNotExist:
@@ -139,14 +133,12 @@ def _diff_field(field: FieldDiff, before: str) -> FieldDiff:
 
 
 def diff_contributions(contribution: Contribution, other: Contribution) -> list[FieldDiff]:
-    """Return the fields of `other`, diffed against `contribution`."""
     return diff_contents(
         contribution.kind, lifecycle_queries.get_content(contribution), lifecycle_queries.get_content(other)
     )
 
 
 def diff_contents(kind: str, before: Mapping[str, Any], after: Mapping[str, Any]) -> list[FieldDiff]:
-    """Return the fields of `after`, diffed against `before`."""
     names = _load_names(before, after)
     old = _merge_coordinates(before)
     fields = (_build_field(kind, name, value, names) for name, value in _merge_coordinates(after).items())

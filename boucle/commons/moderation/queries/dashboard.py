@@ -77,7 +77,6 @@ class Dashboard:
 
 
 def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
-    """`is_whole` includes every commune."""
     tree = situations_queries.get_theme_tree()
     roots = map_root_themes(tree)
     counts = stats.compute_counts(scope)
@@ -112,7 +111,6 @@ def _count_stuck(scope: Scope, contributions: Sequence[Contribution]) -> int:
 
 
 def map_root_themes(tree: Sequence[situations_queries.Branch]) -> dict[int, Theme]:
-    """Map each theme id to its root theme (a root maps to itself)."""
     themes: dict[int, Theme] = {}
     for branch in tree:
         for theme in _flatten_branch(branch):
@@ -148,7 +146,6 @@ def _summarize_delays_by_theme(decided: Sequence[Decision], roots: Mapping[int, 
 
 
 def _build_stuck_items(contributions: Sequence[Contribution], territory: Territory) -> list[StuckItem]:
-    """One query, for the absences of the closest referents."""
     away = _load_absences(contributions, territory)
     return [
         _build_stuck_item(contribution, away.get((contribution.territory_id, contribution.theme_id)))
@@ -173,7 +170,6 @@ def _get_stuck_reason(contribution: Contribution) -> StuckReason:
 
 
 def _load_absences(contributions: Sequence[Contribution], territory: Territory) -> dict[tuple[int, int | None], date]:
-    """Map (territory, theme) to the last day of absence of its own referents."""
     pairs = {(contribution.territory_id, contribution.theme_id) for contribution in contributions}
     scopes = MemberScope.objects.filter(
         absent_until__gte=clock.today(), territory__in={place for place, _theme in pairs}, user__is_active=True

@@ -47,8 +47,6 @@ class CommuneSummary:
 
 @dataclass(frozen=True)
 class ThemeCount:
-    """Fiche counts for one territory and theme."""
-
     place: int
     theme_id: int | None
     total: int
@@ -56,7 +54,6 @@ class ThemeCount:
 
 
 def _count_by_theme(scope: stats.Scope, places: QuerySet[Territory]) -> list[ThemeCount]:
-    """Count fiches by territory and theme; one query on a covering index."""
     contributions = stats.select_in_territories(scope, places.order_by().values("pk")).filter(stats.match_fiches())
     grouped = contributions.values_list("territory", "theme")
     counted = grouped.annotate(total=Count("id"), public=Count("id", filter=Q(state=State.PUBLISHED)))
@@ -64,7 +61,6 @@ def _count_by_theme(scope: stats.Scope, places: QuerySet[Territory]) -> list[The
 
 
 def _count_by_day(scope: stats.Scope, span: Sequence[date]) -> dict[int, list[int]]:
-    """Count submissions by territory and day; one query on the timestamp index."""
     ranked = reversed(list(enumerate(span)))
     bucket = Case(*(When(at__gte=stats.start_of_day(day), then=Value(rank)) for rank, day in ranked))
     transitions = Transition.objects.filter(
@@ -78,7 +74,6 @@ def _count_by_day(scope: stats.Scope, span: Sequence[date]) -> dict[int, list[in
 
 
 def compare_communes(scope: stats.Scope, *, is_whole: bool = False) -> tuple[CommuneSummary, list[ThemeCount]]:
-    """Return statistics per commune and counts per theme; `is_whole` includes every commune."""
     span = stats.list_last_days(RECENT_DAYS)
     by_day = _count_by_day(scope, span)
     inside = Territory.objects.filter(level=Level.COMMUNE, pk__in=stats.select_descendant_ids(scope.territory))

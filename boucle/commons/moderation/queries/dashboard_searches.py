@@ -31,7 +31,6 @@ class DailyVisits:
 
 
 def list_zero_result_searches(territory: Territory, limit: int = MAX_SEARCHES_SHOWN) -> list[ZeroResultSearch]:
-    """Return the frequent zero-result searches of the last SEARCH_DAYS; one query."""
     recent = EmptySearch.objects.filter(
         territory__in=stats.select_descendant_ids(territory), day__gt=clock.today() - timedelta(days=SEARCH_DAYS)
     )
@@ -43,7 +42,6 @@ def list_zero_result_searches(territory: Territory, limit: int = MAX_SEARCHES_SH
 
 
 def count_visits(territory: Territory) -> list[DailyVisits]:
-    """Count page views per day, today included; one query."""
     span = stats.list_last_days(VISIT_DAYS)
     counted = Visit.objects.filter(territory__in=stats.select_descendant_ids(territory), day__gte=span[0]).order_by()
     found = dict(counted.values_list("day").annotate(pages=Sum("count")))

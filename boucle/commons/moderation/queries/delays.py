@@ -61,7 +61,6 @@ class DelayPercentiles:
 
 
 def list_recent_decisions(scope: Scope) -> list[Decision]:
-    """Return the first decisions of the last 14 days; one query on the timestamp index."""
     now = clock.now()
     is_recent = Case(When(at__gte=now - WEEK, then=Value(True)), default=Value(False))
     queryset = _select_first_decisions(scope, now - 2 * WEEK).annotate(is_recent=is_recent)

@@ -54,7 +54,6 @@ class Item:
 
 
 def build_item(contribution: Contribution, user: User) -> Item:
-    """Runs a constant number of queries."""
     transitions = list(contribution.transitions.select_related("actor").order_by("number"))
     by = rules.Principal(user=user)
     may = rules.list_allowed_verbs(contribution, DECISIONS, by)
@@ -91,12 +90,10 @@ def _list_contact_fields(contribution: Contribution) -> list[str]:
 
 
 def has_phone(contribution: Contribution) -> bool:
-    """Return whether the author left a phone number."""
     return contribution.contacts.authors().exclude(phone="").exists()
 
 
 def _list_similar_items(contribution: Contribution, user: User, *, can_merge: bool) -> list[SimilarItem]:
-    """Return possible duplicates that the user may see."""
     if contribution.erased_at is not None:
         return []
     point = (

@@ -53,8 +53,6 @@ class QueueEntry:
 
 @dataclass(frozen=True)
 class Queue:
-    """The ordered references of one tab, and the size of every tab."""
-
     tab: Tab
     counts: dict[str, int]
     order: tuple[str, ...]  # references
@@ -65,7 +63,6 @@ class Queue:
         return self.order.index(reference) if reference in self.order else None
 
     def get_neighbours(self, reference: str) -> tuple[str, str]:
-        """Return the previous and next references; "" at either end."""
         index = self.place(reference)
         if index is None:
             return "", self.order[0] if self.order else ""
@@ -82,7 +79,6 @@ class Queue:
 
 
 def build_queue(user: User, tab: Tab) -> Queue:
-    """Runs a constant number of queries."""
     tabs = {each: _select_tab_items(user, each) for each in Tab}
     waiting = list(_order_queue(tabs[tab], user).values_list("reference", "is_urgent", "since")[:MAX_ITEMS])
     counts = {
@@ -111,18 +107,15 @@ def select_in_scope(user: User, right: Right = Right.SEE) -> Rows:
 
 
 def select_waiting() -> Rows:
-    """Contributions awaiting a decision, outside closed situations."""
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     return Contribution.objects.filter(is_open, due_at__isnull=False, erased_at__isnull=True)
 
 
 def count_assigned(user: User, scopes: Iterable[Scope]) -> int:
-    """One query, two for a deputy."""
     return select_waiting().filter(_match_assigned(user, scopes)).count()
 
 
 def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
-    """Match items assigned to one of the user's scopes or claimed by them."""
     condition = Q(held_by=user, held_until__gt=clock.now())
     for territory, theme in _list_assigned_scopes(accounts_queries.list_scopes(user) if scopes is None else scopes):
         condition |= (
@@ -161,7 +154,6 @@ def _order_queue(contributions: Rows, user: User) -> "QuerySet[Any]":
 
 
 def list_queue_entries(references: Sequence[str], user: User) -> list[QueueEntry]:
-    """Keeps the order of `references`; one query."""
     rows = _order_queue(lifecycle_queries.list_with_related().filter(reference__in=references), user)
     by_reference = {row.reference: row for row in rows}
     return [_build_queue_entry(by_reference[reference], user) for reference in references if reference in by_reference]

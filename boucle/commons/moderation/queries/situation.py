@@ -54,12 +54,10 @@ def select_live(situation: Situation) -> QuerySet[Contribution]:
 
 
 def can_hand_over(situation: Situation) -> bool:
-    """False for an exercise."""
     return situation.nature in PUBLIC_NATURES
 
 
 def group_by_theme(situation: Situation) -> list[ThemeGroup]:
-    """Group live fiches by root theme, in tree order, listing them only if few; three queries."""
     roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
     counted = select_live(situation).select_related(None).order_by().values_list("theme")
     groups: dict[int, ThemeGroup] = {}
@@ -90,7 +88,6 @@ def match_handed_over(situation: Situation, hand_over: HandOver) -> Q:
 
 
 def _expand_theme_ids(theme_ids: frozenset[int]) -> list[int]:
-    """Return these root ids and their descendants."""
     roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
     return [theme_id for theme_id, root in roots.items() if root.pk in theme_ids]
 
@@ -124,7 +121,6 @@ def build_report(situation: Situation) -> dict[str, Any]:
 
 
 def _count_published_by_theme(contributions: QuerySet[Contribution]) -> list[list[Any]]:
-    """Return `[root slug, count]` pairs, largest first."""
     roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
     counts: dict[str, int] = {}
     counted = contributions.filter(published_at__isnull=False).values_list("theme").annotate(amount=Count("id"))
@@ -136,7 +132,6 @@ def _count_published_by_theme(contributions: QuerySet[Contribution]) -> list[lis
 
 
 def count_remaining(situation: Situation) -> int:
-    """Count the fiches of a closed situation that the worker has not processed yet."""
     return select_live(situation).order_by().count()
 
 

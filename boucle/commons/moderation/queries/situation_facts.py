@@ -34,7 +34,6 @@ class SituationCounts:
 
 
 def count_situation(situation: Situation) -> SituationCounts | None:
-    """Five small aggregate queries; None, after one, if the situation is empty."""
     scope = Scope(situation.territory, situation)
     active_communes = Count("territory", distinct=True, filter=Q(territory__level=Level.COMMUNE))
     rows = Contribution.objects.filter(stats.match_place(scope))
@@ -65,7 +64,6 @@ def _count_decisions_by_verb(scope: Scope, situation: Situation) -> dict[str, in
 
 
 def list_situation_facts(situation: Situation) -> list[Fact]:
-    """Registered with the lifecycle; empty if nothing was submitted."""
     counts = count_situation(situation)
     if counts is None:
         return []
@@ -93,7 +91,6 @@ def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float 
 
 
 def _list_silence_figures(counts: SituationCounts) -> list[tuple[object, float | None, object]]:
-    """Empty for a single commune."""
     if counts.communes < 2:
         return []
     return [(_("Communes from which nothing came"), counts.silent, _("out of %(all)s") % {"all": counts.communes})]

@@ -43,7 +43,6 @@ def count_listed(scope: Scope) -> int:
 
 
 def count_by_theme(scope: Scope) -> list[ThemeCount]:
-    """Count published fiches per root theme, descendants included; three queries."""
     offered = situations_queries.list_offered_themes(scope.situation)
     roots = dashboard.map_root_themes(offered)
     counted = _select_listed(scope).values_list("theme")
@@ -56,7 +55,6 @@ def count_by_theme(scope: Scope) -> list[ThemeCount]:
 
 
 def list_latest(scope: Scope) -> list[LatestRow]:
-    """Return the most recently verified fiches with their URLs; one query."""
     contributions = _select_listed(scope).select_related("territory", "theme")
     return [
         LatestRow(contribution, _get_fiche_url(contribution))

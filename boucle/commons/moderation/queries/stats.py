@@ -128,14 +128,12 @@ class WaitingCounts:
 
 
 def count_waiting(scope: Scope) -> WaitingCounts:
-    """One query."""
     late = Q(due_at__lt=clock.now()) | Q(climbs__gt=0) | UNASSIGNED
     rows = select_contributions(scope).filter(WAITING)
     return WaitingCounts(**rows.aggregate(waiting=Count("id"), late=Count("id", filter=late)))
 
 
 def list_last_days(count: int) -> list[date]:
-    """Today included, oldest first."""
     today = clock.today()
     return [today - timedelta(days=back) for back in range(count - 1, -1, -1)]
 
@@ -146,12 +144,10 @@ def start_of_day(day: date) -> datetime:
 
 
 def _build_since_subquery() -> Any:
-    """Subquery for the time of a contribution's last transition."""
     return Transition.objects.filter(contribution=OuterRef("pk")).order_by("-number").values("at")[:1]
 
 
 def get_oldest_wait(scope: Scope) -> datetime | None:
-    """Return when the longest-pending item began waiting; one query."""
     rows = select_contributions(scope).filter(WAITING, erased_at__isnull=True).annotate(since=_build_since_subquery())
     return rows.order_by("since").values_list("since", flat=True).first()
 

@@ -14,8 +14,6 @@ REVISION_VERBS = {Verb.PROPOSE, Verb.REVISE}
 
 @dataclass(frozen=True)
 class Version:
-    """A published content, with its publication time and revision note."""
-
     number: int
     kind: str  # of its contribution
     content: dict[str, Any]
@@ -48,7 +46,6 @@ def list_versions(contribution: Contribution) -> list[Version]:
 
 
 def compare_versions(versions: Sequence[Version], before: str, after: str) -> Change | None:
-    """Diff the two numbered versions, else the last two; None if there is only one."""
     numbers = {str(version.number): version for version in versions}
     if before in numbers and after in numbers and before != after:
         return build_change(numbers[before], numbers[after])

@@ -63,7 +63,6 @@ def _parse_choice(value: str) -> tuple[str, int | None]:
 
 
 def _list_visible(request: HttpRequest, references: list[str]) -> list[Contribution]:
-    """Return the referenced fiches in the user's scope, in order; others are ignored."""
     valid = [reference for reference in references if reference.isascii() and reference.isalnum()]
     contributions = {
         contribution.reference: contribution

@@ -53,7 +53,6 @@ def dashboard(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 def _resolve_situation(request: HttpRequest, territory: Territory, active: list[Situation]) -> Situation | None:
-    """Return the situation in `?situation=`, even if closed, else the current one; None for all."""
     wanted = request.GET.get("situation", "")
     if wanted == ALL_SITUATIONS:
         return None

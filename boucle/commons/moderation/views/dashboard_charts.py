@@ -23,7 +23,6 @@ QUIET_DAYS = 3  # a commune inactive for this long is flagged
 
 
 def build_charts(board: Dashboard) -> dict[str, Any]:
-    """Return the charts as template context; None where there is no data."""
     return {
         "flow_figure": _build_flow_chart(board.flow),
         "delays_figure": _build_delays_chart(board) if board.by_theme else None,
@@ -159,7 +158,6 @@ def _build_communes_chart(board: Dashboard) -> Figure:
 
 
 def _pick_communes(communes: Sequence[CommuneStats]) -> list[CommuneStats]:
-    """Return the most active communes, then the most populated silent ones, up to MAX_LANES."""
     silent = [commune for commune in communes if commune.is_silent][:3]
     active = sorted(
         (commune for commune in communes if not commune.is_silent),
@@ -183,5 +181,4 @@ def _format_date_range(span: Sequence[date]) -> dict[str, str]:
 
 
 def _format_day(day: date) -> str:
-    """`19 janvier`."""
     return date_format(day, "j F")

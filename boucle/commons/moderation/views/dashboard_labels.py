@@ -31,7 +31,6 @@ def build_labels(board: Dashboard) -> dict[str, Any]:
 
 
 def _split_duration(seconds: int | None) -> tuple[str, str] | None:
-    """Return a duration as (number, unit), such as `("7", "heures")`."""
     if seconds is None:
         return None
     if seconds < HOUR:
@@ -45,13 +44,11 @@ def _split_duration(seconds: int | None) -> tuple[str, str] | None:
 
 
 def format_duration(seconds: int | None) -> str:
-    """`7 heures`."""
     found = _split_duration(seconds)
     return "\u00a0".join(found) if found else ""
 
 
 def format_short_duration(seconds: int | None) -> str:
-    """`7 h`, for chart labels."""
     if seconds is None:
         return ""
     if seconds < HOUR:
@@ -68,7 +65,6 @@ def _format_speed(delay: DelayStats) -> str:
 
 
 def _format_backlog(board: Dashboard) -> str:
-    """Summarise what needs attention, most urgent first."""
     silent, stuck, searched = board.silent_total, board.stuck_total, len(board.searches)
     parts = []
     if stuck:
@@ -102,7 +98,6 @@ def _format_p90_note(board: Dashboard) -> str:
 
 
 def format_silent_title(communes: list[CommuneStats], total: int) -> str:
-    """`Givors et Pierre-Bénite se taisent`."""
     if not communes:
         return _("Every commune has spoken")
     names = [commune.name for commune in communes[:MAX_NAMED_COMMUNES]]
@@ -137,7 +132,6 @@ def _format_visits(board: Dashboard) -> str:
 
 
 def build_appeal(searched: str, territory: Territory) -> dict[str, str]:
-    """Return an appeal's title, text and prefilled form URL for a zero-result search."""
     title = _("Wanted: %(words)s") % {"words": searched}
     text = _(
         "In %(place)s, people look for “%(words)s” and find nothing. Do you have it, or do you know who does? "

@@ -26,7 +26,6 @@ class Coverage:
 
 
 def build_coverage(board: Dashboard, limit: int | None = None) -> Coverage:
-    """Most populated communes first; only themes that have a published fiche."""
     themes = [theme for theme in board.themes if any(pk == theme.pk for _place, pk in board.coverage)]
     communes = board.communes[:limit] if limit else board.communes
     rows = [(commune, [board.coverage.get((commune.pk, theme.pk), 0) for theme in themes]) for commune in communes]

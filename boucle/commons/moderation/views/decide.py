@@ -75,7 +75,6 @@ def _apply_decision(request: HttpRequest, contribution: Contribution, form: Deci
 
 
 def _flash_result(request: HttpRequest, contribution: Contribution, verb: Verb) -> None:
-    """Flash the outcome, or a warning if the question could not be emailed to the author."""
     if verb != Verb.RETURN or messages_actions.can_notify_author(contribution):
         messages.success(request, SUCCESS_MESSAGES[verb] % {"title": contribution.title})
     elif item.has_phone(contribution):

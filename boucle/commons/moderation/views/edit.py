@@ -47,7 +47,6 @@ def edit_item(request: HttpRequest, reference: str) -> HttpResponse:
 
 
 def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
-    """Return the kind's form, prefilled with the content awaiting decision."""
     kind = registry.get_kind(contribution.kind)
     if kind.initial is None or not kind.form_class:
         raise BadRequest(_("Fiches of this kind cannot be corrected here."))

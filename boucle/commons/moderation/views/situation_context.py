@@ -15,7 +15,6 @@ from boucle.foundation.territories.models import Territory
 
 
 def require_coordinator(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """Return (territory, user) and set the page context; raise PermissionDenied for non-coordinators."""
     territory = get_object_or_404(Territory, slug=slug)
     accounts_rules.check_coordinate(request.user, territory.pk)
     layout.set_page_context(request, territory, None)
@@ -28,7 +27,6 @@ def get_own_situation_or_404(territory: Territory, slug: str) -> Situation:
 
 
 def get_visible_situation_or_404(territory: Territory, slug: str) -> Situation:
-    """Look in this territory and the enclosing ones."""
     situation = queries.find_by_slug(territory, slug)
     if situation is None:
         raise Http404

@@ -32,7 +32,6 @@ def confirm_still_true(request: HttpRequest, token: str) -> HttpResponse:
 
 
 def _find_by_token(token: str) -> Contribution | None:
-    """Return None if the token is forged or expired; raise Http404 if the fiche was erased."""
     uid = review.parse_token(token)
     if uid is None:
         return None

@@ -28,8 +28,6 @@ EXERCISE_NATURES = (Nature.EXERCISE, Nature.TEST)
 
 @dataclass(frozen=True)
 class DecisionFailure:
-    """Why a decision failed and, for a stale form, what happened meanwhile."""
-
     sentence: str
     meanwhile: moderation_item.HistoryEntry | None = None
 
@@ -67,7 +65,6 @@ def render_workspace(
     contacts: list[Contact] | None = None,
     status: int = 200,
 ) -> HttpResponse:
-    """Render the page for `contribution`, or for the first item of the queue if None."""
     user, tab = current_user.get_member(request), get_tab(request)
     queue = moderation_queue.build_queue(user, tab)
     after = request.GET.get("apres", "")
@@ -103,7 +100,6 @@ def render_workspace(
 def _get_queue_entry(
     contribution: Contribution | None, entries: list[moderation_queue.QueueEntry], user: User
 ) -> moderation_queue.QueueEntry | None:
-    """Return the item's queue entry, loading it if it is not on the current page."""
     if contribution is None:
         return None
     return (
@@ -113,7 +109,6 @@ def _get_queue_entry(
 
 
 def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queue) -> dict[str, Any]:
-    """Return the item's position in the queue and its secondary actions."""
     index = queue.place(item.row.reference)
     previous, following = queue.get_neighbours(item.row.reference)
     return {

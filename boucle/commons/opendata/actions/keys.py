@@ -61,6 +61,5 @@ def _seconds_until(deadline: datetime, now: datetime) -> int:
 
 
 def purge_old_calls() -> int:
-    """Delete the counters of past hours; return how many."""
     count, _details = ApiCall.objects.filter(hour__lt=clock.now() - 2 * HOUR).delete()
     return count

@@ -54,7 +54,6 @@ class FicheMatcher:
 
 
 def _parse_uid(key: str) -> uuid.UUID | None:
-    """Parse the identifier used by Boucle's own exports, or return None."""
     try:
         return uuid.UUID(key) if len(key) == 36 else None
     except ValueError:

@@ -47,5 +47,4 @@ def propose_via_api(
 
 
 def build_follow_path(kind: str, secret: str) -> str:
-    """Return the path of a contribution's private page."""
     return reverse(registry.get_kind(kind).follow_name, args=[secret])

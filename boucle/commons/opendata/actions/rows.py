@@ -99,7 +99,6 @@ class RowImporter:
         return replace(verdict, message=f"{warning} {verdict.message}".strip())
 
     def build_form_data(self, draft: drafts.Draft, notes: list[str]) -> dict[str, Any]:
-        """Resolve the draft's theme, commune and choice values."""
         data: dict[str, Any] = {**draft.data, "theme": self.theme(draft, notes)}
         data["territory"] = self.communes.code(draft.postal_code, draft.commune)
         if not data["territory"]:
@@ -118,7 +117,6 @@ class RowImporter:
         return isinstance(self.form.fields[name], MultipleChoiceField)
 
     def drop_invalid_optional(self, data: dict[str, Any]) -> list[str]:
-        """If only optional fields are invalid, drop them, revalidate and return a note for each."""
         fields = self.form.fields
         has_place = bool(data["territory"])
         droppable = [
@@ -161,7 +159,6 @@ class RowImporter:
         return guessed or usual
 
     def format_errors(self, form: Form, draft: drafts.Draft) -> str:
-        """Join the form's errors with their labels, quoting an unknown category."""
         parts = []
         for name, errors in form.errors.items():
             if name == "theme" and not form.data["theme"]:
@@ -237,7 +234,6 @@ def _has_same_content(stored: dict[str, Any], content: dict[str, Any]) -> bool:
 
 
 def _build_contact(given: dict[str, str]) -> lifecycle_actions.ContactDetails:
-    """An invalid email address is dropped."""
     email = given.get("email", "")
     try:
         validate_email(email)

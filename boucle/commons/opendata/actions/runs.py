@@ -32,8 +32,6 @@ MAX_NOTES = 20
 
 @dataclass(frozen=True)
 class ImportChoices:
-    """The user's choices for a file; anything omitted is guessed."""
-
     columns: dict[str, str] = field(default_factory=dict)
     themes: dict[str, str] = field(default_factory=dict)
     places: dict[str, str] = field(default_factory=dict)
@@ -94,7 +92,6 @@ def _guess_licence(raw: str) -> str:
 
 
 def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
-    """Insert the rows in batches and return their count."""
     rest, count = iter(rows), 0
     while batch := list(islice(rest, BATCH_SIZE)):
         count += len(batch)

@@ -47,7 +47,6 @@ def truncate_title(title: str) -> tuple[str, str]:
 
 
 def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
-    """Format these columns as a Markdown list, to replace a missing description."""
     filled = [(name, cells[name]) for name in columns if cells.get(name)]
     return "\n".join(f"- {name} : {value}" for name, value in filled)
 
@@ -58,6 +57,5 @@ def normalize_postal_code(value: str) -> str:
 
 
 def make_row_key(values: Iterable[object]) -> str:
-    """Hash the folded title and place of a row that has no identifier."""
     folded = "\n".join(" ".join(text.tokenize(str(value))) for value in values)
     return "sha256:" + hashlib.sha256(folded.encode()).hexdigest()[:40]

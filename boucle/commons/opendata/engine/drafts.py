@@ -108,7 +108,6 @@ def _clean_cell(target: str, value: str, readings: list[ParsedCell[str]]) -> str
 
 
 def _build_title(fields: Mapping[str, str], category: str, fixes: list[str]) -> str:
-    """Truncate a long title; fall back on the category if there is none."""
     if not fields.get("title"):
         if category:
             fixes.append("title_made")

@@ -14,15 +14,12 @@ NUMBERED = 0.9
 
 @dataclass(frozen=True)
 class ThemeNames:
-    """A selectable theme: its slug, its parent's slug ("" for a root) and its names."""
-
     slug: str
     parent: str
     names: tuple[str, ...]
 
 
 def _strip_filler_words(name: str) -> str:
-    """`telephone de la structure` becomes `telephone`."""
     significant = [word for word in name.split() if word not in synonyms.LINKING_WORDS] or [name]
     return " ".join([word for word in significant if word not in synonyms.GENERIC_NOUNS] or significant)
 
@@ -34,14 +31,11 @@ TITLE_HEADERS = frozenset(HEADERS["title"]) - {"materiel", "equipement"}
 
 
 class KnownHeaders:
-    """Membership test for usual headers: `"nom de la structure" in KnownHeaders()`."""
-
     def __contains__(self, name: object) -> bool:
         return isinstance(name, str) and (name in FULL_HEADERS or _strip_filler_words(name) in SHORT_HEADERS)
 
 
 def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str, str]:
-    """Map recognised columns to targets; only some targets accept several columns."""
     if set(columns) >= synonyms.EXPORT_SIGNATURE:
         return {
             column: synonyms.EXPORT_MAPPING[column]
@@ -87,7 +81,6 @@ def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
 
 
 def _guess_place_title(folded: Mapping[str, str]) -> dict[str, str]:
-    """Use a `lieu` column as the title if there is an address column and no other title."""
     if not synonyms.ADDRESS_HEADERS & set(folded.values()) or TITLE_HEADERS & set(folded.values()):
         return {}
     return dict([(column, "title") for column, name in folded.items() if name in synonyms.PLACE_HEADERS][:1])
@@ -130,7 +123,6 @@ def _score_stems(shared: Collection[str]) -> int:
 
 
 def _match_by_synonym(source: str, themes: Sequence[ThemeNames]) -> str:
-    """Look up each word of the category, in order, in THEME_SYNONYMS."""
     offered = {theme.slug for theme in themes}
     for word in [source.replace(" ", "-"), *text.tokenize(source.replace("0 ", "0"))]:
         for slug, called in synonyms.THEME_SYNONYMS.items():

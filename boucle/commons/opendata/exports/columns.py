@@ -78,7 +78,6 @@ HXL_TAGS: Mapping[str, str] = {
 
 
 def list_columns() -> list[Column]:
-    """Return the shared columns, then each kind's by kind number, without duplicate names."""
     kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
     named = [*SHARED_COLUMNS, *(column for kind in kinds for column in kind.columns)]
     return list({column.name: column for column in reversed(named)}.values())[::-1]
@@ -86,7 +85,6 @@ def list_columns() -> list[Column]:
 
 @lru_cache
 def get_column_getters(kind: str) -> tuple[tuple[str, ...], tuple[Callable[[Any], Any], ...]]:
-    """Return a kind's column names and their getters."""
     own = {column.name: column.read for column in registry.get_kind(kind).columns}
     found = {**{column.name: column.read for column in SHARED_COLUMNS}, **own}
     return tuple(found), tuple(found.values())

@@ -24,7 +24,6 @@ def stream(records: Iterable[Record], *, has_hxl: bool = False, is_for_excel: bo
 
 
 def _build_row_formatter(kind: str, names: Sequence[str]) -> Callable[[Record], list[Any]]:
-    """Return a record-to-row function for a kind; column positions are computed once per file."""
     getters = dict(zip(*columns.get_column_getters(kind), strict=True))
     filled = [(index, getters[name], name in TRUSTED_COLUMNS) for index, name in enumerate(names) if name in getters]
     blank = [None] * len(names)  # most columns belong to other kinds

@@ -15,7 +15,6 @@ ORJSON_OPTIONS = orjson.OPT_UTC_Z | orjson.OPT_OMIT_MICROSECONDS
 
 
 def stream(records: Iterable[Record]) -> Iterator[bytes]:
-    """Yield the header at once, then the features in chunks."""
     head = {"type": "FeatureCollection", "licence": LICENCE_URL, "attribution": get_attribution()}
     yield orjson.dumps(head)[:-1] + b',"features":['
     separator = b""

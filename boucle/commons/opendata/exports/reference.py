@@ -18,7 +18,6 @@ in CSV a list is separated by `|`.
 
 
 def render_markdown() -> str:
-    """Always in English."""
     with translation.override("en"):
         tables = [_render_columns_table("Every kind", columns.SHARED_COLUMNS)]
         kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)

@@ -129,7 +129,6 @@ def _atom_response(request: HttpRequest, search_filter: BaseFilter) -> HttpRespo
 
 
 def _sort_for_feed(search_filter: BaseFilter) -> BaseFilter:
-    """Sort a global search by freshness; a single-kind list keeps its order."""
     if isinstance(search_filter, filters.Filter):
         return search_filter
     return search_filter.changed(sort=Sort.FRESHNESS, after=None)

@@ -40,7 +40,6 @@ MAX_CATEGORIES = 200
 
 
 def get_form_class(kind: str) -> type[forms.Form]:
-    """Return the kind's form, shared by its page, the API and imports."""
     found: type[forms.Form] = import_string(registry.get_kind(kind).form_class)
     return found
 
@@ -50,7 +49,6 @@ def list_importable_kinds() -> list[registry.Kind]:
 
 
 def get_targets(kind: str) -> dict[str, Any]:
-    """Map each possible column target to its label: the kind's form fields, plus import-only ones."""
     fields = get_form_class(kind).base_fields
     labels = registry.get_kind(kind).labels
     own = {
@@ -60,7 +58,6 @@ def get_targets(kind: str) -> dict[str, Any]:
 
 
 def get_choice_labels(kind: str) -> dict[str, dict[str, list[str]]]:
-    """Map each choice field except `theme` to its values' French and English labels."""
     fields = get_form_class(kind).base_fields.items()
     listed: dict[str, Any] = {
         name: field for name, field in fields if isinstance(field, forms.ChoiceField) and name != "theme"
@@ -75,8 +72,6 @@ def get_choice_labels(kind: str) -> dict[str, dict[str, list[str]]]:
 
 
 def list_theme_names(situation: Situation | None) -> list[mapping.ThemeNames]:
-    """Return the situation's themes and their descendants, or all themes."""
-
     def walk(branches: Sequence[situations_queries.Branch], parent: str) -> Iterator[mapping.ThemeNames]:
         for branch in branches:
             yield mapping.ThemeNames(branch.theme.slug, parent, (branch.theme.name_fr, branch.theme.name_en))
@@ -94,7 +89,6 @@ def list_sample_cells(run: ImportRun) -> list[dict[str, str]]:
 
 
 def format_notes(run: ImportRun) -> list[str]:
-    """Return the run's parser and privacy notes in the active language."""
     notes = [gettext(message) % values for message, values in run.notes]
     if run.lists_people:
         notes.append(gettext("This looks like a list of people: their contact details are private by default."))

@@ -7,7 +7,6 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 def find_api_key(token: str) -> ApiKey | None:
-    """Revoked keys are ignored."""
     keys = ApiKey.objects.select_related("territory")
     return keys.filter(secret_hash=ids.hash_secret(token), revoked_at__isnull=True).first()
 

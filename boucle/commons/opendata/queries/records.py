@@ -51,7 +51,6 @@ Record = Any  # a named tuple of `SHARED_FIELDS`, plus an attribute named like i
 
 
 def iter_records(search_filter: filters.BaseFilter) -> Iterator[Record]:
-    """Yield every record of a list, in its order."""
     after: Cursor | None = None
     while True:
         batch = pagination.fetch_batch(
@@ -66,7 +65,6 @@ def iter_records(search_filter: filters.BaseFilter) -> Iterator[Record]:
 
 
 def _fetch_records(search_filter: filters.BaseFilter, ids: Sequence[int]) -> list[Record]:
-    """Return the currently public records among `ids`, in order; one query per kind."""
     if isinstance(search_filter, filters.Filter):
         return _get_loader(search_filter.kind).fetch(ids)
     codes = dict(Contribution.objects.filter(pk__in=ids).order_by().values_list("pk", "kind"))
@@ -83,7 +81,6 @@ def list_page_records(page: pagination.ListPage | results.GlobalPage) -> list[Re
 
 
 def get_record(contribution: Contribution) -> Record | None:
-    """None if the contribution is not public."""
     return next(iter(_get_loader(contribution.kind).fetch([contribution.pk])), None)
 
 
@@ -119,7 +116,6 @@ class RecordLoader:
         )
 
     def fetch(self, ids: Sequence[int]) -> list[Record]:
-        """Return the currently public and shareable records among `ids`, in order."""
         ids = self.filter_shareable(ids)
         if not ids:
             return []

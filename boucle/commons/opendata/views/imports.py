@@ -147,7 +147,6 @@ def stop_or_delete_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpR
 
 
 def require_import_territory(request: HttpRequest, slug: str) -> Territory:
-    """Return the territory and set the page context; raises Http404, or PermissionDenied for non-coordinators."""
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404

@@ -50,7 +50,6 @@ def _build_base_filter(territory: Territory, situation: Situation | None = None,
 
 
 def count_themes(territory: Territory, situation: Situation | None = None, kind: str = "") -> list[ThemeCount]:
-    """Count published rows for each offered theme (the situation's, else all roots); one or two queries."""
     search_filter = _build_base_filter(territory, situation, kind)
     themes = [branch.theme for branch in situations_queries.list_offered_themes(situation)]
     counted = _count_rows_by_theme(search_filter, themes)
@@ -68,7 +67,6 @@ def count_themes(territory: Territory, situation: Situation | None = None, kind:
 
 
 def _count_rows_by_theme(search_filter: Filter, themes: list[Theme]) -> dict[int, int]:
-    """One query; each count stops just above the counting cap."""
     if not themes:
         return {}
     lane, territory, _ = search_filter.index_key
@@ -84,7 +82,6 @@ def _count_rows_by_theme(search_filter: Filter, themes: list[Theme]) -> dict[int
 
 
 def count_totals(territory: Territory, situation: Situation | None = None, kind: str = "") -> Totals:
-    """Count the published rows and the communes that have any."""
     search_filter = _build_base_filter(territory, situation, kind)
     counted = sorting.count_matching(search_filter)
     return Totals(
@@ -94,7 +91,6 @@ def count_totals(territory: Territory, situation: Situation | None = None, kind:
 
 @territories_queries.cache_by_revision
 def _count_communes(territory: Territory, lane: int) -> int:
-    """Count the communes with published content."""
     sql = (
         "SELECT count(*) FROM territories_within w JOIN territories_territory t ON t.id = w.inside_id"
         " WHERE w.outside_id = %s AND t.level = %s AND EXISTS (SELECT 1 FROM search_shelf s"
@@ -107,12 +103,10 @@ def _count_communes(territory: Territory, lane: int) -> int:
 def list_latest(
     territory: Territory, situation: Situation | None = None, limit: int = 3, kind: str = ""
 ) -> list[ListRow]:
-    """Return the most recently verified rows."""
     return pagination.list_first_rows(_build_base_filter(territory, situation, kind), limit)
 
 
 def list_common_searches(territory: Territory) -> list[str]:
-    """Return the searches suggested by the current situation."""
     current = situations_queries.get_current_situation(territory)
     return list(current.common_searches) if current else []
 
@@ -125,7 +119,6 @@ def list_empty_searches(territory: Territory, since: date, limit: int = 20) -> l
 
 
 def list_visits(territory: Territory, since: date) -> list[tuple[date, int]]:
-    """Return daily page views, here and below."""
     visits = Visit.objects.filter(territory__outward__outside=territory, day__gte=since).order_by().values("day")
     return [(row["day"], row["pages"]) for row in visits.annotate(pages=Sum("count")).order_by("day")]
 

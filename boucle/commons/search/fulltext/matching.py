@@ -59,7 +59,6 @@ def find_matches(search_filter: FilterProtocol, after: Cursor | None = None) -> 
 
 
 def get_query_groups(search_filter: FilterProtocol, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
-    """Reuse the first page's stems from the cursor, else expand the query."""
     return after.groups if after and after.groups else vocabulary.expand_query(search_filter.q)
 
 
@@ -89,14 +88,12 @@ def locate_matches(search_filter: Filter) -> tuple[list[Match], bool]:
 
 
 def list_newest_matches(search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], limit: int) -> list[Match]:
-    """Return the newest rows that contain a stem of each group and pass the filter."""
     return _fetch_matches(search_filter, groups, limit).rows
 
 
 def _fetch_matches(
     search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], limit: int, below: int = 0
 ) -> MatchBatch:
-    """As `list_newest_matches`, with the id from which to resume."""
     backend = get_backend()
     where = conditions.Conditions().add(
         backend.CONDITION, backend.build_query(groups, *list_scope_tokens(search_filter))
@@ -198,7 +195,6 @@ def _add_sort_keys(
 
 
 def score_documents(groups: Sequence[engine.StemGroup], ids: Sequence[int]) -> dict[int, int]:
-    """Return BM25 scores by id."""
     if not ids:
         return {}
     placeholders = ",".join(["%s"] * len(ids))

@@ -73,7 +73,6 @@ def list_related(
 
 
 def _list_candidates(search_filter: Filter, groups: Sequence[engine.StemGroup]) -> list[int]:
-    """Return the newest rows with the two rarest stems, then with each stem, until there are enough."""
     candidates: dict[int, None] = {}
     for subset in [groups[:2], *([group] for group in groups)]:
         if subset and len(candidates) < ENOUGH_CANDIDATES:
@@ -92,7 +91,6 @@ def _load_documents(ids: Sequence[int]) -> list[DocumentStems]:
 def rank_documents(
     groups: Sequence[engine.StemGroup], min_weight: float, documents: Iterable[DocumentStems]
 ) -> list[int]:
-    """Return the ids of the documents sharing at least `min_weight`, by BM25 score."""
     weights = {word.stem: word.weight for group in groups for word in group}
     similar = [
         document_stems
@@ -124,7 +122,6 @@ def _extract_key_stems(text: str, *, known_once: bool = True) -> tuple[tuple[eng
 def select_key_stems(
     frequencies: Mapping[str, int], total_documents: int, *, known_once: bool
 ) -> tuple[tuple[engine.StemGroup, ...], int]:
-    """As `extract_key_stems`, from stem counts; one query."""
     documents = vocabulary.get_document_frequencies(frequencies)
     weights = {stem: 1000 * engine.compute_idf(documents.get(stem, 1), total_documents) for stem in frequencies}
     ranked = sorted(frequencies, key=lambda stem: (-weights[stem] * _weigh_repetition(frequencies[stem]), stem))
@@ -137,7 +134,6 @@ def select_key_stems(
 
 
 def _weigh_repetition(times: int) -> float:
-    """Capped term frequency factor."""
     return 1 + 0.5 * min(times - 1, 3)
 
 
@@ -146,7 +142,6 @@ def has_model() -> bool:
 
 
 def rank_by_embedding(text: str, ids: Sequence[int]) -> list[int]:
-    """Sort ids by cosine similarity to the text; one query."""
     model = get_model()
     assert model is not None, "asked where a model is ready"
     contributions = Contribution.objects.filter(pk__in=ids).order_by().values_list("pk", "title", "text")
@@ -159,7 +154,6 @@ def rank_by_embedding(text: str, ids: Sequence[int]) -> list[int]:
 
 
 def get_model_folder() -> str:
-    """Empty if none is configured."""
     return str(settings.BOUCLE["EMBEDDINGS"])
 
 
@@ -170,7 +164,6 @@ def get_model() -> Any | None:
 
 @lru_cache(maxsize=1)
 def load_model(given: str) -> Any | None:
-    """Log a warning and return None if the model is unreadable."""
     os.environ["HF_HUB_OFFLINE"] = "1"  # read at import time; the library must never contact its hub
     try:
         from model2vec import StaticModel
@@ -182,7 +175,6 @@ def load_model(given: str) -> Any | None:
 
 
 def _explain_missing_model(folder: str) -> str:
-    """Return why a folder's model cannot be loaded, or ""."""
     if importlib.util.find_spec("model2vec") is None:
         return _("the extra is not installed (pip install boucle[embeddings])")
     absent = [name for name in MODEL_FILES if not (Path(folder) / name).is_file()]

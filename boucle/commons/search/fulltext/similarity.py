@@ -105,7 +105,6 @@ def _list_stems(value: str) -> list[str]:
 
 
 def _list_public_candidates(search_filter: Filter, title: str, text: str) -> list[ListRow]:
-    """Return the rows that share the draft's rarest words."""
     groups = [group for group in vocabulary.expand_query(f"{title} {text}") if group]
     best = search_filter.changed(sort=Sort.RELEVANCE)
     matches = matching.find_partial_matches(best, groups, ()) if groups else []
@@ -115,7 +114,6 @@ def _list_public_candidates(search_filter: Filter, title: str, text: str) -> lis
 
 
 def _list_waiting(territory: Territory, kind: str) -> list[Contribution]:
-    """Newest first."""
     contributions = Contribution.objects.filter(
         kind=kind, state__in=[State.PROPOSED, State.RETURNED], erased_at__isnull=True
     )
@@ -124,7 +122,6 @@ def _list_waiting(territory: Territory, kind: str) -> list[Contribution]:
 
 
 def _compare_draft(draft: DraftStems, row: Any, contribution: Contribution, *, is_public: bool) -> Similar | None:
-    """None if they are not similar enough."""
     title = engine.dice_coefficient(draft.title, _list_stems(contribution.title))
     text = engine.dice_coefficient(draft.text, _list_stems(contribution.text))
     metres = _measure_distance_m(draft.point, contribution)
@@ -173,7 +170,6 @@ def list_related_results(
 
 
 def _load_candidates(search_filter: GlobalFilter, groups: tuple[engine.StemGroup, ...]) -> list[related.DocumentStems]:
-    """Return the newest documents containing at least two of the key stems."""
     if len(groups) < 2:
         return []
     backend = get_backend()

@@ -108,7 +108,6 @@ def _find_typo_matches(stem: str) -> list[tuple[str, int]]:
 
 
 def find_enclosing_area(place: Territory) -> int | None:
-    """Return the id of the department, else region, that wholly contains a territory (or is it), else None."""
     if place.level in LARGE_LEVELS:
         return place.pk
     return load_enclosing_area(place.pk, place.revision) if place.level in NARROWER_LEVELS else None

@@ -46,7 +46,6 @@ def save_search(*, search_filter: GlobalFilter, email: str, rhythm: Frequency, l
 
 
 def _create_alert(subscription: Subscription, search_filter: GlobalFilter) -> Alert:
-    """Store the search, keyed by the stems of its rarest word."""
     words = vocabulary.expand_alert_query(search_filter.q)
     lat, lon = search_filter.point if search_filter.point and search_filter.distance else (None, None)
     alert = Alert.objects.create(
@@ -88,7 +87,6 @@ def _matches_alert(alert: Alert, new: NewContribution) -> bool:
 
 
 def _is_near_alert(alert: Alert, tile: int) -> bool:
-    """An unlocated contribution matches anywhere in the territory."""
     if alert.lat is None or alert.lon is None or alert.kilometres is None or tile == engine.NO_TILE:
         return True
     return engine.Circle((alert.lat, alert.lon), alert.kilometres * 1000).contains(tile)
@@ -103,7 +101,6 @@ def mark_hits_notified(subscription: Subscription, contributions: Sequence[Contr
 
 
 def purge_alert_hits() -> int:
-    """Delete old notified hits, and old pending ones that are no longer published; return the count."""
     old = clock.now() - HIT_RETENTION
     gone = Q(told_at__isnull=True, contribution__published_at__lt=old) & ~Q(contribution__state=State.PUBLISHED)
     count, _details = AlertHit.objects.filter(Q(told_at__lt=old) | gone).delete()

@@ -35,14 +35,12 @@ def build_alert_filter(search_filter: GlobalFilter) -> GlobalFilter:
 
 
 def describe_alert(subscription: Subscription) -> str:
-    """Describe a saved search in the active language."""
     query = QueryDict(subscription.search.removeprefix("?"))
     search_filter, _warnings = filters.parse_global_filter(query, subscription.territory)
     return describe_search(search_filter)
 
 
 def describe_search(search_filter: GlobalFilter) -> str:
-    """For example `« fontaine », Boire, autour de Bron (5 km)`; the territory is left out."""
     parts = [_("“%(words)s”") % {"words": search_filter.q}] if search_filter.q else []
     parts += [str(registry.get_kind(search_filter.kind).plural)] if search_filter.kind else []
     parts += [search_filter.theme.name] if search_filter.theme else []
@@ -69,8 +67,6 @@ def build_alert_url(subscription: Subscription) -> str:
 
 @dataclass(frozen=True)
 class NewContribution:
-    """What alerts need to know about a newly published contribution."""
-
     kind: str
     situation_id: int | None
     territories: Collection[int]  # its own and the enclosing ones
@@ -116,7 +112,6 @@ def list_candidate_alerts(new: NewContribution, at: datetime) -> list[Alert]:
 
 
 def list_pending_hits(subscription: Subscription, until: datetime, limit: int) -> list[Contribution]:
-    """Return the matching contributions not yet notified and still public, newest first."""
     contributions = Contribution.objects.filter(
         alert_hits__alert=subscription.pk,
         alert_hits__told_at__isnull=True,

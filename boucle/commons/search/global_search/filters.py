@@ -25,14 +25,11 @@ MIN_DATE = date(1970, 1, 2)
 
 
 def list_searchable_kinds() -> list[registry.Kind]:
-    """Return the kinds that have a public page, by number."""
     return sorted((kind for kind in registry.KINDS.values() if kind.url_name), key=lambda kind: kind.number)
 
 
 @dataclass(frozen=True, kw_only=True)
 class GlobalFilter(filters.BaseFilter):
-    """A search over every kind, optionally narrowed to one kind or crisis phase."""
-
     kind: str = ""  # empty: every kind
     besides: str = ""  # not part of the URL
     phase: str = ""
@@ -41,7 +38,6 @@ class GlobalFilter(filters.BaseFilter):
 
     @property
     def kinds(self) -> list[registry.Kind]:
-        """The kinds whose rows can match."""
         chosen = [
             kind for kind in list_searchable_kinds() if self.kind in ("", kind.code) and kind.code != self.besides
         ]
@@ -66,7 +62,6 @@ class GlobalFilter(filters.BaseFilter):
         return ((PHASE_FILTER, self.phase),) if self.list_phased_kinds() else ()
 
     def list_phased_kinds(self) -> list[registry.Kind]:
-        """Return the kinds whose rows have their own phase, if a phase is requested."""
         return [kind for kind in self.kinds if PHASE_FILTER in kind.filters] if self.phase else []
 
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
@@ -93,7 +88,6 @@ class GlobalFilter(filters.BaseFilter):
 
 
 def start_of_day(day: date) -> datetime:
-    """In the platform's time zone."""
     return timezone.make_aware(datetime.combine(day, time()))
 
 
@@ -102,7 +96,6 @@ def list_phases() -> list[tuple[str, Any]]:
 
 
 def parse_global_filter(query: parser.QueryParams, territory: Territory) -> tuple[GlobalFilter, list[str]]:
-    """Return the filter and one warning per ignored parameter."""
     everywhere_reader = GlobalFilterParser(query, territory, parser.get_default_kind())
     return everywhere_reader.parse_global(), everywhere_reader.sentences
 
@@ -135,7 +128,6 @@ class GlobalFilterParser(parser.FilterParser):
         return raw
 
     def parse_date_range(self) -> dict[str, date | None]:
-        """Swaps the dates if they are in the wrong order."""
         first, last = self.parse_date("du"), self.parse_date("au")
         if first and last and first > last:
             self.warn(_("The first day comes after the last one: they were exchanged."))
@@ -152,7 +144,6 @@ class GlobalFilterParser(parser.FilterParser):
 
 
 def _parse_date_string(raw: str) -> date | None:
-    """Parse YYYY-MM-DD or DD/MM/YYYY; None for anything else."""
     match = ISO_DATE.fullmatch(raw) or FRENCH_DATE.fullmatch(raw)
     try:
         day = date(**{name: int(number) for name, number in match.groupdict().items()}) if match else None

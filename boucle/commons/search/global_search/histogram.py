@@ -57,24 +57,20 @@ def build_histogram(search_filter: GlobalFilter, matches: TextMatches | None) ->
 
 
 def _is_index_only(base_filter: GlobalFilter) -> bool:
-    """Return whether the index alone decides which rows match."""
     return not base_filter.q and not base_filter.extras and conditions.list_area_ranges(base_filter) is None
 
 
 def _list_ranks(base_filter: GlobalFilter, matches: TextMatches | None) -> list[int]:
-    """Return the ranks of the newest matching rows."""
     rows = sorting.fetch_freshest(base_filter, None, COUNT_LIMIT).rows if matches is None else matches.own.rows
     return [row.key for row in rows]
 
 
 def _find_edge_rank(base_filter: GlobalFilter, direction: str) -> int | None:
-    """Return the oldest ("ASC") or newest ("DESC") rank, with one index seek."""
     rows = fetch_rows(*sorting.build_keyset_sql(base_filter, ">", direction, None, 1))
     return int(rows[0][0]) if rows else None
 
 
 def _count_months(base_filter: GlobalFilter, starts: Sequence[date]) -> list[int]:
-    """One query; each count stops just above COUNT_LIMIT."""
     bounds = [conditions.to_milliseconds(start_of_day(first)) for first in [*starts, _next_month_start(starts[-1])]]
     values = ",".join(f"({first},{last})" for first, last in itertools.pairwise(bounds))
     where = conditions.match_index_key(base_filter).join(conditions.match_age(base_filter))
@@ -98,7 +94,6 @@ def _build_month(search_filter: GlobalFilter, first: date, number: int) -> Month
 
 
 def _list_month_starts(*days: date) -> list[date]:
-    """Return the first day of each month between two dates, inclusive."""
     return list(_iter_months(days[0].replace(day=1), days[-1])) if days else []
 
 
@@ -113,5 +108,4 @@ def _next_month_start(first: date) -> date:
 
 
 def _rank_to_date(rank: int) -> date:
-    """In the platform's time zone."""
     return timezone.localtime(clock.from_unix_ms(rank)).date()

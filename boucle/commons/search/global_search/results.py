@@ -44,8 +44,6 @@ def find_text_matches(search_filter: GlobalFilter) -> TextMatches | None:
 
 @dataclass(frozen=True)
 class SearchResult:
-    """A public contribution in a list of mixed kinds."""
-
     id: int
     kind: str  # its code
     label: Any  # the kind's lazy label
@@ -72,7 +70,6 @@ class GlobalPage:
 
     @cached_property
     def rows(self) -> list[SearchResult]:
-        """The rows that are still public."""
         return list_results(self.ids)
 
     @cached_property
@@ -107,7 +104,6 @@ def get_global_page(search_filter: GlobalFilter, text_matches: TextMatches | Non
 
 
 def list_results(ids: Sequence[int]) -> list[SearchResult]:
-    """Return the currently public contributions among `ids`, in order; one query."""
     public = Contribution.objects.filter(pk__in=ids, state=State.PUBLISHED, erased_at__isnull=True)
     related = (
         public.exclude(registry.match_hidden())
@@ -157,7 +153,6 @@ class KindFacet:
 
 
 def list_kind_facets(search_filter: GlobalFilter, text_matches: TextMatches | None) -> list[KindFacet]:
-    """Return every kind that has results, whichever is chosen, by number; one query."""
     counted = (
         _count_by_kind(search_filter.changed(kind="", after=None))
         if text_matches is None
@@ -183,7 +178,6 @@ def _count_matches_by_kind(matches: matching.Matches) -> Counter[str]:
 
 
 def _count_by_kind(every: GlobalFilter) -> Counter[str]:
-    """One query; each count stops just above COUNT_LIMIT."""
     codes = {kind.number: kind.code for kind in list_searchable_kinds()}
     if conditions.list_area_ranges(every) is None and not every.extras:
         return Counter(

@@ -103,7 +103,6 @@ class Total:
 
 
 def _format_heading(search_filter: GlobalFilter) -> str:
-    """`« fontaine », près de Bron`."""
     what = _("“%(words)s”") % {"words": search_filter.q} if search_filter.q else _("Search everywhere")
     if search_filter.place is not None and search_filter.point is not None:
         return _("%(what)s, around %(place)s") % {"what": what, "place": search_filter.place.name}
@@ -115,7 +114,6 @@ def _format_sort_label(search_filter: GlobalFilter) -> str:
 
 
 def _count_total(search_filter: GlobalFilter, facets: Sequence[KindFacet], batch: RowBatch) -> Total:
-    """Sum the facets; a text search in one kind has its own count."""
     if batch.total is not None and search_filter.q and search_filter.kind:
         return Total(min(batch.total, COUNT_LIMIT), batch.total > COUNT_LIMIT or batch.rest != 0)
     chosen = [facet for facet in facets if search_filter.kind in ("", facet.kind)]
@@ -141,7 +139,6 @@ def _build_filter_choices(search_filter: GlobalFilter) -> dict[str, list[Choice]
 
 
 def _list_situation_choices(search_filter: GlobalFilter) -> list[tuple[str, str]]:
-    """Return the public situations here, newest first, plus the requested one."""
     found = situations.list_applicable_situations(search_filter.territory).public()[:MAX_SITUATIONS]
     offered = {situation.slug: situation.name for situation in found}
     if search_filter.situation:
@@ -150,7 +147,6 @@ def _list_situation_choices(search_filter: GlobalFilter) -> list[tuple[str, str]
 
 
 def _list_distance_choices(search_filter: GlobalFilter) -> list[Choice]:
-    """Empty without a point to measure from."""
     if search_filter.point is None:
         return []
     offered = [(str(each), f"{each}\u00a0km") for each in DISTANCES_KM]
@@ -158,8 +154,6 @@ def _list_distance_choices(search_filter: GlobalFilter) -> list[Choice]:
 
 
 def _group_by_month(rows: Iterable[SearchResult]) -> list[tuple[str, list[SearchResult]]]:
-    """Group results by month of last verification."""
-
     def month(result: SearchResult) -> str:
         return formats.date_format(timezone.localdate(result.verified_at), "F Y")
 
@@ -203,7 +197,6 @@ def _describe_months(names: Sequence[str], counts: Sequence[int]) -> str:
 
 
 def _build_older_url(search_filter: GlobalFilter, months: MonthHistogram) -> str:
-    """Return the query string for results older than the chart, or ""."""
     if not months.has_older:
         return ""
     return search_filter.to_query(au=(months.rows[0].first - timedelta(days=1)).isoformat(), apres="")

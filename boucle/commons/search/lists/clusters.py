@@ -24,8 +24,6 @@ Cell = tuple[int, int, int, int, int]  # cell, count, lowest tile, highest tile,
 
 @dataclass(frozen=True)
 class Cluster:
-    """A grid cell: its rows' centre and count, and the row itself if there is only one."""
-
     lat: float
     lon: float
     count: int  # up to 1,000
@@ -93,7 +91,6 @@ def list_commune_clusters(search_filter: Filter, box: tiles.Box) -> list[Cluster
 
 @territories_queries.cache_by_revision
 def find_territory_box(territory: Territory) -> tiles.Box | None:
-    """Return the bounding box of its outline, else of a commune's radius, else of its member communes."""
     outline_box = territories_queries.get_outlines_box([territory])
     if outline_box is not None:
         return outline_box

@@ -22,8 +22,6 @@ Ranges = list[tuple[int, int]]
 
 
 class FilterProtocol(Protocol):
-    """What the SQL builders need from a single-kind or global filter."""
-
     @property
     def q(self) -> str: ...
 
@@ -166,7 +164,6 @@ def add_extras_column(
 
 
 def _match_area(search_filter: FilterProtocol) -> Conditions:
-    """Match the map's box and the circle's bounding box."""
     conditions = Conditions()
     if search_filter.box is not None:
         # Unary plus stops SQLite from using the tile index: see `join_ranges`.
@@ -201,7 +198,6 @@ def list_tile_ranges(box: tiles.Box, *, is_exact: bool) -> Ranges:
 
 
 def list_area_ranges(search_filter: FilterProtocol) -> Ranges | None:
-    """Return the tile ranges of the map's box, else of the circle, else None."""
     if search_filter.box is not None:
         return list_tile_ranges(search_filter.box, is_exact=True)
     around = _find_circle_box(search_filter)

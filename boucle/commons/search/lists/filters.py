@@ -48,7 +48,6 @@ def encode_cursor(cursor: Cursor) -> str:
 
 
 def decode_cursor(value: str) -> Cursor | None:
-    """None if malformed or not signed by this installation."""
     if len(value) > MAX_CURSOR_LENGTH or not value.isascii():
         return None
     try:
@@ -69,8 +68,6 @@ def _sign_cursor(body: bytes) -> bytes:
 
 @dataclass(frozen=True)
 class BaseFilter(ABC):
-    """Selection, order and cursor of a list in a territory."""
-
     territory: Territory  # of the page
     q: str = ""
     ou: str = ""  # the place, as entered
@@ -132,11 +129,9 @@ class BaseFilter(ABC):
 
     @property
     def is_narrowed(self) -> bool:
-        """Whether any filter is set."""
         return bool(self.parameters(vue="", tri="", apres=""))
 
     def parameters(self, **changes: object) -> dict[str, str]:
-        """Return the non-empty URL parameters, with overrides."""
         known = {**self.own_parameters, "apres": encode_cursor(self.after) if self.after and not changes else ""}
         return {name: str(value) for name, value in {**known, **changes}.items() if value not in (None, "")}
 
@@ -150,8 +145,6 @@ class BaseFilter(ABC):
 
 @dataclass(frozen=True, kw_only=True)
 class Filter(BaseFilter):
-    """Filter on one kind, including that kind's own filters."""
-
     kind: str
     is_around_me: bool = False  # the point is the user's position
     extras: tuple[tuple[str, str], ...] = ()
@@ -222,12 +215,10 @@ class Filter(BaseFilter):
 
     @property
     def without(self) -> dict[str, str]:
-        """Maps each active filter to the query string without it."""
         together = {"lat": {"lat": "", "lon": ""}, "lon": {"lat": "", "lon": ""}}
         names = self.parameters(vue="", tri="", apres="")
         return {name: self.to_query(**together.get(name, {name: ""})) for name in names}
 
 
 def _to_geojson_bbox(box: tiles.Box) -> tuple[float, float, float, float]:
-    """West, south, east, north."""
     return box.west, box.south, box.east, box.north

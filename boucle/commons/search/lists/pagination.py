@@ -63,7 +63,6 @@ class RowBatch:
 
 
 def get_page(search_filter: Filter) -> ListPage:
-    """Two queries at any list size, and one more when its rows are read."""
     batch = fetch_batch(search_filter, search_filter.after, search_filter.size)
     counted = count_rows(search_filter) if batch.total is None else batch.total
     count_limit = matching.FIRST_PAGE_LIMIT if search_filter.q else COUNT_LIMIT
@@ -75,7 +74,6 @@ def get_page(search_filter: Filter) -> ListPage:
 
 
 def build_page_links(search_filter: FilterProtocol, batch: RowBatch) -> tuple[str, str]:
-    """Return the next and previous query strings."""
     after = search_filter.after
     is_back = after is not None and after.is_back
     return (
@@ -85,7 +83,6 @@ def build_page_links(search_filter: FilterProtocol, batch: RowBatch) -> tuple[st
 
 
 def _build_page_link(search_filter: FilterProtocol, batch: RowBatch, *, is_back: bool) -> str:
-    """Link to the adjacent page, or to the first one if this page is empty or starts a block of text matches."""
     groups = batch.groups if search_filter.sort == Sort.RELEVANCE else ()
     if not is_back and batch.rest and not batch.is_more and not (search_filter.after and search_filter.after.is_back):
         return search_filter.to_query(apres=encode_cursor(batch.next_cursor(search_filter.sort, groups)))
@@ -100,7 +97,6 @@ def _build_page_link(search_filter: FilterProtocol, batch: RowBatch, *, is_back:
 
 
 def fetch_batch(search_filter: FilterProtocol, after: Cursor | None, number: int) -> RowBatch:
-    """Return the rows past a cursor, with the strategy that suits the filter."""
     if search_filter.q:
         return slice_matches(matching.find_matches(search_filter, after), after, number)
     if search_filter.sort == Sort.DISTANCE:
@@ -111,7 +107,6 @@ def fetch_batch(search_filter: FilterProtocol, after: Cursor | None, number: int
 
 
 def slice_matches(matches: matching.Matches, after: Cursor | None, number: int) -> RowBatch:
-    """Return the text matches past a cursor."""
     rows = slice_at_cursor(matches.rows, after, number + 1)
     batch = _build_batch(rows, after, number, matches.total, matches.is_close, matches.groups)
     is_back = after is not None and after.is_back
@@ -143,7 +138,6 @@ def count_rows(search_filter: FilterProtocol) -> int:
 
 
 def iter_all_rows(search_filter: Filter) -> Iterator[ListRow]:
-    """Yield every row in order, a chunk at a time."""
     after: Cursor | None = None
     while True:
         batch = fetch_batch(search_filter, after, CHUNK_SIZE)
@@ -156,7 +150,6 @@ def iter_all_rows(search_filter: Filter) -> Iterator[ListRow]:
 
 
 def list_first_rows(search_filter: Filter, limit: int) -> list[ListRow]:
-    """Two queries, without count or links."""
     rows = fetch_batch(search_filter, None, limit).found
     return projection.get_projection(search_filter.kind).rows([row.id for row in rows], search_filter.point)
 
@@ -192,7 +185,6 @@ class Choice:
 
 
 def list_choices(chosen: str, all_label: Any, offered: Iterable[tuple[str, Any]]) -> list[Choice]:
-    """Prepend the empty choice, labelled `all_label`."""
     return build_choices(chosen, [("", all_label), *offered])
 
 

@@ -26,25 +26,19 @@ VIEWS = ("liste", "tableau", "carte")
 
 
 class QueryParams(Protocol):
-    """A QueryDict or any mapping of strings."""
-
     def get(self, key: str, default: str, /) -> Any: ...
 
 
 def parse_filter(query: QueryParams, territory: Territory, kind: str = "") -> tuple[Filter, list[str]]:
-    """Return the filter and one warning per ignored parameter."""
     parser = FilterParser(query, territory, kind or get_default_kind())
     return parser.parse(), parser.sentences
 
 
 def get_default_kind() -> str:
-    """Return the code of the lowest-numbered kind."""
     return min(registry.KINDS.values(), key=lambda kind: kind.number).code
 
 
 class FilterParser:
-    """Parses one query string, collecting warnings."""
-
     def __init__(self, query: QueryParams, territory: Territory, kind: str) -> None:
         self.query = query
         self.territory = territory
@@ -68,7 +62,6 @@ class FilterParser:
         self.sentences.append(sentence)
 
     def parse_location(self) -> dict[str, Any]:
-        """Use the user's coordinates, else the place they entered."""
         lat, lon = engine.parse_number(self.get_text("lat")), engine.parse_number(self.get_text("lon"))
         if lat is not None and lon is not None and abs(lat) <= 90 and abs(lon) <= 180:
             return {"point": (lat, lon), "is_around_me": True}
@@ -122,7 +115,6 @@ class FilterParser:
         return {}
 
     def get_centre(self, place: Territory) -> dict[str, Any]:
-        """A commune gives a point to measure from; a wider place only narrows the list."""
         if place.level != Level.COMMUNE or place.lat is None or place.lon is None:
             return {}
         return {"point": (place.lat, place.lon)}
@@ -164,7 +156,6 @@ class FilterParser:
         return {"distance": AROUND_ME_KM} if point and fields["q"] else {}
 
     def parse_choice(self, name: str, offered: tuple[int, ...]) -> int | None:
-        """Round up to an offered value."""
         raw = self.get_text(name)
         number = engine.parse_number(raw.removesuffix("km")) if raw else None
         if raw and (number is None or number <= 0):
@@ -207,5 +198,4 @@ class FilterParser:
 
 
 def _round_up_distance(metres: float) -> int | None:
-    """Return the smallest offered distance, in kilometres, that covers `metres`."""
     return next((value for value in DISTANCES_KM if value >= math.ceil(metres / 1000)), None)

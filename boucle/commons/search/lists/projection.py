@@ -70,7 +70,6 @@ class ListRow:
 
     @property
     def summary(self) -> str:
-        """The start of the text, without Markdown."""
         return engine.summarize(str(self.value("c.text")))
 
     @property
@@ -113,7 +112,6 @@ class ListRow:
         return getattr(self.contribution, self.contribution.kind)
 
     def public(self) -> dict[str, Any]:
-        """Short JSON form."""
         return {
             "uid": self.uid,
             "reference": self.reference,
@@ -165,7 +163,6 @@ class Projection:
         return value if convert is None else convert(value)
 
     def fetch(self, ids: Sequence[int]) -> dict[int, Sequence[Any]]:
-        """Return raw values by id, for the currently published among `ids`."""
         if not ids:
             return {}
         placeholders = ",".join(["%s"] * len(ids))
@@ -174,7 +171,6 @@ class Projection:
             return {values[0]: values for values in cursor.fetchall()}
 
     def rows(self, ids: Sequence[int], point: Point | None = None) -> list[ListRow]:
-        """In the order of `ids`."""
         found = self.fetch(ids)
         return [ListRow(self, found[id_], point) for id_ in ids if id_ in found]
 

@@ -39,7 +39,6 @@ class ScanResult(NamedTuple):
 
 
 def fetch_freshest(search_filter: FilterProtocol, after: Cursor | None, number: int) -> ScanResult:
-    """Return the next `number` rows, in the cursor's direction."""
     ranges = conditions.list_area_ranges(search_filter)
     area_page = None
     if ranges is not None and not _is_crowded(search_filter, ranges):
@@ -58,7 +57,6 @@ def _is_crowded(search_filter: FilterProtocol, ranges: conditions.Ranges) -> boo
 
 
 def _is_sql_only(search_filter: FilterProtocol) -> bool:
-    """Return whether the filter has neither a circle nor a kind's own filters."""
     return search_filter.distance is None and not search_filter.extras
 
 
@@ -80,7 +78,6 @@ def _scan_index(search_filter: FilterProtocol, after: Cursor | None, number: int
 
 
 def _get_cursor_comparison(after: Cursor | None) -> tuple[str, str, FoundRow | None]:
-    """Return the SQL comparison operator, sort direction and anchor row for a cursor."""
     operator, direction = (">", "ASC") if after is not None and after.is_back else ("<", "DESC")
     return operator, direction, FoundRow(after.key, after.id) if after else None
 
@@ -105,7 +102,6 @@ def build_keyset_sql(
 
 
 def _build_area_sql(search_filter: FilterProtocol, ranges: conditions.Ranges) -> tuple[str, list[Any]]:
-    """Select an area's rows, unordered, up to one more than MAX_SORTED_ROWS."""
     tables, condition = conditions.join_ranges(ranges)
     where = conditions.match_index_key(search_filter).add(condition).join(conditions.match_age_and_area(search_filter))
     return f"SELECT {COLUMNS} FROM {tables} WHERE {where.sql} LIMIT {MAX_SORTED_ROWS + 1}", where.parameters
@@ -168,7 +164,6 @@ def build_candidates_sql(
 
 
 def fetch_nearest(search_filter: Filter, after: Cursor | None, number: int) -> list[FoundRow]:
-    """Return the next `number` rows, in the cursor's direction."""
     assert search_filter.point is not None, "an order by distance needs a point"
     if after is not None and after.is_back:
         reach = min(-after.key / 10 + 1, MAX_RADIUS_M)
@@ -193,7 +188,6 @@ def fetch_nearest(search_filter: Filter, after: Cursor | None, number: int) -> l
 
 
 def _fetch_circle(search_filter: Filter, radius: float) -> tuple[list[FoundRow], bool]:
-    """Return the rows within `radius` metres, and whether the result was truncated."""
     assert search_filter.point is not None
     tables, condition = conditions.join_ranges(
         conditions.list_tile_ranges(tiles.box_around(*search_filter.point, radius), is_exact=False)

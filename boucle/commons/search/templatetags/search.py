@@ -13,6 +13,5 @@ register = template.Library()
 
 @register.inclusion_tag("search/beside.html", takes_context=True)
 def beside(context: Context, one: Contribution, besides: str = "") -> dict[str, Any]:
-    """List similar contributions in the page's territory, if any."""
     place = context.get("territory") or one.territory
     return {"rows": similarity.list_related_results(one, place, besides=besides)}

@@ -14,7 +14,6 @@ SECONDS_PER_HOUR = 3600
 
 
 def list_facts(situation: Situation) -> list[Fact]:
-    """Return an empty list if there were no needs."""
     stages = list(Need.objects.filter(contribution__situation=situation).values_list("stage", flat=True))
     if not stages:
         return []

@@ -21,8 +21,6 @@ ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
 
 @dataclass(frozen=True)
 class Shortage:
-    """A commune's unmet needs and available offers for one theme."""
-
     commune: str
     theme: str
     needs: int
@@ -31,7 +29,6 @@ class Shortage:
 
 
 def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
-    """Return the needs that the user may see in a territory and those within it."""
     return Need.objects.filter(
         accounts_queries.build_permission_filter(
             user, Right.SEE, territory="contribution__territory", theme="contribution__theme"
@@ -63,7 +60,6 @@ def list_recently_closed(territory: Territory, user: accounts_queries.AnyUser) -
 
 
 def list_shortages(place: Territory, user: accounts_queries.AnyUser) -> list[Shortage]:
-    """Return where volunteers are lacking by commune and theme, the largest gaps first."""
     demand = (
         _select_needs(place, user)
         .filter(stage__in=(Stage.WAITING, Stage.UNMET), contribution__theme__isnull=False)

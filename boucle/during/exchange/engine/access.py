@@ -34,7 +34,6 @@ _NUMBER = re.compile(rf"\b\d{{4,6}}\b|\b{_NUMBER_WORD}(?:[ -]{_NUMBER_WORD}){{2,
 
 
 def find_access_detail(text: str) -> str:
-    """Return the first code or mention of a key, or ""."""
     rest = _FALSE_POSITIVE.sub(" ", text)
     found = _CODE_WITH_CUE.search(text) or _BARE_CODE.search(rest) or _NUMBER.search(_EXPLAINED_NUMBER.sub(" ", rest))
     return found.group() if found else ""

@@ -60,7 +60,6 @@ def _project_to_km(lat: np.ndarray, lon: np.ndarray, mean_lat: float) -> np.ndar
 
 
 def compute_distances(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndarray) -> np.ndarray:
-    """Return the straight-line distance of each pair, in kilometres."""
     mean_lat = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
     need_xy, offer_xy = _project_to_km(needs.lat, needs.lon, mean_lat), _project_to_km(offers.lat, offers.lon, mean_lat)
     return np.asarray(np.hypot(*(need_xy[need] - offer_xy[offer]).T))
@@ -83,7 +82,6 @@ def compute_costs(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndar
 
 
 def rank_offers(needs: Needs, offers: Offers, limit: int = 5) -> Pairs:
-    """Return the best offers for one need, best first."""
     offer = np.arange(len(offers.lat))
     cost = compute_costs(needs, offers, np.zeros_like(offer), offer)
     if limit < len(cost):

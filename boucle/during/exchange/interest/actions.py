@@ -27,7 +27,6 @@ MAX_ANSWER_LENGTH = 1000
 
 
 def list_open_calls(territory: Territory) -> QuerySet[InterestCall]:
-    """Return the calls still open in this territory or an enclosing one."""
     return InterestCall.objects.filter(
         territory__inward__inside=territory, closes_on__gte=clock.today(), decided_at=None
     ).order_by("closes_on", "pk")

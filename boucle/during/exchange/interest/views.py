@@ -59,8 +59,6 @@ class CallForm(forms.Form):
 
 
 class ApplicationForm(GuardedForm):
-    """Application form with one question per criterion."""
-
     organisation = LineField(
         label=gettext_lazy("Your organisation, or you"),
         max_length=120,

@@ -28,7 +28,6 @@ class Candidate:
 
 
 def _select_available(need: Need) -> QuerySet[Offer]:
-    """Return the offers that are open today and have spare capacity."""
     is_open = Q(contribution__state__in=(State.PROPOSED, State.PUBLISHED))
     if situation := need.contribution.situation_id:  # closing it archives its offers, but leaves its needs open
         is_open |= Q(contribution__state=State.ARCHIVED, contribution__situation=situation)
@@ -48,7 +47,6 @@ def is_available(offer: Offer, need: Need) -> bool:
 
 
 def _select_eligible(need: Need) -> QuerySet[Offer]:
-    """Return the available offers in the need's theme that were not already tried or blocked."""
     row = need.contribution
     themes = situations_queries.list_theme_subtree_ids(row.theme_id) if row.theme_id else []
     has_theme = Q(themes__in=themes) | Q(contribution__theme__in=themes) if themes else Q()
@@ -80,7 +78,6 @@ def find_unverified_candidates(need: Need) -> list[Candidate]:
 
 
 def _find_nearest(need: Need, eligible: QuerySet[Offer]) -> list[Candidate]:
-    """Widen the search around the need until enough offers are in reach."""
     row = need.contribution
     if row.lat is None or row.lon is None:
         return []

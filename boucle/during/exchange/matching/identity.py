@@ -22,7 +22,6 @@ def is_mobile(phone: str, country: str) -> bool:
 
 
 def list_identifiers(contribution: Contribution) -> set[str]:
-    """The author's email and phone, normalised."""
     contact = get_contact(contribution)
     return _normalise(contact.email, contact.phone, contribution.territory.country) if contact else set()
 

@@ -121,8 +121,6 @@ class Callee(models.Model):
 
 
 class CallAttempt(models.Model):
-    """One call or visit, as the caller recorded it."""
-
     callee = models.ForeignKey(Callee, models.CASCADE, related_name="attempts")
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     outcome = models.CharField(max_length=9, choices=Outcome.choices)

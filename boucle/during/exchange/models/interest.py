@@ -12,8 +12,6 @@ USER = settings.AUTH_USER_MODEL
 
 
 class InterestCall(models.Model):
-    """A service's call for applications, with its deadline and selection criteria."""
-
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     title = models.CharField(max_length=120)
     text = models.TextField(max_length=4000)  # Markdown

@@ -121,7 +121,6 @@ class Need(models.Model):
 
     @property
     def next_due_at(self) -> datetime:
-        """When help is next expected."""
         if self.next_visit_at is None:
             return self.due_at
         visit = timezone.localtime(self.next_visit_at)  # local arithmetic keeps the hour when the clocks change
@@ -143,8 +142,6 @@ class Need(models.Model):
 
 
 class Offer(models.Model):
-    """A volunteer's offer of help in some themes, within a distance of their commune or street."""
-
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="offer")
     themes = models.ManyToManyField(Theme, related_name="+", blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots

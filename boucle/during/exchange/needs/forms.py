@@ -30,8 +30,6 @@ BLUR_STEPS_PER_DEGREE = 200  # a home is stored to about half a kilometre
 
 
 class HelpForm(PlaceForm):
-    """Location and contact fields shared by needs and offers."""
-
     name = LineField(
         label=gettext_lazy("Your first name"),
         help_text=gettext_lazy("The one who helps, or whom you help, sees it once you have both said yes."),
@@ -132,8 +130,6 @@ class SensitivitiesForm(forms.Form):
 
 
 class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
-    """What is needed, by when, and what it involves."""
-
     text = TextField(
         label=gettext_lazy("What do you need?"),
         help_text=gettext_lazy("In your own words: “Somebody to carry my shopping to the third floor”."),
@@ -199,8 +195,6 @@ class NeedForm(HelpForm, NeedDetailsForm):
 
 
 class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestForm):
-    """Submitted by the person in need, or for them."""
-
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.fields["address"].label = _("Address where help is needed")
@@ -209,8 +203,6 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestFor
 
 
 class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
-    """Filled in by staff during a phone call."""
-
     has_agreed = forms.BooleanField(
         label=gettext_lazy("The person agrees that we keep this, to find somebody who helps"),
         error_messages={"required": gettext_lazy("Ask the person, then tick this box.")},

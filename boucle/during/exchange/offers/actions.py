@@ -51,7 +51,6 @@ def create_offer(
 
 
 def pause_offer(*, offer: Offer) -> str:
-    """Pause the offer for a week and return the confirmation message."""
     offer.rests_until = clock.today() + PAUSE_DURATION
     offer.save(update_fields=["rests_until"])
     return _("Rest well: nobody asks you this week.")

@@ -17,8 +17,6 @@ from boucle.foundation.territories.forms import AddressChoiceForm
 
 
 class OfferFields(TimeSlotsForm):
-    """Fields shared by the create and edit forms."""
-
     themes = forms.MultipleChoiceField(
         label=gettext_lazy("I can help with"),
         widget=forms.CheckboxSelectMultiple,
@@ -86,7 +84,5 @@ class OfferForm(AddressChoiceForm, HelpForm, OfferFields, GuardedForm):
 
 
 class EditOfferForm(VersionedForm, OfferFields):
-    """Edit an offer, except its location and contact details."""
-
     def content(self) -> dict[str, Any]:
         return self.get_offer_content()

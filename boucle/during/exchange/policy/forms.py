@@ -19,8 +19,6 @@ CARE_LABELS = {
 
 
 class RulesForm(forms.Form):
-    """A verification level for each `Sensitivity`, the public phone number, and the automatically matched themes."""
-
     phone = PhoneField(
         label=gettext_lazy("Number for residents to call"),
         help_text=gettext_lazy("Public: shown on the pages, in emails and on the paper slip."),

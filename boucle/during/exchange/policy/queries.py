@@ -24,7 +24,6 @@ def find_rules(territory: Territory) -> HelpRules | None:
 
 
 def find_phone(territory: Territory) -> str:
-    """Return the number on which residents reach a dispatcher, or "" if none is set."""
     return _select_rules(territory).exclude(phone="").values_list("phone", flat=True).first() or ""
 
 
@@ -43,7 +42,6 @@ def list_cares(need: Need) -> list[Sensitivity]:
 
 
 def _infer_cares(need: Need) -> set[str]:
-    """Infer cares from every field that the volunteer can read."""
     contact = identity.get_contact(need.contribution)
     name, street = (contact.name, contact.street) if contact else ("", "")
     summaries = need.matches.active().values_list("summary", flat=True)

@@ -94,7 +94,6 @@ def log_access(*, territory: Territory, user: User | None, action: Access, conta
 
 @transaction.atomic
 def purge_register() -> int:
-    """Delete what has passed its retention period; returns how many people left the register."""
     old_calls = Callee.objects.filter(campaign__ended_at__lt=clock.now() - CALLS_RETENTION)
     # Campaigns older than the register own their contacts.
     Contact.objects.filter(pk__in=old_calls.values("contact"), registration=None).delete()

@@ -115,7 +115,6 @@ def parse_phones(cell: str, country: str) -> list[str]:
 
 
 def normalize_phone(phone: str) -> str:
-    """One spelling for `+33 4…`, `+33 (0)4…` and `04…`."""
     return re.sub(r"^(?:\+|00)3[23]0?", "0", re.sub(r"[^\d+]", "", phone))
 
 

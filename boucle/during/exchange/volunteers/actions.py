@@ -92,7 +92,6 @@ def reinstate(*, offer: Offer) -> None:
 
 
 def can_lift_automatically(offer: Offer) -> bool:
-    """Return whether the suspension is due only to reports that have been dismissed."""
     offers = select_offers_by_same_author(offer)
     return not _has_open_report(offers) and not offers.exclude(suspension_reason="").exists()
 

@@ -16,7 +16,6 @@ CHUNK_SIZE = 500
 
 
 def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save the fields present in `content`, creating the row if it is missing."""
     initiative = fields.get_initiative(contribution) or Initiative(contribution=contribution)
     old_hours = initiative.hours
     for name in fields.TEXT_FIELDS:
@@ -36,7 +35,6 @@ def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None
 
 
 def _rebuild_spans(initiative: Initiative) -> None:
-    """Replace the initiative's opening spans with those of the current week."""
     initiative.spans.all().delete()
     if initiative.hours:
         spans = hours.list_week_spans(initiative.hours, _get_week_start(), initiative.contribution.territory.country)

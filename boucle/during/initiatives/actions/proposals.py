@@ -37,7 +37,6 @@ def propose_initiative(
     description: str = "",
     is_urgent: bool = False,
 ) -> lifecycle_actions.ProposalResult:
-    """Propose an initiative with its photo, and email the receipt with the private link."""
     result = lifecycle_actions.propose(
         kind="initiative",
         territory=territory,
@@ -157,7 +156,6 @@ def confirm_proposal(*, pending: PendingProposal) -> lifecycle_actions.ProposalR
 
 @transaction.atomic
 def purge_expired() -> int:
-    """Delete unconfirmed proposals, expired sender contacts and old urgent reports; return the number of contacts."""
     Report.objects.filter(is_urgent=True, handled_at__lt=clock.now() - URGENT_REPORT_RETENTION).delete()
     unconfirmed = PendingProposal.objects.filter(created_at__lt=clock.now() - CONFIRMATION_TIMEOUT).values("contact")
     senders = Q(purpose=Purpose.SENDER, keep_until__lt=clock.today())

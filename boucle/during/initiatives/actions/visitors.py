@@ -146,7 +146,6 @@ def approve_claim(*, claim: Claim, user: User) -> str:
 
 @transaction.atomic
 def refuse_claim(*, claim: Claim, user: User) -> Claim:
-    """Refuse the claim and delete the claimant's contact."""
     locked = _lock_undecided_claim(claim, user)
     _save_decision(locked, user, is_approved=False)
     if locked.contact is not None:

@@ -37,8 +37,6 @@ class OpenState:
 
 @dataclass(frozen=True)
 class DaySpan:
-    """One span of a day, certainly or possibly open, with its comment."""
-
     span: Span
     is_certain: bool
     comment: str
@@ -46,7 +44,6 @@ class DaySpan:
 
 @lru_cache(maxsize=4096)
 def _parse_expression(expression: str, country: str = "FR") -> OpeningHours:
-    """Parse an expression with the public holidays of `country`."""
     try:
         return OpeningHours(semantics.rewrite_for_evaluation(expression), country=country, max_interval_days=366)
     except ParserError:  # the rewrite can be invalid (`24/7` between two times): use the original
@@ -82,7 +79,6 @@ def list_spans_by_day(expression: str, monday: date, country: str = "FR") -> lis
 
 
 def _merge_intervals(ordered: Iterator[Interval]) -> Iterator[Interval]:
-    """Merge adjacent intervals that have the same comment."""
     last: Interval | None = None
     for begins, ends, comment in ordered:
         if last is not None and last[1:] == (begins, comment):

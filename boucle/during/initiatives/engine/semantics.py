@@ -49,7 +49,6 @@ class Rule(NamedTuple):
 
 
 def _parse_rules(expression: str) -> list[Rule]:
-    """Split a valid expression into its rules."""
     found: list[Rule] = []
     between, begins = "", 0
     for separator in [*RULE_SEPARATOR.finditer(expression), None]:

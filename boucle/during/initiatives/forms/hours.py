@@ -50,11 +50,9 @@ class HoursForm(forms.Form):
 
     @property
     def has_per_day_input(self) -> bool:
-        """Whether a per-day field or the expression has a value or an error."""
         return any(self[name].value() or self[name].errors for name in (*DAY_FIELDS, "hours"))
 
     def parse_week(self) -> list[list[weekly_hours.Span]]:
-        """Parse the seven day fields, adding each error to its field."""
         days: list[list[weekly_hours.Span]] = []
         for name in DAY_FIELDS:
             try:
@@ -65,7 +63,6 @@ class HoursForm(forms.Form):
         return days
 
     def clean_hours(self) -> str:
-        """Accept an OpenStreetMap expression, or hours in natural language."""
         submitted = self.cleaned_data["hours"]
         parsed = opening_hours.parse_opening_hours(submitted)
         try:
@@ -74,7 +71,6 @@ class HoursForm(forms.Form):
             raise forms.ValidationError(_format_hours_error(error)) from error
 
     def build_expression(self) -> str:
-        """Build the expression from the first filled input: always open, per day, every day, raw expression."""
         submitted = self.cleaned_data
         if submitted.get("always"):
             return weekly_hours.ALWAYS
@@ -115,7 +111,6 @@ def _format_hours_error(error: weekly_hours.HoursError) -> str:
 
 
 def build_hours_initial(hours: str) -> dict[str, Any]:
-    """Return the form's initial data for a stored expression."""
     if not hours or hours == weekly_hours.ALWAYS:
         return {"always": bool(hours)}
     if semantics.varies_by_week(hours) or '"' in hours or "unknown" in hours:

@@ -117,7 +117,6 @@ class InitiativeForm(PlaceForm, HoursForm):
         return self.should_expand("starts_on", "ends_on", "point", "access")
 
     def should_expand(self, *names: str) -> bool:
-        """Return whether a collapsed section has a value or an error, or a field that the situation asks for."""
         asked_fields = set(self.situation.asked_fields) if self.situation else set()
         known = [name for name in names if name in self.fields]
         return bool(asked_fields & set(known)) or any(self[name].value() or self[name].errors for name in known)
@@ -132,7 +131,6 @@ class InitiativeForm(PlaceForm, HoursForm):
         return submitted
 
     def content(self) -> dict[str, Any]:
-        """The public content, as JSON values, for `lifecycle.propose` and `lifecycle.revise`."""
         submitted = self.cleaned_data
         return {
             **{name: submitted[name] for name in (*PLAIN_FIELDS, *PUBLIC_CONTACT_FIELDS, "lat", "lon", "hours")},
@@ -168,14 +166,12 @@ def _build_theme_choices(
 def _iter_theme_paths(
     branches: Iterable[situations_queries.Branch], above: tuple[Theme, ...]
 ) -> Iterator[tuple[Theme, ...]]:
-    """Yield each theme preceded by its ancestors, in tree order."""
     for branch in branches:
         yield (*above, branch.theme)
         yield from _iter_theme_paths(branch.children, (*above, branch.theme))
 
 
 def build_initiative_initial(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
-    """Return the form's initial data for stored content."""
     is_whole_territory = content["territory"] == territory.code
     point = f"{content['lat']}, {content['lon']}" if content.get("lat") is not None else ""
     return {

@@ -34,7 +34,6 @@ def _select_fiches() -> QuerySet[Contribution]:
 
 
 def find_by_reference(reference: str) -> Contribution | None:
-    """Look up a fiche, accepting lower case and confusable characters (O, I, L)."""
     normalised = reference.upper().replace("O", "0").replace("I", "1").replace("L", "1")
     return _select_fiches().filter(reference=normalised).first() if normalised.isalnum() else None
 
@@ -49,7 +48,6 @@ def find_by_secret(secret: str) -> Contribution | None:
 
 
 def get_home_territory(contribution: Contribution) -> Territory:
-    """Return the nearest open territory that contains the fiche, or its own if none is open."""
     return territories_queries.find_nearest_open(contribution.territory)
 
 
@@ -58,19 +56,16 @@ def get_situation(contribution: Contribution, place: Territory) -> Situation | N
 
 
 def get_postal_code(contribution: Contribution) -> str:
-    """The commune's postal code, when it has only one."""
     codes = territories_queries.get_postal_codes([contribution.territory_id]).get(contribution.territory_id, [])
     return codes[0] if len(codes) == 1 else ""
 
 
 def get_photo(contribution: Contribution) -> Photo | None:
-    """Return the public photo, with its image bytes deferred."""
     key = contribution.initiative.photo_key
     return contribution.initiative.photos.filter(key=key).defer("image").first() if key else None
 
 
 def is_review_due(verified_at: datetime | None, review_on: date | None) -> bool:
-    """Return whether the fiche's review is due soon or overdue."""
     if review_on is None or verified_at is None:
         return True
     interval_days = (review_on - timezone.localdate(verified_at)).days
@@ -127,14 +122,12 @@ def _format_actor(contribution: Contribution, role: str) -> str:
 
 
 def get_last_reviewer(lines: list[HistoryEntry]) -> str:
-    """Return the role and place of the last reviewer."""
     return next(
         (history_line.who for history_line in lines if history_line.what in {_("Published"), _("Corrected")}), ""
     )
 
 
 def list_author_history(contribution: Contribution) -> list[HistoryEntry]:
-    """Return the full history, including questions and rejections."""
     lines = contribution.transitions.order_by("-number")
     return [_build_author_history_line(contribution, transition) for transition in lines]
 

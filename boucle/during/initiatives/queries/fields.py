@@ -10,7 +10,6 @@ TEXT_FIELDS = ("variety", "side", "hours", "access", "organisation", "public_pho
 
 
 def serialize_initiative(contribution: Contribution) -> dict[str, Any]:
-    """Return the public fields as JSON values; empty if the initiative is erased."""
     fiche = get_initiative(contribution)
     if fiche is None:
         return {}
@@ -25,7 +24,6 @@ def serialize_initiative(contribution: Contribution) -> dict[str, Any]:
 
 
 def get_initiative(contribution: Contribution) -> Initiative | None:
-    """Return the contribution's initiative, or None if it is erased."""
     try:
         return contribution.initiative
     except Initiative.DoesNotExist:
@@ -33,7 +31,6 @@ def get_initiative(contribution: Contribution) -> Initiative | None:
 
 
 def get_search_text(contribution: Contribution) -> str:
-    """Return the initiative's own text for the search index."""
     fiche = get_initiative(contribution)
     if fiche is None:
         return ""

@@ -31,12 +31,10 @@ def _filter_by_side(rows: Rows, value: str) -> Rows:
 
 
 def _filter_by_type(rows: Rows, value: str) -> Rows:
-    """`genre=initiative` or `genre=resource`."""
     return rows.filter(initiative__variety=value) if value in enums.InitiativeType.values else rows
 
 
 def _filter_open_now(rows: Rows, value: str) -> Rows:
-    """`ouvert=1`: fiches open at this minute, according to their hours and dates."""
     return rows.filter(_build_open_condition(clock.now())) if value == "1" else rows
 
 

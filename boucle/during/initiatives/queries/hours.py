@@ -46,12 +46,10 @@ class DayRow:
 
 
 def get_open_state(hours: str, at: datetime, country: str = "FR") -> initiatives_hours.OpenState:
-    """Evaluate an expression at an aware datetime, in the platform's time zone."""
     return initiatives_hours.get_state(hours, timezone.localtime(at).replace(tzinfo=None), country)
 
 
 def get_open_badge(initiative: Initiative, at: datetime | None = None) -> OpenBadge | None:
-    """Return the initiative's badge, or None if its hours are unknown."""
     schedule = Schedule(initiative.hours, initiative.starts_on, initiative.ends_on, _get_country(initiative))
     return build_schedule_badge(schedule, at or clock.now())
 
@@ -69,7 +67,6 @@ def build_schedule_badge(schedule: Schedule, when: datetime) -> OpenBadge | None
 
 
 def _get_country(initiative: Initiative) -> str:
-    """Return the country whose public holidays apply; France for an unsaved initiative."""
     is_saved = initiative.contribution_id is not None
     return initiative.contribution.territory.country if is_saved else "FR"
 
@@ -127,7 +124,6 @@ def _format_relative_day(when: datetime, local: datetime) -> str:
 
 
 def _format_day(day: date, today: date) -> str:
-    """`3 juin`, `1er juin`, with the year when it is not this one."""
     words = formats.date_format(day, "j F" if day.year == today.year else "j F Y")
     is_french = (get_language() or "").startswith("fr")
     return words.replace("1 ", "1er ", 1) if is_french and day.day == 1 else words
@@ -138,7 +134,6 @@ def _format_time(when: datetime) -> str:
 
 
 def format_minutes(minute: int) -> str:
-    """`19 h`, `8 h 30`."""
     hour, rest = divmod(minute if minute <= MINUTES_PER_DAY else minute - MINUTES_PER_DAY, 60)
     if not rest:
         return _("%(hour)d:00") % {"hour": hour}
@@ -161,7 +156,6 @@ def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]
 
 
 def _format_school_holidays(hours: str, day: date) -> list[str]:
-    """Return one line for school holidays, or none if the hours do not mention them."""
     holiday_hours = semantics.extract_school_holiday_hours(hours)
     return (
         [
@@ -186,7 +180,6 @@ def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
 
 
 def _format_day_spans(spans: list[initiatives_hours.DaySpan]) -> str:
-    """`8 h à 12 h et 14 h à 19 h (sur rendez-vous)`, `Fermé`, `Sur rendez-vous`."""
     if not spans:
         return _("Closed")
     if [day_span.span for day_span in spans] == [(0, MINUTES_PER_DAY)]:

@@ -8,7 +8,6 @@ LICENCES = {"etalab-2.0": "https://www.etalab.gouv.fr/licence-ouverte-open-licen
 
 
 def build_service(contribution: Contribution, url: str) -> dict[str, Any]:
-    """Return a fiche's public data as a schema.org Service, omitting empty values."""
     initiative = contribution.initiative
     place = {
         "@type": "Place",

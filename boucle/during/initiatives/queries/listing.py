@@ -18,8 +18,6 @@ from boucle.foundation.situations.models import Situation
 
 @dataclass(frozen=True)
 class NumberedRow:
-    """A list row with its number, opening badge and staleness."""
-
     number: int
     row: projection.ListRow
     open: hours.OpenBadge | None
@@ -28,8 +26,6 @@ class NumberedRow:
 
 @dataclass(frozen=True)
 class Suggestion:
-    """A link from an empty list to a broader one that has results."""
-
     words: str
     url: str
 
@@ -66,7 +62,6 @@ MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 
 def format_heading(search_filter: filters.Filter) -> str:
-    """`Recharger un appareil, près de Villeurbanne`."""
     what = search_filter.theme.name if search_filter.theme else _("Help and mutual aid")
     if search_filter.q:
         label = _("“%(words)s”") % {"words": search_filter.q}
@@ -118,7 +113,6 @@ def get_sort_label(search_filter: filters.Filter) -> str:
 
 
 def theme_choices(search_filter: filters.Filter, situation: Situation | None) -> list[pagination.Choice]:
-    """Return the indented theme tree, limited to the situation's themes if there is one, plus the selected theme."""
     offered = dict(situations_queries.build_theme_choices(situations_queries.list_offered_themes(situation)))
     if search_filter.theme:
         offered.setdefault(search_filter.theme.slug, search_filter.theme.name)
@@ -146,7 +140,6 @@ def variety_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
 
 
 def distance_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
-    """Return no choices without a point to measure from."""
     if search_filter.point is None:
         return []
     choices = [(str(each), _("1 km, on foot") if each == 1 else f"{each}\u00a0km") for each in DISTANCES_KM]

@@ -14,7 +14,6 @@ PHOTO_KEY_LENGTH = 6  # enough characters to tell two photos apart
 
 
 def format_field(name: str, value: Any) -> str | None:
-    """Format one of the initiative's fields; return None if it needs no special formatting."""
     if not value:
         return None
     if name == "audiences":
@@ -28,7 +27,6 @@ def format_field(name: str, value: Any) -> str | None:
 
 
 def build_requests_panel(contribution: Contribution) -> Panel | None:
-    """Return the panel of pending reports and claims, or None if there are none."""
     reports, claims = requests.list_pending_for_fiche(contribution)
     if not reports and not claims:
         return None

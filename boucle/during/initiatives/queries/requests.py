@@ -10,13 +10,11 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 def select_pending_reports(user: User) -> QuerySet[Report]:
-    """Return the unhandled reports in the user's scopes, urgent then oldest first."""
     rows = Report.objects.filter(handled_at__isnull=True).filter(_build_scope_filter(user))
     return rows.select_related("contribution__territory", "contribution__theme").order_by("-is_urgent", "at", "id")
 
 
 def select_pending_claims(user: User) -> QuerySet[Claim]:
-    """Return the undecided claims in the user's scopes, oldest first."""
     rows = Claim.objects.filter(is_approved__isnull=True).filter(_build_scope_filter(user))
     return rows.select_related("contribution__territory", "contribution__theme", "contact").order_by("at", "id")
 

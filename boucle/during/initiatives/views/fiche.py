@@ -151,7 +151,6 @@ def _safe_json(data: dict[str, Any]) -> SafeString:
 
 
 def _is_lead_paragraph(block: str) -> bool:
-    """Return whether a text's first block can be its lead: short plain text, not a list or a heading."""
     return not block.lstrip().startswith(("-", "*", "#", ">", "1.", "+", "```")) and len(block) <= 400
 
 

@@ -50,7 +50,6 @@ def fiche_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _negotiate_format(request: HttpRequest) -> str:
-    """Return the export format that the Accept header prefers; "" for HTML or any type."""
     types = {kind.partition(";")[0]: export_format for export_format, kind in exports.FORMATS.items()}
     return types.get(request.get_preferred_type(["text/html", *types]) or "", "")
 
@@ -105,7 +104,6 @@ def _list_display_mode_links(search_filter: filters.Filter) -> list[tuple[Any, s
 
 
 def _build_prefill_query(search_filter: filters.Filter) -> str:
-    """Return the query string that prefills the proposal form from a search with no results."""
     values = {
         "q": search_filter.q,
         "ou": search_filter.ou,

@@ -124,7 +124,6 @@ def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _build_initial(request: HttpRequest) -> dict[str, str]:
-    """Prefill the form from the query string of a search with no results."""
     wanted = {"title": request.GET.get("q", ""), "theme": request.GET.get("theme", "")}
     wanted["commune"] = request.GET.get("ou", "")
     return {name: text.clean_line(value)[:120] for name, value in wanted.items() if value}

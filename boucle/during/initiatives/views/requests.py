@@ -70,7 +70,6 @@ def _handle_decision(request: HttpRequest, contribution: Contribution, user: Use
 
 
 def _run_command(request: HttpRequest, contribution: Contribution, user: User) -> str:
-    """Run the submitted `handle`, `approve` or `refuse` command, and return the success message."""
     verb, _space, number = request.POST.get("do", "").partition(" ")
     key = parse_int(number, 0)
     if verb == "handle":

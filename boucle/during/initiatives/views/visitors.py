@@ -32,7 +32,6 @@ def _process_visitor_form(
     send: Sender,
     labels: dict[str, str],
 ) -> HttpResponse:
-    """Render and process a short form about a fiche, then show a confirmation."""
     territory = fiche.get_home_territory(contribution)
     layout.set_page_context(request, territory, fiche.get_situation(contribution, territory))
     visitor = guard_rules.get_visitor(request)

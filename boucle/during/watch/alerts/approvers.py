@@ -51,7 +51,6 @@ def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, pat
 
 
 def cancel_requests(uid: UUID) -> None:
-    """Cancel the approval requests that are still queued."""
     messages_actions.cancel_unsent(prefix=f"approval:{uid}:")
 
 

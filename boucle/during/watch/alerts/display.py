@@ -60,8 +60,6 @@ class AlertText:
 
 @dataclass(frozen=True)
 class LocalizedAlert:
-    """An alert with its texts, the reader's language first if it has one."""
-
     alert: PublicAlert
 
     @cached_property
@@ -83,7 +81,6 @@ class LocalizedAlert:
 
 
 def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
-    """Return the alert's text in each language. Uses `alert.room`."""
     place = alert.room.situation.territory
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL

@@ -74,7 +74,6 @@ def _build_info(alert_text: display.AlertText) -> cap_xml.Info:
 
 
 def _build_area(alert: PublicAlert) -> cap_xml.Area:
-    """Use the communes' outlines, and a circle for each commune that has none."""
     description = display.format_area(alert)
     if alert.circle:
         return cap_xml.Area(description, circles=[alert.circle])
@@ -126,7 +125,6 @@ def render_feed(territory: Territory, alerts: Sequence[PublicAlert], *, title: s
 
 
 def _add_feed_entry(root: Xml.Element, alert: PublicAlert, url: str) -> None:
-    """Add an entry with the CAP fields that clients filter on."""
     assert alert.sent_at is not None
     first = alert.texts[0]
     entry = atom.add_element(root, "entry")

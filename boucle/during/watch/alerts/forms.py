@@ -119,7 +119,6 @@ class AlertForm(forms.Form):
         field.choices = choices
 
     def add_communes_field(self) -> None:
-        """Add checkboxes for a few communes, a text field for many, and nothing for a single one."""
         members = list(territories_queries.list_communes(self.place)[: MAX_COMMUNE_CHECKBOXES + 1])
         if len(members) > MAX_COMMUNE_CHECKBOXES:
             self.fields["communes"] = TextField(
@@ -138,12 +137,10 @@ class AlertForm(forms.Form):
             )
 
     def list_translations(self) -> list[tuple[str, Any, Any]]:
-        """Return the code and the bound fields of each additional language."""
         return [(code, self[f"headline_{code}"], self[f"steps_{code}"]) for code, _name in self.others]
 
     @property
     def has_area(self) -> bool:
-        """Whether an area was entered, valid or not."""
         return (
             any(name in self.fields and self[name].value() for name in ("communes", "point")) or "radius" in self.errors
         )
@@ -153,7 +150,6 @@ class AlertForm(forms.Form):
         return any(name.startswith(("headline_", "steps_")) for name in self.errors)
 
     def format_languages(self) -> str:
-        """Return the names of the languages that the alert is sent in."""
         chosen = self["languages"].value() or []
         return ", ".join(name for code, name in [self.main, *self.others] if code == self.main[0] or code in chosen)
 
@@ -213,7 +209,6 @@ class AlertForm(forms.Form):
         )
 
     def build_texts(self) -> list[dict[str, Any]]:
-        """Return the text in the main language, then in each one that is ticked or filled in."""
         data = self.cleaned_data
         main = self.build_text(self.main[0], data["headline"], data["steps"], data["description"])
         others = [
@@ -236,7 +231,6 @@ class AlertForm(forms.Form):
         }
 
     def parse_seen(self) -> datetime | None:
-        """Return the draft's `written_at` when the form was opened, or None."""
         try:
             return datetime.fromisoformat(self.cleaned_data["seen"])
         except ValueError:
@@ -244,5 +238,4 @@ class AlertForm(forms.Form):
 
 
 def _split_steps(data: str) -> list[str]:
-    """Split into lines, stripping leading bullets and numbers."""
     return [line for each in data.splitlines() if (line := BULLET.sub("", text.clean_line(each)))]

@@ -21,13 +21,11 @@ HEADLINE_SENTENCES = 2  # they say what happens and who speaks; the steps follow
 
 
 def get_preset_language() -> str:
-    """Return the user's language if it has preset phrases, else English."""
     code = (translation.get_language() or "fr")[:2]
     return code if code in phrases.load_phrases()["languages"] else "en"
 
 
 def compute_expiry(hours: int) -> datetime:
-    """Return the time `hours` from now, rounded up to a full hour."""
     end = clock.now() + timedelta(hours=hours)
     return end.replace(minute=0, second=0, microsecond=0) + timedelta(hours=bool(end.minute))
 
@@ -54,7 +52,6 @@ def _build_message_key(message: PresetMessage) -> str:
 
 
 def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
-    """Use the message's first sentences as the headline, and each of the others as a step."""
     country = room.situation.territory.country
     main = phrases.list_languages(country)[0][0]
     language = message.language[:2]
@@ -97,19 +94,16 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
 
 
 def _format_custom_steps(text: dict[str, Any], preset_codes: list[str]) -> str:
-    """Return the steps that are not presets, one per line."""
     presets = phrases.get_step_labels(preset_codes, text["language"])
     return "\n".join(step for step in text["steps"] if step not in presets)
 
 
 def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
-    """Reuse the alert's content, with an expiry at least the default duration away."""
     end = max(alert.expires_at, compute_expiry(DEFAULT_HOURS))
     return {**build_edit_initial(alert), "uid": ids.uuid7(), "seen": "", "begins_at": None, "expires_at": end}
 
 
 def build_all_clear_text(text: dict[str, Any]) -> dict[str, Any]:
-    """Return the all-clear for one language of an alert."""
     language = text["language"]
     headline = phrases.join_with_colon(phrases.get_phrase("over", language), text["headline"], language)[
         :MAX_HEADLINE_LENGTH
@@ -123,7 +117,6 @@ def build_all_clear_text(text: dict[str, Any]) -> dict[str, Any]:
 
 
 def build_cancel_initial(alert: PublicAlert) -> dict[str, Any]:
-    """Prefill the all-clear in each of the alert's languages."""
     previous = build_edit_initial(alert)
     fields = {name: value for name, value in previous.items() if not name.startswith(("headline", "steps", "desc"))}
     for text in alert.texts:

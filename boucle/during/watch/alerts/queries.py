@@ -23,7 +23,6 @@ COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"
 
 
 def list_room_alerts(room: Room) -> list[PublicAlert]:
-    """Return the room's alerts, newest first, annotated with `is_followed` (superseded)."""
     alerts = room.alerts.annotate(is_followed=Exists(SENT_SUCCESSORS)).select_related("written_by", "approved_by")
     return list(alerts.prefetch_related("communes"))
 
@@ -71,7 +70,6 @@ def find_public(uid: UUID) -> PublicAlert | None:
 
 
 def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
-    """Return the alerts that this one follows, latest first."""
     found: list[PublicAlert] = []
     previous = alert.follows
     while previous is not None:
@@ -88,7 +86,6 @@ def is_in_force(alert: PublicAlert) -> bool:
 
 
 def find_reminder(alert: PublicAlert) -> LogEntry | None:
-    """Return the alert's unanswered renewal reminder in the log, if any."""
     return LogEntry.objects.filter(uid=build_reminder_uid(alert), settled_by=None).first()
 
 
@@ -98,7 +95,6 @@ def build_reminder_uid(alert: PublicAlert) -> UUID:
 
 
 def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[Territory]:
-    """Return the communes that the circle intersects, by outline or else by centre and radius."""
     members = list(territories_queries.list_communes(territory))
     outline_by_id = Outline.objects.in_bulk([member.pk for member in members])
     metres = circle.kilometres * 1000

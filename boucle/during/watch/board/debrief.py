@@ -96,7 +96,6 @@ def _build_activity_figure(timestamps: list[datetime]) -> Figure:
 
 
 def _list_unfinished(room: Room) -> list[tuple[int, Any, str]]:
-    """Return (count, label, URL) for each kind of item that is still open."""
     entry_count = handover_queries.select_open_entries(room).count()
     waiting = Q(rung__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING)) & queue.OPEN
     signals = room.signals.filter(waiting).count()
@@ -120,7 +119,6 @@ def _list_unfinished(room: Room) -> list[tuple[int, Any, str]]:
 
 
 def list_facts(situation: Situation) -> list[Fact]:
-    """Return the facts registered with the lifecycle; empty if the room has no log entries or signals."""
     room = Room.objects.filter(situation=situation).first()
     if room is None or not (room.last_line or room.signals.exists()):
         return []

@@ -31,14 +31,11 @@ class Delay:
 
 @dataclass(frozen=True)
 class LogGap:
-    """The longest period without a log entry."""
-
     minutes: int
     begins_at: datetime
 
 
 def measure_delays(room: Room) -> list[Delay]:
-    """Return the delay of each step completed at least once, in process order."""
     received = dict(room.signals.filter(merged_into=None).values_list("pk", "first_at"))
     claimed = _get_first_check_times(
         room, (VerificationLevel.CHECKING, VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
@@ -69,7 +66,6 @@ def _get_first_check_times(room: Room, targets: Iterable[str]) -> dict[int, date
 
 
 def _get_question_times(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
-    """Return when each question was asked, and when it was settled."""
     asked = room.entries.filter(kind=EntryKind.QUESTION, strike=None)
     answers = LogEntry.objects.filter(settles__in=asked, strike=None).order_by().values_list("settles")
     return dict(asked.values_list("pk", "happened_at")), dict(answers.annotate(Min("happened_at")))
@@ -86,7 +82,6 @@ def _get_logging_times(room: Room) -> tuple[dict[int, datetime], dict[int, datet
 
 
 def find_longest_gap(timestamps: Iterable[datetime]) -> LogGap | None:
-    """Return None with fewer than three entries."""
     ordered = sorted(timestamps)
     if len(ordered) < 3:
         return None

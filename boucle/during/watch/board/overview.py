@@ -21,15 +21,12 @@ MAX_ENTRIES = 12
 
 @dataclass(frozen=True)
 class Change:
-    """A count over the last hour, with its label and the URL that lists the items."""
-
     count: int
     what: Any
     address: str
 
 
 def list_changes(room: Room) -> list[Change]:
-    """Return the last hour's counts, non-zero ones first."""
     since = clock.now() - RECENT_PERIOD
     log, signals = reverse("watch:log", args=[room.pk]), reverse("watch:signals", args=[room.pk])
     checks = Check.objects.filter(signal__room=room, at__gte=since).values_list("target").annotate(Count("id"))

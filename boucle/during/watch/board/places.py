@@ -56,7 +56,6 @@ class Map:
 
 
 def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
-    """Closed roads first, then signals by urgency, then tasks, then needs."""
     return [*_list_signals(room), *_list_tasks(room), *_list_needs(room, needs)]
 
 
@@ -78,7 +77,6 @@ def _list_signals(room: Room) -> list[Place]:
 
 
 def _list_tasks(room: Room) -> list[Place]:
-    """Return the open tasks, located at their signals."""
     placed = Task.objects.open().filter(situation=room.situation, signals__merged_into=None, signals__lat__isnull=False)
     rows = placed.values_list("uid", "title", "signals__lat", "signals__lon")[:MAX_SIGNALS]
     return [
@@ -104,7 +102,6 @@ def _list_needs(room: Room, shortages: list[board_queries.Shortage]) -> list[Pla
 
 
 def list_help_points(room: Room) -> list[Point]:
-    """Return the points of the situation's published contributions, most recently verified first."""
     rows = Contribution.objects.filter(situation=room.situation, state=State.PUBLISHED, lat__isnull=False)
     open_rows = rows.exclude(registry.match_hidden()).exclude(kind="notice").order_by(F("verified_at").desc(), "-pk")
     points = open_rows.values_list("lat", "lon")[:MAX_HELP_POINTS]

@@ -112,7 +112,6 @@ def geocode_text(text: str, territory: Territory) -> GeocodedPlace | None:
 
 
 def geocode_place_field(value: str, territory: Territory) -> GeocodedPlace | None:
-    """Geocode a field that holds only a place."""
     if point := geocoder.find_point(value, inside=territory):
         return GeocodedPlace(value, *point, is_exact=True)
     return geocode_text(f"à {value}", territory)  # the extractor expects a preposition before a name

@@ -36,7 +36,6 @@ class ClosingForm(CloseForm):
         )
 
     def list_hidden_fields(self) -> list[tuple[str, str]]:
-        """Return the (name, value) pairs that the preview resubmits."""
         answers = dict(self.cleaned_data)
         ticked = [("end_activation", "on")] if answers.pop("end_activation") else []
         return ticked + [(name, str(pk)) for name, ids in answers.items() for pk in sorted(ids)]

@@ -22,8 +22,6 @@ DOWNLOAD_CONTENT_TYPE = "application/octet-stream"
 
 @dataclass(frozen=True)
 class Attachment:
-    """A validated upload, ready to store."""
-
     name: str
     type: str
     content: bytes

@@ -36,7 +36,6 @@ class DisplayEntry:
 
 
 def prefetch_annotations(entries: QuerySet[LogEntry]) -> QuerySet[LogEntry]:
-    """Load related rows in a fixed number of queries, without file contents."""
     settling = LogEntry.objects.filter(strike=None).only("number", "settles_id").order_by("number")
     return entries.select_related("strike__correction", "corrects__entry", "settles", "written_by").prefetch_related(
         "ticks",

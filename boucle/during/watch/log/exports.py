@@ -40,7 +40,6 @@ def stream_csv(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
 
 
 def _list_headers() -> list[str]:
-    """Return the translated headers, in the order of `build_csv_row`."""
     headers = _(
         "number,when,written at,kind,direction,channel,from,to,what,priority,reason,rests on,due,to tick by,ticked,"
         "settles,settled by,signal,role,struck out because,corrected by,files,uid,exercise"
@@ -78,12 +77,10 @@ def _build_csv_row(shown: DisplayEntry) -> list[Any]:
 
 
 def _format_local_time(value: datetime | None) -> str:
-    """Format in local time, as spreadsheets parse it."""
     return f"{timezone.localtime(value):%Y-%m-%d %H:%M:%S}" if value else ""
 
 
 def stream_json(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
-    """Stream a JSON object with one log entry per line."""
     head = {"situation": room.situation.name, "exercise": queries.is_exercise(room)}
     yield orjson.dumps(head)[:-1] + b',"lines":['
     separator = b"\n"

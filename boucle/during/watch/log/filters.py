@@ -50,17 +50,14 @@ class LogFilter(forms.Form):
 
     @property
     def chosen(self) -> dict[str, str]:
-        """The filter parameters, without the pagination cursor."""
         return {name: value for name, value in self.asked.items() if name != "before"}
 
     def build_query_string(self, **changes: Any) -> str:
-        """Return the query string with `changes` applied, omitting empty values."""
         query = QueryDict(mutable=True)
         query.update({name: value for name, value in {**self.chosen, **changes}.items() if value not in ("", None)})
         return "?" + query.urlencode()
 
     def select_entries(self, room: Room) -> QuerySet[LogEntry]:
-        """Return the matching entries, latest first; none if the filter is invalid."""
         if not self.is_valid():
             return room.entries.none()
         data = self.cleaned_data
@@ -84,7 +81,6 @@ class LogFilter(forms.Form):
 
 
 def select_unacknowledged(entries: QuerySet[LogEntry], role: str) -> QuerySet[LogEntry]:
-    """Return the entries that the role has yet to acknowledge."""
     ticked = Tick.objects.filter(entry=OuterRef("pk"), role__iexact=role)
     return _alias_asked_roles(entries.exclude(asked_roles=[])).filter(
         _build_asked_role_filter(role), ~Exists(ticked), strike=None
@@ -101,7 +97,6 @@ def _build_asked_role_filter(role: str) -> Q:
 
 
 def _search_entries(entries: QuerySet[LogEntry], terms: str) -> QuerySet[LogEntry]:
-    """Require every word in the text, sender or recipient, ignoring accents."""
     searched = Concat("text", Value(" "), "sender", Value(" "), "recipient", output_field=TextField())
     entries = entries.alias(said=searched)
     for word in text.fold(terms).split():

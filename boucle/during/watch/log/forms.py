@@ -20,8 +20,6 @@ INVALID_DATETIME_ERROR = gettext_lazy("Write a day and an hour, such as 2026-07-
 
 
 class RolesField(forms.Field):
-    """A list of distinct, non-empty role names."""
-
     widget = forms.CheckboxSelectMultiple
 
     def clean(self, value: Any) -> list[str]:
@@ -104,6 +102,5 @@ class EntryForm(forms.Form):
         )
 
     def format_errors(self) -> str:
-        """Join the distinct error messages into one string."""
         errors: Iterable[Any] = self.errors.values()
         return " ".join(dict.fromkeys(str(message) for each in errors for message in each))

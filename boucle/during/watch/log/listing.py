@@ -93,7 +93,6 @@ def render_listing(wanted: ListingKey) -> Listing:
 
 
 def _list_quick_filters(room: Room, role: str, log_filter: LogFilter) -> list[tuple[Any, str, bool]]:
-    """Return (label, query string, is active) for the common filters."""
     choices: list[tuple[Any, dict[str, str]]] = [
         (_("Everything"), {}),
         (_("Urgent"), {"urgent": "1"}),

@@ -70,12 +70,10 @@ def _render_log(request: HttpRequest, inside: RoomContext, form: EntryForm) -> H
 
 
 def _build_initial(request: HttpRequest) -> dict[str, Any]:
-    """Return the form's initial data, with `settles` and `signal` from the query string."""
     return {"uid": ids.uuid7(), **{name: request.GET.get(name, "") for name in ("settles", "signal")}}
 
 
 def build_form_context(inside: RoomContext, form: EntryForm) -> dict[str, Any]:
-    """The room's roles come first, then those the user entered."""
     return {
         "form": form,
         "roles": list(dict.fromkeys([*inside.room.roles, *filter(None, form["asked_roles"].value() or [])])),
@@ -84,7 +82,6 @@ def build_form_context(inside: RoomContext, form: EntryForm) -> dict[str, Any]:
 
 
 def _render_print_view(request: HttpRequest, inside: RoomContext, log_filter: LogFilter) -> HttpResponse:
-    """Render the entries oldest first."""
     entries = list(display.prefetch_annotations(log_filter.select_entries(inside.room))[: PRINT_PAGE_SIZE + 1])
     context = {
         "now": clock.now(),
@@ -130,7 +127,6 @@ def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _sync_entry(inside: RoomContext, data: Any) -> dict[str, Any]:
-    """Return the entry's number or its error."""
     form_data = data if isinstance(data, dict) else {}
     result = {"uid": form_data.get("uid"), "number": None, "refusal": ""}
     form = EntryForm(form_data, room=inside.room)

@@ -69,8 +69,6 @@ class SituationReport(models.Model):
 
 
 class Reader(models.Model):
-    """A recipient of a territory's situation reports."""
-
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     function = models.CharField(max_length=120)
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="+")

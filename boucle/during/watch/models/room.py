@@ -26,7 +26,6 @@ class Room(models.Model):
 
     @property
     def channel(self) -> str:
-        """Name of the live-update channel."""
         return f"watch:{self.pk}"
 
 

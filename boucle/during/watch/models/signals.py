@@ -15,8 +15,6 @@ USER = settings.AUTH_USER_MODEL
 
 
 class Source(models.Model):
-    """A public URL that is polled."""
-
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     variety = models.CharField(max_length=8, choices=SourceType.choices)
     name = models.CharField(max_length=120)
@@ -114,7 +112,6 @@ class Signal(models.Model):
 
     @property
     def is_open(self) -> bool:
-        """Nobody has ended, denied or dismissed it."""
         is_dismissed = self.rung == VerificationLevel.DENIED or (
             self.is_sorted and self.reading == MessageCategory.NOISE
         )

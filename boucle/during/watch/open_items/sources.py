@@ -51,7 +51,6 @@ def _signal_source() -> ItemSource:
 
 
 def _build_signal_item(signal: Any) -> OpenItem:
-    """`signal` is a row of `_signal_source`, with its annotations."""
     is_urgent = signal.urgency == Urgency.HIGH
     is_unanswered = (is_urgent or signal.reading == MessageCategory.REQUEST) and not signal.has_task
     due_at = signal.attention_at if signal.unread or is_unanswered else None

@@ -47,7 +47,6 @@ def open_item_list(request: HttpRequest) -> HttpResponseBase:
 
 
 def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
-    """Open situations in, or around, any territory of a member; and the open items that they may see."""
     own = list(accounts_queries.list_scopes(user).values_list("territory", flat=True))
     visible = queries.list_visible_territory_ids(user)
     running = Situation.objects.running().select_related("territory")

@@ -8,7 +8,6 @@ MIN_UNCHANGED_SHARE = 0.5  # above this, an edit is a correction and authorship 
 
 
 def hash_text(text: str) -> str:
-    """Return the hash by which a form identifies the text it was opened with."""
     return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()
 
 
@@ -25,7 +24,6 @@ def merge_edit(base: str, submitted: str, current: str) -> tuple[str, bool]:
 
 
 def _merge_lines(first: str, second: str) -> str:
-    """Keep the lines of both texts, shared lines once."""
     old, new = first.split("\n"), second.split("\n")
     lines: list[str] = []
     for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
@@ -36,14 +34,12 @@ def _merge_lines(first: str, second: str) -> str:
 
 
 def is_correction(before: str, after: str) -> bool:
-    """Return whether at least half of the words of `after` come from `before`."""
     old, new = before.split(), after.split()
     unchanged = sum(block.size for block in SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks())
     return bool(new) and unchanged >= MIN_UNCHANGED_SHARE * len(new)
 
 
 def find_main_author(texts: Sequence[tuple[int, str]], default: int) -> int:
-    """Return the author of the most words among (author, text) pairs, or `default` if there are none."""
     word_counts: dict[int, int] = {}
     for author, text in texts:
         word_counts[author] = word_counts.get(author, 0) + len(text.split())
@@ -52,6 +48,5 @@ def find_main_author(texts: Sequence[tuple[int, str]], default: int) -> int:
 
 
 def rank_changes(before: Mapping[str, float], now: Mapping[str, float]) -> list[str]:
-    """Return the names of changed figures, largest relative change first."""
     changes = {name: abs(value - before[name]) / max(before[name], 1) for name, value in now.items() if name in before}
     return sorted((name for name, change in changes.items() if change), key=lambda name: -changes[name])

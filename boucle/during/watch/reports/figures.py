@@ -71,7 +71,6 @@ class ComparedFigure:
 
     @property
     def full_label(self) -> str:
-        """The label for use without its group's title."""
         if self.figure.group != "topics":
             return self.label
         return gettext("Signals: %(subject)s") % {"subject": self.label}
@@ -83,7 +82,6 @@ class ComparedFigure:
 
     @property
     def change(self) -> str:
-        """The signed difference, or an empty string."""
         if not self.difference:
             return ""
         return f"{'+' if self.difference > 0 else '−'}{format_number(abs(self.difference))}"
@@ -99,7 +97,6 @@ def _translate_all(text: Any) -> Translations:
 
 
 def pick_translation(text: Translations) -> str:
-    """Return the text in the active language."""
     return text.get((translation.get_language() or "")[:2], text.get(settings.LANGUAGE_CODE[:2], ""))
 
 
@@ -213,7 +210,6 @@ def _count_needs(room: Room, user: User) -> Iterator[Figure]:
 
 
 def _count_signals(room: Room) -> Iterator[Figure]:
-    """Count the signals that are neither ended nor merged, as the queue does."""
     found = room.signals.filter(merged_into=None, ended_at=None).order_by().values_list("rung", "topic")
     counts = list(found.annotate(Count("pk"), unheld=Count("pk", filter=queue.match_unclaimed())))
     page = reverse("watch:signals", args=[room.pk])
@@ -228,7 +224,6 @@ def _count_signals(room: Room) -> Iterator[Figure]:
 
 
 def _collect_registered_facts(room: Room) -> Iterator[Figure]:
-    """Yield the figures that other packages report for the situation."""
     for fact in registry.list_facts(room.situation):
         if fact.figure is not None:
             label = _translate_all(fact.what)
@@ -254,7 +249,6 @@ def compare_figures(report: SituationReport, last: SituationReport | None) -> li
 
 
 def list_highlights(rows: Iterable[ComparedFigure], limit: int = MAX_HIGHLIGHTS) -> list[ComparedFigure]:
-    """Return the figures that changed most, or else the first non-zero ones."""
     known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics")}
     if (new := known.get("signals.reported")) and new.value == known["signals.unheld"].value:
         del known["signals.unheld"]  # redundant
@@ -271,7 +265,6 @@ class FigureGroup:
 
 
 def group_figures(rows: Iterable[ComparedFigure]) -> list[FigureGroup]:
-    """Group in the order of GROUP_TITLES."""
     found = list(rows)
     groups = (
         FigureGroup(title, [row for row in found if row.figure.group == name], name == "more")

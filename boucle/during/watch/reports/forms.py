@@ -54,8 +54,6 @@ class SectionEditor:
 
 
 class ReportForm(forms.Form):
-    """A text field per section, each with the hash of the text it was opened with."""
-
     severity = forms.ChoiceField(label=_("How serious is it?"), choices=SEVERITIES, required=False)
     confidence = forms.ChoiceField(
         label=_("How sure are we of what is written here?"), choices=CONFIDENCES, required=False
@@ -85,7 +83,6 @@ class ReportForm(forms.Form):
             )
 
     def list_editors(self, offered: Sequence[LogEntry]) -> Iterator[SectionEditor]:
-        """The corrections section is skipped when there is no previous report."""
         for section in sections.SECTIONS:
             if section.name == "mended" and not self.last:
                 continue

@@ -30,7 +30,6 @@ def find_draft(room: Room) -> SituationReport | None:
 
 
 def find_last_signed(room: Room, before: SituationReport | None = None) -> SituationReport | None:
-    """Return the latest signed report, or the one that precedes `before`."""
     signed = select_reports(room).exclude(signed_at=None)
     if before is not None and before.number is not None:
         signed = signed.filter(number__lt=before.number)
@@ -38,7 +37,6 @@ def find_last_signed(room: Room, before: SituationReport | None = None) -> Situa
 
 
 def get_period_start(room: Room, last: SituationReport | None) -> datetime:
-    """Return the start of the period that the next report covers."""
     return last.to_at if last else room.situation.activated_at
 
 
@@ -69,14 +67,12 @@ def get_pending_step(report: SituationReport) -> PendingStep:
 
 
 def format_member(room: Room, user: User, at: datetime) -> str:
-    """Return the user's name with their role in the room at that time."""
     seats = Seat.objects.filter(room=room, user=user, since__lte=at).order_by("-since")
     role = seats.filter(Q(until=None) | Q(until__gte=at)).values_list("role", flat=True).first()
     return f"{user.name} ({role})" if role else user.name
 
 
 def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
-    """Return the period's decisions and urgent entries that the report does not cite yet, oldest first."""
     full_text = "\n".join(each.text for each in sections.load_texts(report).values())
     is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT)
     found = report.room.entries.filter(is_notable, written_at__gt=report.from_at, strike=None).order_by("number")

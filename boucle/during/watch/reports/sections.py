@@ -63,8 +63,6 @@ BY_NAME = {section.name: section for section in SECTIONS}
 
 @dataclass(frozen=True)
 class SectionText:
-    """A section's Markdown text and its provenance."""
-
     text: str = ""
     by: int | None = None  # id of its main author
     since: int = 0  # number of the signed report where it first appeared; 0 if new
@@ -72,17 +70,14 @@ class SectionText:
 
 
 def load_texts(report: SituationReport) -> dict[str, SectionText]:
-    """Return the text of every section, by section name."""
     return {name: SectionText(**report.sentences.get(name, {})) for name in BY_NAME}
 
 
 def serialize_texts(section_texts: Mapping[str, SectionText]) -> dict[str, dict[str, Any]]:
-    """Serialise the non-empty texts."""
     return {name: asdict(each) for name, each in section_texts.items() if each.text}
 
 
 def carry_over_texts(last: SituationReport) -> dict[str, SectionText]:
-    """Return the texts that the next report starts with."""
     return {
         name: SectionText(each.text, each.by, each.since or last.number or 0, is_taken=True)
         for name, each in load_texts(last).items()
@@ -91,7 +86,6 @@ def carry_over_texts(last: SituationReport) -> dict[str, SectionText]:
 
 
 def apply_edit(current: SectionText, text: str, *, user: int, is_read: bool) -> SectionText:
-    """Return the section after an edit, or after a confirmation that it still holds."""
     if text != current.text:
         keeps_author = current.by is not None and not current.since and engine.is_correction(current.text, text)
         return SectionText(text, current.by if keeps_author else user)
@@ -105,12 +99,10 @@ def find_main_writer(section_texts: Mapping[str, SectionText], default: int) -> 
 
 
 def choose_section(entry: LogEntry) -> str:
-    """Return the name of the section where a log entry belongs."""
     return "decided" if entry.kind == EntryKind.DECISION else "changed"
 
 
 def quote_entry(entry: LogEntry) -> str:
-    """Format a log entry as a list item that cites its number."""
     values = {"who": entry.sender, "what": core_text.clean_line(entry.text), "number": entry.number}
     if entry.kind == EntryKind.DECISION and entry.sender:
         return "- " + _("%(who)s: %(what)s (line %(number)d)") % values
@@ -118,5 +110,4 @@ def quote_entry(entry: LogEntry) -> str:
 
 
 def is_entry_cited(number: int, text: str) -> bool:
-    """Return whether the text cites this log entry, in either language."""
     return re.search(rf"\((?:line|ligne) {number}\)", text) is not None

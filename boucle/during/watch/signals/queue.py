@@ -37,8 +37,6 @@ CLAIM_LABELS = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}
 
 @dataclass(frozen=True)
 class Filters:
-    """Queue filters from the query string; unknown values are ignored."""
-
     reading: str = ""
     topic: str = ""
     urgency: str = ""
@@ -50,11 +48,9 @@ class Filters:
 
     @property
     def has_extra_filters(self) -> bool:
-        """Whether any filter other than `reading` is set."""
         return bool(self.to_query_string(reading=""))
 
     def to_query_string(self, **changes: Any) -> str:
-        """Encode these filters, with `changes` applied."""
         chosen = {**self.__dict__, "is_over": "1" if self.is_over else "", **changes}
         return urlencode({PARAMETER_NAMES.get(name, name): value for name, value in chosen.items() if value})
 
@@ -83,7 +79,6 @@ class QueuePage:
 
     @property
     def first(self) -> int:
-        """The first row's position in the whole queue, from 1."""
         return (self.page - 1) * PAGE_SIZE + 1
 
 
@@ -119,17 +114,14 @@ def get_last_message_id(room: Room) -> int:
 
 
 def _match_claimed() -> Q:
-    """Match signals with an unexpired claim."""
     return Q(holder__isnull=False, held_until__gt=clock.now())
 
 
 def match_unclaimed() -> Q:
-    """Match signals that are neither confirmed, denied, dismissed nor claimed."""
     return Q(rung__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING)) & ~_match_claimed() & ~DISMISSED
 
 
 def _filter_signals(room: Room, user: User, filters: Filters) -> QuerySet[Signal]:
-    """Apply every filter except `reading`."""
     found = room.signals.filter(merged_into=None, ended_at__isnull=not filters.is_over).select_related("holder")
     for name in ("topic", "urgency", "rung"):
         if getattr(filters, name):
@@ -148,15 +140,12 @@ def _filter_signals(room: Room, user: User, filters: Filters) -> QuerySet[Signal
 
 @dataclass(frozen=True)
 class MessageRow:
-    """A message with its author's contacts."""
-
     message: Message
     has_photo: bool
     contacts: list[Contact]
 
 
 def list_message_rows(signal: Signal) -> list[MessageRow]:
-    """Order: unread, then originals, then duplicates; newest first within each."""
     observed = Observation.objects.filter(contribution=OuterRef("contribution"), photo__isnull=False)
     rows = (
         signal.messages.select_related("source", "contact", "contribution")

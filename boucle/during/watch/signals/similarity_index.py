@@ -19,7 +19,6 @@ TRANSCRIBED_ORIGINS = (Origin.PHONE, Origin.FIELD, Origin.LOG)
 
 
 def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> grouping.SignalIndex:
-    """Load the signals that these messages may belong to, in five queries."""
     by_key = {tokenizer.hash_token(word): word for features in all_features for word in features.tokens}
     keys = SimilarityKey.objects.filter(room=room).order_by()
     counted = keys.filter(value__in=list(by_key)).values_list("value").annotate(Count("id"))
@@ -36,7 +35,6 @@ def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> groupin
 
 
 def _load_members(signals: grouping.SignalIndex, signal_ids: Collection[int]) -> None:
-    """Load each signal's first non-duplicate messages."""
     rows = (
         Message.objects.filter(signal__in=signal_ids, copies=None)
         .annotate(rank=Window(RowNumber(), partition_by=F("signal"), order_by="id"))
@@ -64,7 +62,6 @@ def extract_features(
 
 
 def build_title(text: str) -> str:
-    """Return the start of a message, without mentions or links."""
     lines = (
         core_text.clean_line(line)
         for line in tokenizer.MENTIONS_AND_LINKS.sub(" ", LINK_LINE.sub("", text)).splitlines()

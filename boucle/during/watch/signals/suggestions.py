@@ -8,7 +8,6 @@ MAX_SUGGESTIONS = 5
 
 
 def list_similar_signals(signal: Signal) -> list[Signal]:
-    """Most similar first, including ended signals."""
     first_message = signal.messages.defer("photo").order_by("id").first()
     if first_message is None:
         return []

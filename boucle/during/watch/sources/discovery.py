@@ -18,8 +18,6 @@ MAX_FEEDS_TRIED = 3  # per page
 
 @dataclass(frozen=True)
 class Sample:
-    """A preview of one item from the source."""
-
     text: str
     said_at: datetime | None
     area: str = ""  # alerts only
@@ -76,7 +74,6 @@ def _probe_mastodon(timeline: mastodon.Timeline) -> DiscoveredSource | None:
 
 
 def _detect_source(response: http_client.Response) -> DiscoveredSource | None:
-    """Recognise a feed or alerts in a response; None for anything else."""
     content_type, host = response.headers.get("content-type", ""), urlsplit(response.url).netloc
     alerts = cap.parse_alerts(response.content, content_type)
     if alerts:
@@ -104,7 +101,6 @@ def _links_to_alerts(entries: Sequence[Entry]) -> bool:
 
 
 def _discover_from_page(response: http_client.Response) -> DiscoveredSource:
-    """Return the first working feed that an HTML page links to."""
     links = feeds.discover_feeds(response.content, response.url, response.headers.get("content-type", ""))
     for url, _title in links[:MAX_FEEDS_TRIED]:
         try:
@@ -118,7 +114,6 @@ def _discover_from_page(response: http_client.Response) -> DiscoveredSource:
 
 
 def _build_samples(entries: Sequence[Entry]) -> list[Sample]:
-    """Return the first few distinct entries."""
     unique = {
         entry.full_text: Sample(entry.full_text, entry.said_at, entry.zone.description)
         for entry in entries

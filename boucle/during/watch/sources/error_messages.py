@@ -35,7 +35,6 @@ ERROR_MESSAGES = {
 
 
 def format_error(code: str) -> str:
-    """Empty for an empty code."""
     if code.isdecimal() and int(code) >= SERVER_ERROR:
         return _("The server has a problem of its own (%(code)s).") % {"code": code}
     return str(ERROR_MESSAGES.get(code, ERROR_MESSAGES["unexpected"])) if code else ""

@@ -27,8 +27,6 @@ class FetchError(Exception):
 
 @dataclass(frozen=True)
 class CacheValidators:
-    """Validators for the next conditional request."""
-
     etag: str = ""
     modified: str = ""
     redirect_url: str = ""  # set after a permanent redirect
@@ -50,7 +48,6 @@ class FetchResult:
 
 
 def _build_user_agent() -> str:
-    """Include the site's URL and contact address."""
     contact = f"; {settings.BOUCLE['CONTACT']}" if settings.BOUCLE["CONTACT"] else ""
     return f"Boucle (+{settings.ORIGIN}{contact})".encode("ascii", "ignore").decode()
 

@@ -10,7 +10,6 @@ COUNTRY_NAMES = {"FR": ("France",), "BE": ("Belgique", "Belgium", "België")}
 
 
 def load_footprint(territory: Territory) -> areas.Footprint:
-    """Use the territory's outline if there is one, else a circle of the same area."""
     ancestors = Territory.objects.filter(inward__inside=territory.pk)
     names = [*ancestors.values_list("name", flat=True), *COUNTRY_NAMES.get(territory.country, ())]
     border = Outline.objects.filter(territory=territory.pk).values_list("geometry", flat=True).first()

@@ -27,8 +27,6 @@ class SourceUrlForm(forms.Form):
 
 
 class SourceForm(forms.Form):
-    """Confirm and name a discovered source."""
-
     name = LineField(
         label=pgettext_lazy("source", "Name"), max_length=120, error_messages={"required": _("Give it a name.")}
     )

@@ -23,8 +23,6 @@ SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(CapSeverity.val
 
 @dataclass(frozen=True)
 class LocalizedAlert:
-    """An external alert in the active language, or the closest available."""
-
     alert: ExternalAlert
     language: str  # BCP 47 tag: "fr-FR"
     event: str
@@ -38,7 +36,6 @@ class LocalizedAlert:
 
     @property
     def severity(self) -> Any:
-        """The severity label; empty if unknown."""
         return "" if self.alert.severity == CapSeverity.UNKNOWN else self.alert.get_severity_display()
 
 
@@ -59,7 +56,6 @@ def localize_alert(alert: ExternalAlert) -> LocalizedAlert:
 
 
 def _pick_translation(texts: Sequence[dict[str, str]]) -> dict[str, str]:
-    """Prefer the active language, then English, then the first."""
     for language in ((translation.get_language() or "")[:2], "en"):
         for text in texts:
             if text["language"][:2] == language:
@@ -103,7 +99,6 @@ def select_warnings(territory: Territory) -> QuerySet[Any]:
 
 
 def get_public_url(source: Source) -> str:
-    """Return the URL where people can read the source."""
     if source.variety != SourceType.MASTODON:
         return source.address
     return mastodon.build_public_url(mastodon.Timeline(source.address, source.query))

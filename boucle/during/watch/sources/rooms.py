@@ -9,7 +9,6 @@ from boucle.foundation.territories.models import Territory
 
 
 def list_open_situations() -> QuerySet[Situation]:
-    """Newest first, without exercises."""
     return Situation.objects.running().public().order_by("-activated_at", "-id")
 
 

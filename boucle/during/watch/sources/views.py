@@ -32,7 +32,6 @@ MAX_UPLOAD_BYTES = 10 * 1024 * 1024
 
 
 def _enter_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """Load the territory, check that the user may see everything in it, and set the page context."""
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404

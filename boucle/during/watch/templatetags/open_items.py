@@ -25,7 +25,6 @@ def has_emergencies(groups: list[ItemGroup]) -> bool:
 
 @register.simple_tag
 def list_rescue_task_ids(situation: Situation) -> set[int]:
-    """Return the ids of tasks assigned for an emergency."""
     return set(situation.tasks.filter(signals__urgency=Urgency.HIGH).values_list("pk", flat=True))
 
 

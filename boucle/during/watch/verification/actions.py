@@ -36,7 +36,6 @@ class Evidence:
 
     @property
     def words(self) -> str:
-        """`A team on the spot saw it: patrol 2, at the bridge`."""
         note = core_text.clean_line(self.note)
         if self.first_hand:
             note = _("%(who)s: %(words)s") % {"who": FirstHand(self.first_hand).label, "words": note}
@@ -68,7 +67,6 @@ def claim_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: 
 
 @transaction.atomic
 def release_signal(*, signal: Signal, user: User, role: str = "") -> Signal:
-    """Release the user's claim; leave anybody else's unchanged."""
     locked = locks.lock_signal(signal, user)
     if locked.rung == VerificationLevel.CHECKING and locked.holder_id == user.pk:
         locked.holder = locked.held_until = None
@@ -158,7 +156,6 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
 
 
 def release_expired_claims() -> int:
-    """Release expired claims, each in its own short transaction; return how many."""
     expired = Signal.objects.filter(rung=VerificationLevel.CHECKING, held_until__lte=clock.now(), merged_into=None)
     return sum(
         _release_if_expired(pk, room_id) for pk, room_id in expired.order_by("pk").values_list("pk", "room_id")[:200]
@@ -188,7 +185,6 @@ def _set_level(
     note: str = "",
     messages: Collection[int] = (),
 ) -> Check:
-    """Save the new level with its `Check` and log entry, and broadcast it to open pages."""
     check = Check.objects.create(
         signal=signal,
         source=signal.rung,

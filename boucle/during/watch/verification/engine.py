@@ -39,7 +39,6 @@ def _find_root(parents: dict[int, int], id_: int) -> int:
 
 
 def count_sources(sources: dict[int, int], chosen: Collection[int]) -> int:
-    """Count the independent sources among the chosen messages."""
     return len({sources[id_] for id_ in chosen if id_ in sources})
 
 

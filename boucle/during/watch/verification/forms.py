@@ -13,8 +13,6 @@ from boucle.foundation.core.fields import LineField, TextField, textarea
 
 
 class DecisionForm(forms.Form):
-    """`message_options` are the messages that can be ticked as evidence."""
-
     messages = forms.MultipleChoiceField(required=False, label=_("Which messages does it rest on?"))
     first_hand = forms.ChoiceField(
         label=_("Does somebody know it at first hand?"),

@@ -19,8 +19,6 @@ MAX_MESSAGE_OPTIONS = 40
 
 @dataclass(frozen=True)
 class VerificationState:
-    """A signal's verification state, as one user sees it."""
-
     is_held: bool
     is_mine: bool
     is_decided: bool
@@ -35,7 +33,6 @@ class VerificationState:
 
 
 def get_verification_state(signal: Signal, user: User) -> VerificationState:
-    """Runs two queries."""
     held = is_held(signal)
     return VerificationState(
         is_held=held,
@@ -69,7 +66,6 @@ class MessageOption:
 
 
 def list_message_options(signal: Signal) -> list[MessageOption]:
-    """Return the first message of each source, then the repeats."""
     sources = get_sources(signal)
     repeats = engine.count_messages_by_source(sources)
     chosen = sorted(sources, key=lambda id_: (sources[id_] != id_, id_))[:MAX_MESSAGE_OPTIONS]
@@ -82,7 +78,6 @@ def list_message_options(signal: Signal) -> list[MessageOption]:
 
 
 def is_held(signal: Signal) -> bool:
-    """Return whether somebody holds an unexpired claim on the signal."""
     return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
 
 
@@ -92,7 +87,6 @@ def get_sources(signal: Signal) -> dict[int, int]:
 
 
 def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, engine.MessageRef]]:
-    """Yield (signal id, message) in order of arrival."""
     rows = messages.order_by("id").values_list("signal_id", "id", "author", "copies_id", "source_id")
     for signal, id_, author, copies, source in rows.iterator():
         yield signal, engine.MessageRef(id_, author or (f"source {source}" if source else ""), copies)

@@ -6,7 +6,6 @@ from boucle.foundation.accounts.models import User
 
 
 def get_member(request: HttpRequest) -> User:
-    """Return the signed-in user, in a view protected by `login_required`."""
     assert isinstance(request.user, User)
     return request.user
 

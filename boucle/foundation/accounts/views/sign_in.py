@@ -32,7 +32,6 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
         return False
 
     def get_login_redirect_url(self, request: HttpRequest) -> str:
-        """Send members who have a scope to the moderation queue."""
         if queries.list_scopes(request.user).exists():
             try:
                 return reverse("moderation:queue")

@@ -37,7 +37,6 @@ def renew_consent(*, contribution: Contribution, by: Principal) -> Contribution:
 
 @transaction.atomic
 def set_sharing(*, actor: Actor, is_shared: bool, by: Principal) -> Actor:
-    """Set whether the actor is exported as open data, and invalidate cached pages and files."""
     rules.check_actor(actor, by)
     locked = Actor.objects.select_for_update().get(pk=actor.pk)
     if is_shared and locked.agreed_at is None:

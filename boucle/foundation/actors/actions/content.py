@@ -36,7 +36,6 @@ def save_actor_content(contribution: Contribution, content: dict[str, Any]) -> N
 
 
 def _set_subjects(actor: Actor, side: Side, slugs: list[str]) -> None:
-    """Replace the themes of one side, ignoring unknown slugs."""
     wanted = set(Theme.objects.filter(slug__in=slugs).values_list("pk", flat=True)) if slugs else set()
     themes = set(actor.subjects.filter(side=side).values_list("theme", flat=True))
     if themes - wanted:

@@ -24,14 +24,12 @@ def compute_expiry_date() -> date:
 
 
 def lock_request(request: Request) -> Request:
-    """Lock the request and reload it."""
     rows = type(request)._default_manager.select_for_update().filter(pk=request.pk).values_list("pk")
     list(rows)
     return requests.select_related_actors(type(request)._default_manager.filter(pk=request.pk)).get()
 
 
 def lock_open_request(request: Request) -> Request:
-    """Lock and reload the request; raise if it is no longer open."""
     found = lock_request(request)
     rules.check_request_open(found)
     return found

@@ -13,7 +13,6 @@ RETENTION = timedelta(days=90)  # after the answer; accepted ties are never purg
 
 @transaction.atomic
 def expire_and_purge_requests() -> int:
-    """Return the number of rows expired or deleted."""
     today, now = clock.today(), clock.now()
     expired = {"answer": RequestStatus.ASKED, "expires_on__lt": today}
     changed = Meeting.objects.filter(**expired).update(answer=RequestStatus.EXPIRED, answered_at=now, words="")

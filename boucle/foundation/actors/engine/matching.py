@@ -29,8 +29,6 @@ class ReasonType(StrEnum):
 
 @dataclass(frozen=True)
 class Profile:
-    """The theme and territory ids on which an actor is compared."""
-
     id: int
     knows: frozenset[int] = frozenset()
     seeks: frozenset[int] = frozenset()
@@ -58,13 +56,11 @@ class Match:
 
 
 def rank_matches(profile: Profile, others: Iterable[Profile], limit: int) -> list[Match]:
-    """Return the best matches, by descending score and then by id."""
     matches = (compute_match(profile, other) for other in others)
     return sorted((each for each in matches if each is not None), key=lambda each: (-each.score, each.id))[:limit]
 
 
 def compute_match(profile: Profile, other: Profile) -> Match | None:
-    """Return the match with reasons from `profile`'s side, or None without a common theme."""
     if profile.id == other.id:
         return None
     on_themes = _list_theme_reasons(profile, other)
@@ -115,7 +111,6 @@ POINTS = {
 
 
 def _score_reason(reason: Reason) -> int:
-    """Return a reason's points: per theme, or once if it has none."""
     if reason.ground == ReasonType.SHARED:
         return SHARED_POINTS * min(len(reason.themes), MAX_SHARED_THEMES)
     return POINTS[reason.ground] * max(1, len(reason.themes))

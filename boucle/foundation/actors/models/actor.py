@@ -42,8 +42,6 @@ class Actor(models.Model):
 
 
 class Subject(models.Model):
-    """One theme of what an actor knows, seeks or offers."""
-
     actor = models.ForeignKey(Actor, models.CASCADE, related_name="subjects")
     theme = models.ForeignKey(Theme, models.PROTECT, related_name="+")
     side = models.CharField(max_length=6, choices=Side.choices)

@@ -12,7 +12,6 @@ THEME_FIELDS = {side: f"{side.value}_themes" for side in Side}
 
 
 def get_actor(contribution: Contribution) -> Actor | None:
-    """Return the contribution's Actor, or None if it was erased."""
     try:
         return contribution.actor
     except Actor.DoesNotExist:
@@ -28,7 +27,6 @@ def get_actor_content(contribution: Contribution) -> dict[str, Any]:
 
 
 def _get_themes_by_side(row: Actor) -> dict[str, list[str]]:
-    """Return sorted theme slugs by side; one query."""
     theme_sides: dict[str, list[str]] = {name: [] for name in THEME_FIELDS.values()}
     for side, slug in row.subjects.order_by("theme__slug").values_list("side", "theme__slug"):
         theme_sides[THEME_FIELDS[Side(side)]].append(slug)
@@ -46,7 +44,6 @@ def build_search_text(contribution: Contribution) -> str:
 
 
 def format_actor_field(name: str, value: Any) -> Any:
-    """Format a field's value for moderators; None selects the default formatting."""
     if name == "role" and value in Role.values:
         return Role(value).label
     if name in THEME_FIELDS.values() and isinstance(value, list):

@@ -23,19 +23,16 @@ def list_public_actors() -> QuerySet[Actor]:
 
 
 def find_by_reference(reference: str) -> Actor | None:
-    """Find an actor by reference, tolerating case and confusable characters."""
     return find_by_contribution(lifecycle_queries.find_by_reference(reference))
 
 
 def find_by_contribution(contribution: Contribution | None) -> Actor | None:
-    """Return the contribution's actor; None for another kind or an erased one."""
     if contribution is None or contribution.kind != "actor":
         return None
     return list_actors().filter(pk=contribution.pk).first()
 
 
 def list_user_actors(user: User | None) -> QuerySet[Actor]:
-    """Return the public actors that a user submitted while signed in."""
     return (
         list_public_actors().filter(contribution__author=user).order_by("pk")
         if user is not None
@@ -44,12 +41,10 @@ def list_user_actors(user: User | None) -> QuerySet[Actor]:
 
 
 def find_home_territory(contribution: Contribution) -> Territory:
-    """Return the closest open territory containing the actor, else its own."""
     return territories_queries.find_nearest_open(contribution.territory)
 
 
 def find_actor_contact(actor: Actor) -> Contact | None:
-    """Return the author's Contact that has an email, or None."""
     contacts = actor.contribution.contacts.authors().with_email()
     return contacts.order_by("id").first()
 

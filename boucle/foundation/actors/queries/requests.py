@@ -22,17 +22,14 @@ def select_related_actors(rows: QuerySet[Request]) -> QuerySet[Request]:
 
 
 def list_requests(model: type[Request], actor: Actor) -> list[Request]:
-    """Return the requests that an actor sent or received, newest first."""
     return list(select_related_actors(model._default_manager.filter(Q(asker=actor) | Q(asked=actor))))
 
 
 def count_pending_requests(model: type[Tie] | type[Meeting], actor: Actor) -> int:
-    """Count the pending requests that an actor sent."""
     return model._default_manager.filter(asker=actor, answer=RequestStatus.ASKED).count()
 
 
 def list_contacted_ids(actor: Actor, others: Iterable[int]) -> set[int]:
-    """Return the ids among `others` that have exchanged a request with the actor."""
     known: set[int] = set()
     for model in (Tie, Meeting):
         rows = model._default_manager.filter(

@@ -40,7 +40,6 @@ class Suggestion:
 
 
 def list_suggestions(actor: Actor, limit: int = MAX_SUGGESTIONS) -> list[Suggestion]:
-    """Return the best matches not yet contacted, in a constant number of queries."""
     matches = _list_matches(actor, SHORTLIST_SIZE)
     known = requests.list_contacted_ids(actor, [match.id for match in matches])
     selected = [match for match in matches if match.id not in known][:limit]
@@ -54,7 +53,6 @@ def list_suggestions(actor: Actor, limit: int = MAX_SUGGESTIONS) -> list[Suggest
 
 
 def _list_matches(actor: Actor, limit: int) -> list[engine.Match]:
-    """Return an actor's matches, best first; four queries."""
     around = _get_ancestor_levels(actor.contribution.territory_id)
     close = frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS)
     profile = _load_profiles([actor.pk], close).get(actor.pk)
@@ -65,13 +63,11 @@ def _list_matches(actor: Actor, limit: int) -> list[engine.Match]:
 
 
 def _get_ancestor_levels(territory_id: int) -> dict[int, str]:
-    """Map a territory and its ancestors, up to the département, to their levels."""
     rows = Within.objects.filter(inside=territory_id, outside__level__in=SEARCH_LEVELS)
     return dict(rows.values_list("outside", "outside__level"))
 
 
 def _list_candidate_ids(profile: Profile, around: Sequence[int]) -> list[int]:
-    """Return nearby actors who share a theme, by descending approximate score; one query."""
     subjects = (
         Subject.objects.filter(
             theme__in=profile.themes,
@@ -122,7 +118,6 @@ def _load_profiles(ids: Sequence[int], close: frozenset[int]) -> dict[int, Profi
 
 
 def _filter_nearby_territories(places: Iterable[int], close: frozenset[int]) -> set[int]:
-    """Return the `places` that lie inside a `close` territory."""
     return set(Within.objects.filter(inside__in=list(places), outside__in=close).values_list("inside", flat=True))
 
 
@@ -139,7 +134,6 @@ def _get_theme_names(matches: Iterable[engine.Match]) -> dict[int, str]:
 
 
 def _format_reasons(match: engine.Match, other: Actor, names: Mapping[int, str]) -> list[str]:
-    """Format a match's reasons, quoting each of the other actor's own texts once."""
     lines: list[str] = []
     for reason in match.reasons:
         own = getattr(other, QUOTED_SIDES[reason.ground].value) if reason.ground in QUOTED_SIDES else ""
@@ -170,7 +164,6 @@ def _format_reason(reason: engine.Reason, other: Actor, names: Mapping[int, str]
 
 
 def explain_match(actor: Actor, other: Actor) -> list[str]:
-    """Return the reasons why two actors match, addressed to the first; four queries."""
     around = _get_ancestor_levels(actor.contribution.territory_id)
     both = _load_profiles([actor.pk, other.pk], frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS))
     match = engine.compute_match(both[actor.pk], both[other.pk]) if len(both) == 2 else None

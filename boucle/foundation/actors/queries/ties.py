@@ -21,12 +21,10 @@ def _list_public_ties() -> QuerySet[Tie]:
 
 
 def list_actor_ties(actor: Actor) -> list[Tie]:
-    """Return an actor's ties, oldest first."""
     return list(_list_public_ties().filter(Q(asker=actor) | Q(asked=actor)).order_by("answered_at", "id"))
 
 
 def list_territory_ties(place: Territory) -> list[Tie]:
-    """Return the ties with at least one actor in the territory; one query."""
     inside = territories_queries.list_descendant_ids(place)
     here = Q(asker__contribution__territory__in=inside) | Q(asked__contribution__territory__in=inside)
     return list(_list_public_ties().filter(here).order_by("answered_at", "id")[:MAX_TIES])

@@ -60,7 +60,6 @@ def compute_etag(body: bytes) -> str:
 
 
 def is_cacheable(status: str, headers: Headers) -> bool:
-    """Return whether a response is a 200, is marked public and sets no cookie."""
     names = {name.lower() for name, _ in headers}
     return status.startswith("200") and CACHE_HEADER.lower() in names and "set-cookie" not in names
 

@@ -40,7 +40,6 @@ def register_fast_route(path: str, parameter: str, view: Callable[..., HttpRespo
 
 
 def try_fast_path(environ: pages.Environ, key: CacheKey) -> pages.CachedPage | None:
-    """Return the matching view's page, or None to fall back to Django."""
     path, query = environ.get("PATH_INFO", ""), environ.get("QUERY_STRING", "")
     for route in routes:
         match = route.path.fullmatch(path) if route.parameter in query else None
@@ -68,5 +67,4 @@ def try_fast_path(environ: pages.Environ, key: CacheKey) -> pages.CachedPage | N
 
 
 def _is_personal(request: WSGIRequest, response: HttpResponse) -> bool:
-    """Return whether the response sets a cookie or uses a CSRF token."""
     return bool(response.cookies) or "CSRF_COOKIE" in request.META

@@ -51,7 +51,6 @@ def build_cache_key(environ: dict[str, Any]) -> CacheKey | None:
 
 @lru_cache(maxsize=4096)
 def _negotiate_language(cookie: str, accepted: str) -> str:
-    """Return the language Django will choose: the cookie's, else the first accepted one, else the default."""
     for code in [cookie, *(code for code, _ in parse_accept_lang_header(accepted))]:
         if code == "*":
             break

@@ -103,7 +103,6 @@ class PageCache:
         return pages.build_page(headers, body), ()
 
     def touch(self, key: CacheKey) -> None:
-        """Mark a page as the most recently used."""
         with self.lock:
             if key in self.pages:
                 self.pages.move_to_end(key)

@@ -27,7 +27,6 @@ class Encoder:
         self._tensors = {name: checkpoint.get_tensor(name) for name in set(checkpoint.keys()) - {_VOCABULARY}}
 
     def embed(self, text: str) -> np.ndarray:
-        """A vector of unit length."""
         ids = self._tokenizer.encode(text.encode(errors="replace").decode()).ids  # it rejects lone surrogates
         hidden = np.concatenate([self._vocabulary[token : token + 1] for token in ids])
         hidden += self._tensors["embeddings.position_embeddings.weight"][: len(ids)]

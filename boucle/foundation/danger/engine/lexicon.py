@@ -34,7 +34,6 @@ def normalize(text: str) -> str:
 
 
 def find_concepts(normalized: str) -> list[str]:
-    """Sorted, with their families."""
     found: set[str] = set()
     for heading, pattern in _load_patterns().items():
         if pattern.search(normalized):

@@ -12,7 +12,6 @@ register = template.Library()
 
 @register.simple_tag(name="qr")
 def qr_svg(address: str, label: str = "") -> SafeString:
-    """Render a URL as an inline SVG QR code with an accessible label."""
     side, path = engine.build_qr_path(address)
     aria_label = label or _("Code to scan, it leads to this page")
     return format_html(
@@ -26,17 +25,14 @@ def qr_svg(address: str, label: str = "") -> SafeString:
 
 @register.filter
 def markdown(text: str) -> SafeString:
-    """Render Markdown as safe HTML."""
     return mark_safe(engine.render_markdown(text))
 
 
 @register.filter
 def markdown_line(text: str) -> SafeString:
-    """Render inline Markdown, without a paragraph."""
     return mark_safe(engine.render_markdown_inline(text))
 
 
 @register.filter
 def summary(text: str, most: int = 160) -> str:
-    """Return the start of a Markdown text as plain text."""
     return engine.summarize(text, most)

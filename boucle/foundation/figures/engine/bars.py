@@ -18,8 +18,6 @@ class Series:
 
 @dataclass(frozen=True)
 class BarChart:
-    """One group of bars per label (a day, a histogram bin), on an axis from 0."""
-
     labels: Sequence[str]
     series: Sequence[Series]
     marked: int | None = None  # index of the highlighted label

@@ -75,6 +75,5 @@ def _choose_box_style(index: int, last: int) -> str:
 
 
 def _split_label(wait: str) -> list[str]:
-    """Split a long label at its opening parenthesis."""
     first, bracket, rest = wait.partition(" (")
     return [wait] if len(wait) <= ARROW_LABEL_CHARACTERS or not bracket else [first, f"({rest}"]

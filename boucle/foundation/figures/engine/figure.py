@@ -30,7 +30,6 @@ class Table:
 
     @property
     def lines(self) -> list[tuple[str, Sequence[str | float]]]:
-        """Each row as `(url, cells)`."""
         return [(self.links[index] if self.links else "", row) for index, row in enumerate(self.rows)]
 
 

@@ -7,7 +7,6 @@ from boucle.foundation.figures.engine import shapes
 
 
 def render_meter(share: float, style: str, height: int, track: str = "") -> str:
-    """A horizontal bar that fills a share of its cell."""
     svg = Element("svg", {"width": "100%", "height": str(height), "aria-hidden": "true"})
     round_end = {"rx": "2"} if track else {}
     if track:
@@ -18,7 +17,6 @@ def render_meter(share: float, style: str, height: int, track: str = "") -> str:
 
 
 def render_stacked_meter(shares: Sequence[float], styles: Sequence[str], height: int) -> str:
-    """A bar of several parts, from the left; the remainder is empty."""
     svg = Element("svg", {"width": "100%", "height": str(height), "aria-hidden": "true"})
     left = 0.0
     for share, style in zip(shares, styles, strict=True):

@@ -22,8 +22,6 @@ class Range:
 
 @dataclass(frozen=True)
 class RangeChart:
-    """Each row has a typical value (circle) and an extreme one (diamond), on an axis from 0."""
-
     rows: Sequence[Range]
     typical: str  # legend of the circle
     extreme: str
@@ -44,7 +42,6 @@ class RangeChart:
             self.draw_row(svg, span, FIRST_ROW + ROW_STEP * index, top)
 
     def compute_ticks(self, top: float) -> list[float]:
-        """Use multiples of half the limit if there are few enough, else round values."""
         half = (self.limit or 0) / 2
         if half and top / half <= MAX_HALF_LIMIT_TICKS:
             return [half * count for count in range(math.ceil(top / half - 1e-9) + 1)]

@@ -108,7 +108,6 @@ def _choose_anchor(x: int) -> str:
 
 
 def place_labels(clouds: Sequence[Cloud]) -> list[tuple[int, int]]:
-    """Place each label above or below its group, on the outer side, without overlap."""
     taken: list[tuple[bool, int]] = []
     found = []
     for cloud in clouds:

@@ -8,7 +8,6 @@ Number = int | float
 
 
 def create_svg(key: str, height: int, title: str, description: str) -> Element:
-    """Return a full-width root element, labelled for screen readers."""
     svg = Element("svg", {"class": "chart", "height": str(height), "role": "img"})
     svg.set("aria-labelledby", f"{key}-t {key}-d")
     SubElement(svg, "title", {"id": f"{key}-t"}).text = title
@@ -61,7 +60,6 @@ def thin_labels(labels: Sequence[str], limit: int = 12) -> list[str]:
 
 
 def render_swatch(tag: str, css_class: str, **attributes: Number | str) -> str:
-    """Render a shape as a legend swatch."""
     svg = Element("svg", {"width": "16", "height": "14", "aria-hidden": "true"})
     add_element(svg, tag, css_class, **attributes)
     return serialize(svg)

@@ -22,8 +22,6 @@ class Stack:
 
 @dataclass(frozen=True)
 class StackedBarChart:
-    """One full-width bar per row; `has_track` draws the remainder."""
-
     rows: Sequence[Stack]
     names: Sequence[str] = ()  # legend; empty when the labels suffice
     styles: Sequence[str] = ("f-loop", "f-line", "f-clay")

@@ -15,7 +15,6 @@ register = template.Library()
 
 @register.inclusion_tag("figures/figure.html")
 def figure(shown: Figure) -> dict[str, Any]:
-    """Render a headline, legend, chart and table."""
     legend = [(mark_safe(swatch), name) for swatch, name in shown.picture.legend]
     return {"figure": shown, "svg": mark_safe(shown.svg()), "legend": legend}
 
@@ -45,5 +44,4 @@ def parts(shares: Sequence[float], styles: Sequence[str], height: int = 9) -> Sa
 
 @register.simple_tag
 def spark(values: Sequence[float], label: str, style: str = "l-loop") -> SafeString:
-    """Render a sparkline; `label` is its text alternative."""
     return mark_safe(inline.render_sparkline(values, label, style))

@@ -118,7 +118,6 @@ def _is_valid_day(year: int, month: str, day: int) -> bool:
 
 
 def _parse_month(normalized: str) -> tuple[int, int] | None:
-    """Return the year and month of `déc-26`, `décembre 2026`, `12/2026` or `2026-12`."""
     if (match := MONTH_YEAR.fullmatch(normalized)) and match[1] in MONTH_NUMBERS:
         return _expand_year(match[2]), MONTH_NUMBERS[match[1]]
     if match := NUMERIC_MONTH.fullmatch(normalized):
@@ -132,6 +131,5 @@ def _build_result(day: date, note: str, cell: str) -> ParsedCell[date]:
 
 
 def _expand_year(year: str) -> int:
-    """`26` is 2026."""
     number = int(year)
     return number if number >= 100 else number + (1900 if number >= CENTURY_PIVOT else 2000)

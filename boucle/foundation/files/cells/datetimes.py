@@ -42,7 +42,6 @@ def parse_datetime(
 
 
 def _parse_time(found: re.Match[str] | None) -> time:
-    """Default to midnight."""
     if found is None:
         return time()
     hour = int(found["hour"])

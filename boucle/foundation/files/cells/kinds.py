@@ -98,7 +98,6 @@ def guess_kind(value: str, names: Mapping[str, str]) -> str:
 
 @lru_cache(maxsize=8)
 def _sort_aliases(names: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
-    """Return `(alias, code)` pairs without plural endings, longest first."""
     pairs = [
         (" ".join(word.removesuffix("s") for word in name.split()), code)
         for code, aliases in names

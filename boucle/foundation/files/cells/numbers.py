@@ -79,7 +79,6 @@ def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = Fal
 
 
 def _normalize_cell(cell: str) -> str:
-    """Fold the text and remove spaces between thousands."""
     if cell.isdigit() and cell.isascii():
         return cell
     return THOUSANDS_SPACE.sub("", text.fold(cell.translate(SUPERSCRIPTS)).strip())

@@ -48,8 +48,6 @@ UNPARSABLE_NOTE = _("“%(cell)s” cannot be read as hours: it is kept as a rem
 
 @dataclass
 class Rule:
-    """The hours, closure or remark that applies to a set of days."""
-
     days: set[int] = field(default_factory=set)
     spans: list[weekly_hours.Span] = field(default_factory=list)
     is_closed: bool = False
@@ -172,7 +170,6 @@ def _parse_minutes(value: str, half: str) -> int:
 
 
 def _consume_days(tokens: list[tuple[str, str]], index: int) -> tuple[set[int], int]:
-    """Return the days starting at a token (`lundi au mercredi`, `week-end`) and the next index."""
     days: set[int] = set()
     while index < len(tokens):
         kind, value = tokens[index]
@@ -192,7 +189,6 @@ def _consume_days(tokens: list[tuple[str, str]], index: int) -> tuple[set[int], 
 
 
 def _parse_span(tokens: list[tuple[str, str]], index: int) -> weekly_hours.Span:
-    """Parse a time range; raise HoursError for a lone time or an end before its start."""
     if [kind for kind, _value in tokens[index + 1 : index + 3]] != ["to", "time"]:
         raise weekly_hours.HoursError("unreadable")
     opens, closes = int(tokens[index][1]) % weekly_hours.MINUTES_PER_DAY, int(tokens[index + 2][1])

@@ -12,13 +12,11 @@ NATIONAL_LENGTHS = {"FR": (9,), "BE": (8, 9)}  # digits without the leading zero
 
 
 def parse_boolean(cell: str) -> bool | None:
-    """Return None if the cell is neither yes nor no."""
     folded = text.fold(cell).strip().rstrip(".")
     return True if folded in YES else False if folded in NO else None
 
 
 def parse_phones(cell: str, country: str = "FR") -> list[str]:
-    """Return each number as written, with its leading zero restored."""
     return [restore_phone_prefix(part, country) for part in split_phones(cell)]
 
 
@@ -50,7 +48,6 @@ def restore_phone_prefix(phone: str, country: str) -> str:
 
 
 def _group_digits(digits: str) -> str:
-    """Format a national number: `04 74 00 00 01`, `04 234 56 78`."""
     if len(digits) == 9:
         return f"{digits[:2]} {digits[2:5]} {digits[5:7]} {digits[7:]}"
     pairs = [digits[at : at + 2] for at in range(0, len(digits), 2)]

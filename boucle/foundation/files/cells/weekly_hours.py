@@ -65,7 +65,6 @@ def build_span(opens: int, closes: int) -> Span:
 
 
 def sort_spans(spans: Sequence[Span]) -> list[Span]:
-    """Sort spans; raise HoursError if they overlap."""
     ordered = sorted(spans)
     for (opens, closes), following in itertools.pairwise(ordered):
         if following[0] < closes:

@@ -41,7 +41,6 @@ def detect_delimiter(file: BinaryIO, encoding: str) -> str:
 
 
 def read_lines(file: BinaryIO, encoding: str, delimiter: str) -> Iterator[Line]:
-    """Yield the non-blank records, with stripped cells."""
     for number, text, is_complete in _iter_records(encodings.decode_lines(file, encoding), delimiter):
         if not is_complete:
             yield Line(number, [], "quote")
@@ -81,7 +80,6 @@ def _next_line(rest: Iterator[str], pushed_back: deque[str]) -> str | None:
 
 
 def _has_open_quote(text: str, delimiter: str) -> bool:
-    """Return whether the text ends inside a quoted field; without a delimiter, count the quotes."""
     if '"' not in text:
         return False
     if not delimiter:
@@ -99,7 +97,6 @@ def _has_open_quote(text: str, delimiter: str) -> bool:
 
 
 def _find_closing_quote(text: str, index: int) -> int:
-    """Return the index after the closing quote, or -1."""
     while True:
         index = text.find('"', index)
         if index < 0:

@@ -135,7 +135,6 @@ def _get_run_text(element: ElementTree.Element) -> str:
 
 
 def _iter_link_suffix(runs: list[Run], url: str) -> Iterator[Run]:
-    """Yield a link's URL unless its text already contains it."""
     if url.startswith("http") and url not in "".join(content for content, _stars in runs):
         yield f" : {url}", ""
 

@@ -40,7 +40,6 @@ class Encoding:
 
 
 def detect(file: BinaryIO) -> Encoding:
-    """Detect the encoding, and rewind the file."""
     file.seek(0)
     sample = file.read(CHUNK_BYTES)
     marked = next((name for mark, name in BOMS if sample.startswith(mark)), "") or _detect_utf16(sample)
@@ -82,7 +81,6 @@ def _detect_utf8_or_legacy(file: BinaryIO, name: str) -> Encoding:
 
 
 def _extract_word(text: str, index: int) -> str:
-    """Return the word around an index, with stray bytes read as Windows-1252."""
     before = re.search(r"[^\W\d]*\Z", text[max(0, index - 30) : index])
     after = re.match(r"[^\s;,\t|\"]*", text[index : index + 30])
     return ((before.group() if before else "") + (after.group() if after else "")).translate(FROM_WINDOWS)

@@ -33,7 +33,6 @@ HIDDEN_VALUES = frozenset({"hidden", "private"})  # GoGoCarto's placeholders for
 
 
 def find_records(content: Any) -> list[dict[str, Any]]:
-    """Find the list of records in a JSON document; [] if there is none."""
     if isinstance(content, dict):
         held = next((content[name] for name in CONTAINER_KEYS if isinstance(content.get(name), list | dict)), None)
         if held is not None:
@@ -53,7 +52,6 @@ def is_published(record: Mapping[str, Any]) -> bool:
 
 
 def parse_record(record: dict[str, Any]) -> dict[str, str]:
-    """Return the cells of a GeoJSON feature, a portal record with `fields`, or a plain object."""
     inner = record.get("properties") or record.get("fields")
     if record.get("type") == "Feature" or "geometry" in record:
         return geojson.parse_feature({**record, "properties": _flatten(inner) if isinstance(inner, dict) else {}})

@@ -73,7 +73,6 @@ def _find_header(sample: Sequence[Line], known: Container[str]) -> int:
 
 
 def _is_data_row(cells: Sequence[str], known: Container[str]) -> bool:
-    """Return whether a candidate header looks like data."""
     values = [cell for cell in cells if DATA_VALUE.fullmatch(cell)]
     has_values = any(not cell[-1].isdecimal() or sum(map(str.isdecimal, cell)) >= MIN_VALUE_DIGITS for cell in values)
     return has_values and not any(normalize_header(cell) in known for cell in cells if cell)
@@ -138,7 +137,6 @@ def _build_row(line: Line, names: Sequence[str]) -> Row:
 
 
 def _is_non_data_row(row: Row) -> bool:
-    """Return whether a row is empty or holds units, a total or HXL tags (humanitarian data)."""
     values = list(row.cells.values())
     if all(value[0] == "#" for value in values) or all(map(UNIT_CELL.fullmatch, values)):
         return True

@@ -17,7 +17,6 @@ GEOMETRIES = frozenset({"Point", "LineString", "Polygon"})
 
 
 def strip_tags(value: str) -> str:
-    """Remove HTML, preserving line breaks."""
     if "<" not in value and "&" not in value:
         return value
     if not TAG.search(value):
@@ -79,8 +78,6 @@ def _local_name(element: ElementTree.Element) -> str:
 
 
 class TableParser(HTMLParser):
-    """Collect the cells of a page's table rows."""
-
     def __init__(self) -> None:
         super().__init__()
         self.rows: list[list[str]] = []

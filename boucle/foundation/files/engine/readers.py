@@ -68,7 +68,6 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
 
 
 def _is_text_document(file: BinaryIO) -> bool:
-    """Return whether a ZIP archive is a docx or odt file."""
     file.seek(0)
     if not zipfile.is_zipfile(file):
         return False
@@ -137,7 +136,6 @@ def _parse_json_lines(text: str) -> list[Row]:
 
 
 def _read_markup(file: BinaryIO, known: Container[str]) -> Table:
-    """Read KML or an HTML table."""
     text = _decode_file(file)
     if "<kml" in text[:4096]:
         file.seek(0)

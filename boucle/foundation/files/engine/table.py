@@ -43,8 +43,6 @@ class Note:
 
 @dataclass(frozen=True)
 class Line:
-    """A line's cells, before the columns are named."""
-
     number: int
     cells: list[str]
     problem: str = ""

@@ -90,7 +90,6 @@ def _sample_rows(sheet: calamine.CalamineSheet) -> Sequence[list[Any]]:
 
 
 def _iter_lines(sheet: calamine.CalamineSheet) -> Iterator[Line]:
-    """Yield non-empty rows, repeating vertically merged cells."""
     if not sheet.height:
         return
     top, left = sheet.start or (0, 0)
@@ -114,7 +113,6 @@ def _iter_lines(sheet: calamine.CalamineSheet) -> Iterator[Line]:
 
 
 def _format_cell(value: Any) -> str:
-    """Format as text: integers without a point, dates as 2026-12-31, times as 09:30."""
     if isinstance(value, str):
         return value.strip()
     if isinstance(value, bool):

@@ -11,7 +11,6 @@ register = template.Library()
 
 @register.filter
 def link_phones(said: str, css: str = "") -> SafeString:
-    """Render a `tel:` link for each number in a value; `css` is their class."""
     class_attribute = format_html(' class="{}"', css) if css else ""
     return format_html_join(
         ", ",
@@ -22,7 +21,6 @@ def link_phones(said: str, css: str = "") -> SafeString:
 
 @register.filter
 def dialled(phone: str) -> str:
-    """Reduce a phone number to what a `tel:` URL needs."""
     return "".join(
         char
         for char in phone.replace("(0)", "" if phone.startswith(("+", "00")) else "0")

@@ -16,7 +16,6 @@ from boucle.foundation.lifecycle.models import Contribution
 def withdraw(
     *, contribution: Contribution, by: rules.Principal, note: str = "", seen: int | None = None
 ) -> Contribution:
-    """Withdraw on behalf of the author."""
     return unpublish(contribution, Verb.WITHDRAW, by, note=note, seen=seen)
 
 

@@ -25,7 +25,6 @@ def claim(*, contribution: Contribution, user: User) -> Contribution:
 
 @transaction.atomic
 def release_claim(*, contribution: Contribution, user: User) -> Contribution:
-    """Release the user's own claim; another's is left alone."""
     locked = record.lock(contribution)
     if locked.held_by_id == user.pk:
         locked.held_by = locked.held_until = None

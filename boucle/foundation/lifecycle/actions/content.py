@@ -11,7 +11,6 @@ from boucle.foundation.territories.models import Territory
 
 
 def set_shared_fields(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Set the shared fields present in `content`, without saving."""
     for name in ("title", "address", "language"):
         if name in content:
             setattr(contribution, name, text.clean_line(content[name]))
@@ -37,7 +36,6 @@ def _get_territory_code(contribution: Contribution) -> str:
 
 
 def _set_location(contribution: Contribution, lat: float | None, lon: float | None) -> None:
-    """Set latitude, longitude and tile together, or clear all three."""
     has_point = lat is not None and lon is not None
     contribution.lat, contribution.lon = (lat, lon) if has_point else (None, None)
     contribution.tile = tiles.encode(lat, lon) if lat is not None and lon is not None else None
@@ -49,13 +47,11 @@ def list_changed_fields(contribution: Contribution, content: dict[str, Any]) -> 
 
 
 def apply_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Set the shared fields, then save the contribution and its kind's row."""
     set_shared_fields(contribution, content)
     save_with_kind(contribution, content)
 
 
 def save_with_kind(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save the contribution as it is, then apply `content` to its kind's row."""
     contribution.save()
     registry.get_kind(contribution.kind).apply(contribution, content)
 

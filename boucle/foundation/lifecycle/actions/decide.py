@@ -50,7 +50,6 @@ def publish(
 
 
 def _apply_pending_revision(contribution: Contribution) -> list[str]:
-    """Replace the public content with the pending revision; return the changed fields."""
     pending = queries.get_pending_revision(contribution)
     assert pending is not None, "has_waiting_revision says that one waits"
     changed = content.list_changed_fields(contribution, pending.content)

@@ -32,7 +32,6 @@ def erase(*, contribution: Contribution, by: rules.Principal) -> None:
 
 
 def _delete_kind_rows(contribution: Contribution) -> None:
-    """Delete the related rows of the kind's app: its own row, photos, visitors' messages."""
     label = registry.get_kind(contribution.kind).model._meta.app_label
     for relation in Contribution._meta.related_objects:
         model = relation.related_model

@@ -7,7 +7,6 @@ from boucle.foundation.lifecycle.models import Contribution, Link
 
 
 def create_link(*, source: Contribution, target: Contribution, type: LinkType, by: rules.Principal) -> Link:  # noqa: A002  # the field's name
-    """Link two contributions; idempotent."""
     row, _ = Link.objects.get_or_create(
         source=source, target=target, type=type, defaults={"created_at": clock.now(), "created_by": by.user}
     )

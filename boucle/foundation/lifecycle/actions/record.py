@@ -75,7 +75,6 @@ def _enqueue_jobs(transition: Transition) -> None:
 
 
 def clear_assignment(contribution: Contribution) -> None:
-    """Clear the claim and the routing after a decision, without saving."""
     contribution.held_by = contribution.held_until = None
     contribution.asked_territory = contribution.asked_theme = None
     contribution.asked_at = contribution.due_at = None
@@ -91,7 +90,6 @@ def apply_move(
     note: str = "",
     changed: Sequence[str] = (),
 ) -> Transition:
-    """Check the move, then record it."""
     move, role = check(contribution, verb, by)
     return record_transition(
         contribution,

@@ -164,7 +164,6 @@ class ContributionPages(ABC):
         return page_cache.mark_private(self.render(request, "stale", {}, status=self.invalid_link_status))
 
     def show(self, request: HttpRequest, own: Any, by: rules.Principal, secret: str, refusal: str = "") -> HttpResponse:
-        """Render the private page, with an optional error."""
         contribution = own.contribution
         context = {
             "may": {verb.value: rules.can_move(contribution, verb, by) for verb in self.verbs},

@@ -13,7 +13,6 @@ STATUS_INVALID, STATUS_CONFLICT = 422, 409
 
 
 def get_post_data(request: HttpRequest) -> QueryDict | None:
-    """Return `request.POST` on POST, even if empty, else None."""
     return request.POST if request.method == "POST" else None
 
 
@@ -46,5 +45,4 @@ def run_with_message(request: HttpRequest, success_message: str, action: Callabl
 
 
 def get_form_status(form: Any) -> int:
-    """Return 200 for an unbound form, else its error status."""
     return int(getattr(form, "status", STATUS_INVALID)) if form.is_bound else 200

@@ -51,7 +51,6 @@ def _get_hostname() -> str:
 
 
 def release_dead_claims() -> int:
-    """Make due the emails claimed by dead workers of this host; return how many."""
     claimed = OutgoingEmail.objects.filter(next_at__isnull=False, taken_by__startswith=f"{_get_hostname()} ")
     workers = claimed.values_list("taken_by", flat=True).order_by().distinct()
     dead = [worker for worker in workers if not _is_other_process_alive(int(worker.split()[-1]))]
@@ -93,7 +92,6 @@ def deliver_email(*, email: OutgoingEmail, backend: BaseEmailBackend) -> bool:
 
 
 def _submit_email(email: OutgoingEmail, address: str, backend: BaseEmailBackend) -> outcome.DeliveryFailure | None:
-    """Send through the backend; return the failure, or None on success."""
     try:
         mail = build_email_message(email, address, backend)
         _open_connection(backend)
@@ -147,7 +145,6 @@ def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBa
 
 
 def _build_sms_text(email: OutgoingEmail) -> str:
-    """Return the subject and the private link."""
     with translation.override(email.language):
         context = _build_template_context(email, "")
         subject, _body = engine.split_subject(render_to_string(f"messages/mail/{email.template}.txt", context))

@@ -100,12 +100,10 @@ def _get_author_recipient(contribution: Contribution, template: str = "") -> tup
 
 
 def can_notify_author(contribution: Contribution) -> bool:
-    """Return whether the author is reachable and the contribution was not imported."""
     return contribution.origin != Origin.IMPORT and _get_author_recipient(contribution) != (None, None)
 
 
 def build_contribution_context(contribution: Contribution) -> dict[str, Any]:
-    """Return a contribution's public values for email templates."""
     kind = registry.get_kind(contribution.kind)
     return {
         "title": contribution.title,
@@ -125,7 +123,6 @@ def _enqueue_to_author(
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
 ) -> OutgoingEmail | None:
-    """Queue an email in the contribution's language, with the private link by default; None if unreachable."""
     contact, user = _get_author_recipient(contribution, template)
     if contact is None and user is None:
         return None
@@ -148,12 +145,10 @@ def notify_author(
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
 ) -> OutgoingEmail | None:
-    """Email the author about their contribution; None if they are unreachable."""
     return _enqueue_to_author(contribution, template, dedupe, context=context, once=once)
 
 
 def send_receipt(*, contribution: Contribution, path: str) -> OutgoingEmail | None:
-    """Queue the receipt with its private `path`; None if the author is unreachable."""
     return _enqueue_to_author(
         contribution, Template.RECEIPT, f"receipt:{contribution.uid}", once={"private_path": path}
     )

@@ -117,7 +117,6 @@ def reset_skewed_emails() -> int:
 
 @transaction.atomic
 def retry_emails(emails: QuerySet[OutgoingEmail]) -> int:
-    """Make unsent emails due now and reset their attempts."""
     return emails.filter(sent_at__isnull=True).update(next_at=clock.now(), attempts=0, trouble="", taken_by="")
 
 

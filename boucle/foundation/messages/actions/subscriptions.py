@@ -73,7 +73,6 @@ def _send_confirmation(subscription: Subscription) -> None:
 
 
 def _build_subscription_context(subscription: Subscription) -> dict[str, str]:
-    """Return labels for what is followed, in the subscription's language."""
     with translation.override(subscription.language):
         return {"what": queries.format_subscription(subscription), "territory": subscription.territory.name}
 
@@ -178,7 +177,6 @@ def serialize_digest_item(contribution: Contribution) -> dict[str, str]:
 
 
 def _compute_next_check(subscription: Subscription, *, has_sent: bool) -> datetime:
-    """Hourly: in five minutes, or an hour after a digest. Daily: the next 07:00. Weekly: Monday at 07:00."""
     now = clock.now()
     if subscription.rhythm == Frequency.HOURLY:
         return now + (HOUR if has_sent else IDLE_CHECK_INTERVAL)

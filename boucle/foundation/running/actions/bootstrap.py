@@ -31,7 +31,6 @@ def initialize_database() -> None:
 
 
 def is_site_configured() -> bool:
-    """Return whether there is an open territory and an active coordinator."""
     return (
         Territory.objects.open().exists() and Scope.objects.filter(post=Post.COORDINATOR, user__is_active=True).exists()
     )
@@ -39,7 +38,6 @@ def is_site_configured() -> bool:
 
 @transaction.atomic
 def configure_site(*, territory: Territory, email: str) -> User:
-    """Open the territory and create its first coordinator, with every right."""
     territories_actions.open_territory(territory=territory)
     user = User.objects.filter(email=email.lower()).first() or accounts_actions.create_member(email=email)
     accounts_actions.grant_scope(user=user, offer=rules.ScopeOffer(territory, None, Post.COORDINATOR, frozenset(Right)))

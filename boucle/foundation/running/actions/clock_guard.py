@@ -26,7 +26,6 @@ def verify_clock(last: datetime | None) -> bool:
 
 
 def confirm_clock() -> datetime:
-    """Trust the current time, and return it."""
     now = clock.now()
     Heartbeat.objects.update_or_create(name=CLOCK_HEARTBEAT, defaults={"at": now})
     return now

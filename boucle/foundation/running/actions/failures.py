@@ -17,7 +17,6 @@ RETENTION = timedelta(days=30)
 
 
 def record_failure(sender: object, request: HttpRequest | None = None, **kwargs: Any) -> None:
-    """Receiver of `got_request_exception`."""
     error = sys.exc_info()[1]
     if error is None:
         return

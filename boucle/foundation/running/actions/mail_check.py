@@ -11,7 +11,6 @@ from boucle.foundation.running.queries import mail_server
 
 
 def send_test_email(*, to: str, timeout: float = 20) -> str:
-    """Return a message with the server's reply; raise MailServerError."""
     subject = _("[Boucle] A test email")
     body = _("This email left %(origin)s. If you read it, mail works.") % {"origin": settings.ORIGIN}
     if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):

@@ -29,7 +29,6 @@ pending_polls: set[str] = set()  # polls that found work or were woken too early
 
 
 def run_cycle() -> int:
-    """Run what is due; return how many deliveries and tasks did work."""
     return jobs.process_outbox() + _run_due_tasks(registry.PERIODIC_TASKS.values())
 
 
@@ -58,7 +57,6 @@ def _run_due_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
 
 
 def run_threaded_task(periodic: registry.PeriodicTask) -> int:
-    """Run a task once, if due, on one of its dedicated threads."""
     if periodic.seconds >= POLL_THRESHOLD_SECONDS:
         last = Heartbeat.objects.filter(name=periodic.name).values_list("at", flat=True).first()
         if not _claim_run(periodic.name, timedelta(seconds=periodic.seconds), last):
@@ -78,7 +76,6 @@ def _claim_if_due(periodic: registry.PeriodicTask, last: datetime | None) -> boo
 
 
 def compute_sleep() -> float:
-    """Return the seconds until the next cycle, unless woken earlier."""
     now = time.monotonic()
     remaining = {name: not_before[name] - now for name in list(pending_polls)}
     interactive = [

@@ -70,7 +70,6 @@ def build_schema_script(database: sqlite3.Connection) -> str:
 
 
 def list_definitions(database: sqlite3.Connection) -> list[str]:
-    """Return the CREATE statements: tables first, then indexes and triggers."""
     definitions = database.execute(
         "SELECT name, sql FROM sqlite_master WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite_%'"
         " ORDER BY type <> 'table', rowid"

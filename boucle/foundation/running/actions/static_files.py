@@ -21,7 +21,6 @@ def collect_if_changed() -> None:
 
 
 def _compute_fingerprint() -> str:
-    """Hash every source's name, size and mtime."""
     digest = hashlib.sha256()
     for finder in get_finders():
         for name, storage in finder.list([]):

@@ -144,7 +144,6 @@ def reserve_connections() -> int:
 
 
 def _compute_restart_delay(failures: int) -> float:
-    """Exponential backoff, in seconds; none after the first failure."""
     return 0.0 if failures <= 1 else min(MAX_RESTART_DELAY_SECONDS, 2.0 ** (failures - 2))
 
 
@@ -181,7 +180,6 @@ def run_worker() -> None:
 
 
 def _run_in_child(run: Callable[[], object]) -> None:
-    """Reset the inherited signal handling, then call `run`."""
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # Ctrl-C is for the server, which then stops this process
     run()

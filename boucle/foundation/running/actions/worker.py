@@ -23,8 +23,6 @@ GRACE_SECONDS = 8.0  # container engines kill after ten
 
 
 class WorkerThread:
-    """A thread that runs one function each time it is woken."""
-
     def __init__(self, name: str, do: Callable[[], object], pause: Callable[[], float], is_stopping: threading.Event):
         self.do, self.pause, self.is_stopping = do, pause, is_stopping
         self.is_woken = threading.Event()
@@ -56,8 +54,6 @@ class WorkerThread:
 
 
 class Worker:
-    """Runs until `is_stopping` is set or its parent process exits."""
-
     def __init__(self, parent: int | None = None) -> None:
         self.parent = parent
         self.is_stopping = threading.Event()

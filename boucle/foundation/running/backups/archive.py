@@ -51,13 +51,11 @@ def format_file_size(path: Path) -> str:
 
 @contextmanager
 def temporary_folder(parent: Path) -> Iterator[Path]:
-    """Yield a folder readable only by its owner, and remove it afterwards."""
     with tempfile.TemporaryDirectory(prefix=TEMP_PREFIX, dir=parent) as name:
         yield Path(name)
 
 
 def pack(folder: Path, manifest: dict[str, Any]) -> Path:
-    """Move everything in `folder` into one archive inside it."""
     content = sorted(folder.iterdir())
     manifest = {"format": FORMAT_VERSION, **manifest, "files": {path.name: _compute_sha256(path) for path in content}}
     (folder / MANIFEST_FILE).write_text(json.dumps(manifest, indent=1), encoding="utf-8")

@@ -35,7 +35,6 @@ def migrate_atomically() -> None:
 
 
 def migrate_in_transaction() -> None:
-    """Migrate inside the caller's transaction."""
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:
             cursor.execute(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'")

@@ -53,7 +53,6 @@ def _unescape(cell: str) -> str:
 
 
 def get_parser(declared: str, is_json: bool) -> Parser:
-    """Return the parser for a declared SQLite column type."""
     if is_json:
         return lambda text: json.dumps(json.loads(text))
     return PARSERS.get(declared.lower(), str)

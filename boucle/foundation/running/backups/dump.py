@@ -35,6 +35,5 @@ def create_backup(*, target: Path) -> dict[str, Any]:
 
 
 def verify_backup(*, source: Path) -> dict[str, Any]:
-    """Read a backup back and return its manifest; raise BackupError."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         return archive.extract_and_verify(source, folder)

@@ -32,7 +32,6 @@ def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
 
 
 def _list_columns(table: str) -> list[str]:
-    """Return a table's columns in order, without generated ones."""
     with connection.cursor() as cursor:
         cursor.execute(
             "SELECT attname FROM pg_attribute WHERE attrelid = %s::regclass AND attnum > 0 AND NOT attisdropped"
@@ -64,7 +63,6 @@ def replace_database(folder: Path, manifest: dict[str, Any], on_table: ProgressC
 
 
 def _drop_tables() -> None:
-    """Drop the tables and their trigger functions."""
     names = tables.list_content_tables()
     if not names:
         return
@@ -113,7 +111,6 @@ def _build_copy_statement(table: str, columns: list[str]) -> str:
 
 
 def _reset_sequences(names: list[str]) -> None:
-    """Move every sequence past its table's highest id, the migrations table included."""
     with connection.cursor() as cursor:
         for table in names:
             for sequence in connection.introspection.get_sequences(cursor, table):

@@ -102,7 +102,6 @@ def _restore_settings(backed_up: Path) -> None:
 
 
 def _restore_basemap(backed_up: Path) -> None:
-    """Replace the basemap if the backup has one."""
     if backed_up.exists():
         backed_up.chmod(0o600)
         backed_up.replace(Path(settings.DATA) / archive.BASEMAP_FILE)

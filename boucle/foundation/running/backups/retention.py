@@ -42,12 +42,10 @@ class Backup:
 
 
 def get_backup_folder() -> Path | None:
-    """Return None if backups are disabled."""
     return Path(str(settings.BOUCLE["COPIES"])) if settings.BOUCLE["COPIES"] else None
 
 
 def list_backups() -> list[Backup]:
-    """Return the backups, newest first."""
     directory = get_backup_folder()
     if directory is None or not directory.is_dir():
         return []
@@ -66,7 +64,6 @@ def build_backup_path(reason: str) -> Path:
 
 
 def start_if_due() -> bool:
-    """Periodic task: start the nightly backup in a background thread."""
     if get_backup_folder() is None or background.is_running(THREAD_NAME) or not is_due():
         return False
     background.start(THREAD_NAME, create_nightly_backup)
@@ -95,7 +92,6 @@ def create_nightly_backup() -> Path | None:
 
 
 def create_pre_restore_backup() -> Path | None:
-    """Return None if backups are disabled or the database is unused or unreadable."""
     if get_backup_folder() is None:
         return None
     path = build_backup_path(RESTORE)
@@ -128,7 +124,6 @@ def _prune_backups() -> None:
 
 
 def _select_retained(backups: Iterable[Backup]) -> set[Path]:
-    """Given backups newest first, select the latest of each recent day, week and month."""
     retained = set()
     for limit, bucket in RETENTION_RULES:
         seen: set[str] = set()

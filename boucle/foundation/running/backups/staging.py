@@ -18,7 +18,6 @@ from boucle.foundation.running.backups.archive import DATABASE_FILE
 
 @contextmanager
 def use_sqlite_file(path: Path) -> Iterator[None]:
-    """Point this thread's default connection at `path`."""
     original = connections["default"]
     settings = {"ENGINE": "django.db.backends.sqlite3", "NAME": str(path), "OPTIONS": {}}
     connections["default"] = DatabaseWrapper({**original.settings_dict, **settings}, "default")

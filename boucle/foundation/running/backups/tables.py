@@ -26,7 +26,6 @@ def list_content_tables() -> list[str]:
 
 
 def has_user_data() -> bool:
-    """Return whether there is any user or contribution."""
     names = list_content_tables()
     with connection.cursor() as cursor:
         for table in ("accounts_user", "lifecycle_contribution"):
@@ -42,7 +41,6 @@ def get_applied_migrations() -> set[Migration]:
 
 
 def find_unknown_migrations(migrations: set[Migration]) -> set[Migration]:
-    """Return the migrations that this version does not know."""
     disk_migrations = MigrationLoader(None).disk_migrations
     return (
         migrations

@@ -219,7 +219,6 @@ def diagnose_proxy() -> Finding:
 
 
 def diagnose_backups() -> Finding:
-    """Check the latest nightly backup's age, and that it is stored outside the data folder."""
     folder = retention.get_backup_folder()
     if folder is None:
         return Finding("ok", _("No backups are kept here"))

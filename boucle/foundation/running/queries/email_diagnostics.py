@@ -55,7 +55,6 @@ def _probe_mail_server() -> Finding:
 
 
 def diagnose_email_queue() -> Finding:
-    """Report the most general type of failure first."""
     found = messages_queries.count_failures_by_type()
     for error_type, remedy in EMAIL_REMEDIES.items():
         if error_type in found:

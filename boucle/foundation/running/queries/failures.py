@@ -10,7 +10,6 @@ MAX_LISTED = 5
 
 
 def list_recent_failures() -> list[str]:
-    """Return up to five formatted errors with their counts, latest day first."""
     failures = Failure.objects.filter(day__gt=clock.today() - RECENT_PERIOD)[:MAX_LISTED]
     return [
         f"{failure.day} {failure.route}: {failure.error} at {failure.place} (× {failure.count})" for failure in failures

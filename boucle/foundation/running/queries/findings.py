@@ -18,7 +18,6 @@ class Finding:
 
 
 def format_settings_hint(remedy: str) -> str:
-    """Return where settings are stored if the remedy names one, else ""."""
     if "BOUCLE_" not in remedy and "DATABASE_URL" not in remedy:
         return ""
     file = {"file": settings.DATA / archive.SETTINGS_FILE}

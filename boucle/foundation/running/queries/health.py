@@ -24,7 +24,6 @@ REQUEST_DURATION = Histogram(
 
 
 def get_health() -> dict[str, object]:
-    """Return the worker's status and the queue sizes."""
     return {"status": "ok" if is_worker_alive() else "no worker", **_get_outbox_stats(), **_get_email_stats()}
 
 
@@ -41,7 +40,6 @@ def find_clock_jump() -> datetime | None:
 
 
 def _get_email_stats() -> dict[str, int]:
-    """Return the number of due emails, the age of the oldest in seconds, and the number failing."""
     counts = messages_queries.list_due_emails().aggregate(waiting=Count("id"), oldest=Min("created_at"))
     late = (clock.now() - counts["oldest"]).total_seconds() if counts["oldest"] else 0
     return {
@@ -52,14 +50,12 @@ def _get_email_stats() -> dict[str, int]:
 
 
 def _get_outbox_stats() -> dict[str, int]:
-    """Return the number of deliveries and how many seconds the oldest is overdue."""
     counts = Delivery.objects.aggregate(waiting=Count("id"), oldest=Min("next_at"))
     late = (clock.now() - counts["oldest"]).total_seconds() if counts["oldest"] else 0
     return {"outbox_waiting": counts["waiting"], "outbox_late_seconds": max(0, int(late))}
 
 
 def render_metrics() -> bytes:
-    """Render all web processes' counters, and gauges read from the database."""
     gauges = CollectorRegistry()
     for name, value in (_get_outbox_stats() | _get_email_stats()).items():
         Gauge(f"boucle_{name}", name.replace("_", " "), registry=gauges).set(value)

@@ -18,8 +18,6 @@ SUBMISSION_PORTS = "465, 587"
 
 
 class MailServerError(Exception):
-    """What failed, with the server's reply, and the remedy."""
-
     def __init__(self, what: str, remedy: str) -> None:
         super().__init__(what)
         self.what, self.mend = what, remedy
@@ -103,7 +101,6 @@ def check_sender(server: smtplib.SMTP) -> None:
 
 
 def send_message(server: smtplib.SMTP, email: EmailMessage, to: str) -> str:
-    """Send one email and return the server's reply; raise MailServerError."""
     _send_mail_from(server)
     rcpt_reply = server.rcpt(to)
     is_about_mailbox = (

@@ -62,7 +62,6 @@ def _find_invitation_email(invitation: Invitation, queued: list[OutgoingEmail]) 
 
 @register.inclusion_tag("running/task_deliveries.html")
 def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
-    """The latest email about a task to its owner and to each person it was entrusted to."""
     about = Q(dedupe__startswith=f"given:{task.uid}:")
     if activation := getattr(task.situation, "activation", None):
         about |= Q(dedupe__startswith=f"activated:{activation.pk}:contact:")

@@ -13,7 +13,6 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def lacks_addresses(context: dict[str, Any]) -> bool:
-    """Return whether the territory has no address database and this user can fix that."""
     user, territory = getattr(context.get("request"), "user", None), context.get("territory")
     if territory is None or not isinstance(user, User) or geocoder.has_addresses(territory):
         return False

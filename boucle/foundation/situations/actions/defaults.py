@@ -15,8 +15,6 @@ DATA_FOLDER = Path(__file__).resolve().parent.parent / "data"
 
 @dataclass(frozen=True)
 class LoadResult:
-    """Numbers of rows created and updated."""
-
     created: int
     changed: int
 
@@ -52,13 +50,11 @@ def _iter_child_rows(root: dict[str, Any], themes: dict[str, Theme]) -> Iterator
 
 @transaction.atomic
 def load_templates() -> LoadResult:
-    """Upsert the bundled templates."""
     templates = {template.slug: template for template in Template.objects.all()}
     return _upsert_by_slug(Template, templates, iter(_read_data_file("templates.json")))
 
 
 def _upsert_by_slug(model: Any, existing: dict[str, Any], rows: Iterator[dict[str, Any]]) -> LoadResult:
-    """Create missing rows and update changed ones; new rows are added to `existing`."""
     new, changed = [], []
     for row in rows:
         instance = existing.get(row["slug"])

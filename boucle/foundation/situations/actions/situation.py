@@ -67,7 +67,6 @@ def _insert_situation(situation: Situation, themes: list[Any]) -> Situation:
 
 
 def _build_unique_slug(situation: Situation) -> str:
-    """From the name: `coupures-d-electricite`, then `coupures-d-electricite-2`."""
     base = slugify(situation.name.replace("’", " ").replace("'", " "))[: SLUG_LENGTH - 5].strip("-") or "situation"
     taken = {RESERVED_SLUG, *Situation.objects.filter(territory=situation.territory_id).values_list("slug", flat=True)}
     numbered = (f"{base}-{number}" for number in range(2, len(taken) + 3))
@@ -119,7 +118,6 @@ def change_phase(*, situation: Situation, phase: Phase) -> Situation:
 
 @transaction.atomic
 def postpone_end_review(*, situation: Situation, day: date) -> Situation:
-    """Reschedule the end review; fail for a past day or a closed situation."""
     locked = lock_situation(situation)
     rules.check_situation_open(locked)
     rules.check_end_review(day)
@@ -187,7 +185,6 @@ def lock_situation(situation: Situation) -> Situation:
 
 
 def invalidate_pages(situation: Situation) -> None:
-    """Bump the revision of the territory and its open descendants."""
     inside = Territory.objects.open().filter(outward__outside=situation.territory_id)
     ids = {situation.territory_id, *inside.values_list("pk", flat=True)}
     territories_actions.bump_revisions(territory_ids=sorted(ids))

@@ -22,19 +22,16 @@ CURRENT_SITUATION_SQL = (
 
 
 def list_applicable_situations(territory: Territory) -> SituationQuerySet:
-    """Return the situations of a territory and its ancestors, closed ones included, newest first."""
     around = Within.objects.filter(inside=territory).values("outside")
     return Situation.objects.filter(territory__in=around).select_related("territory").order_by("-activated_at", "-id")
 
 
 def list_active_situations(territory: Territory) -> list[Situation]:
-    """Return open situations: real, then planned, then exercises and tests, newest first; one query."""
     situations = list_applicable_situations(territory).running()
     return sorted(situations, key=lambda each: (each.nature not in PUBLIC_NATURES, each.nature != Nature.REAL))
 
 
 def list_overlapping(territory: Territory) -> list[Situation]:
-    """Open public situations in or around a territory: real ones first, then the newest; one query."""
     overlaps = territories_queries.match_containing(territory.pk) | territories_queries.match_within([territory.pk])
     found = Situation.objects.running().public().filter(overlaps).select_related("territory")
     return sorted(found.order_by("-activated_at", "-id"), key=lambda each: each.nature != Nature.REAL)
@@ -68,25 +65,21 @@ def find_by_slug(territory: Territory, slug: str) -> Situation | None:
 
 
 def list_own_situations(territory: Territory) -> QuerySet[Situation]:
-    """Return the territory's own situations, open ones first, then newest first."""
     situations = Situation.objects.filter(territory=territory).select_related("activated_by", "closed_by", "territory")
     return situations.order_by(F("closed_at").asc(nulls_first=True), "-activated_at", "-id")
 
 
 def list_due_for_review(on: date | None = None) -> QuerySet[Situation]:
-    """Return open situations whose end review is due."""
     day = on or clock.today()
     return Situation.objects.running().filter(end_review_on__lte=day).select_related("territory")
 
 
 def list_due_for_reminder(on: date | None = None) -> QuerySet[Situation]:
-    """Return those due for review whose reminder has not been sent."""
     condition = Q(reminded_for__isnull=False) & Q(reminded_for=F("end_review_on"))
     return list_due_for_review(on).exclude(condition).order_by("id")
 
 
 def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
-    """Return the situation's theme tree for forms, or the whole tree if it has no themes."""
     tree = get_theme_tree()
     if situation is None:
         return tree
@@ -103,5 +96,4 @@ def _prune_branch(root: Branch, chosen: set[int]) -> Branch | None:
 
 
 def list_themes_by_slug(slugs: Iterable[str]) -> list[Theme]:
-    """Unknown slugs are ignored."""
     return list(Theme.objects.filter(slug__in=list(slugs)))

@@ -10,8 +10,6 @@ from boucle.foundation.territories.models import Territory
 
 
 class SituationFields(TypedDict, total=False):
-    """A situation's editable fields; each defaults to the template's."""
-
     name: str
     nature: str
     phase: str
@@ -50,7 +48,6 @@ def find_template(slug: str) -> Template | None:
 
 
 def build_template_fields(chosen: Template | None, territory: Territory) -> SituationFields:
-    """Return a template's values for a territory, for a form or for `actions.activate`."""
     content = chosen.content if chosen else {}
     fields: dict[str, Any] = {**DEFAULT_FIELDS, **{name: content[name] for name in COPIED_FIELDS if name in content}}
     fields |= {name: content[name] for name in ("decision_hours", "review_days") if name in content}
@@ -65,7 +62,6 @@ def build_template_fields(chosen: Template | None, territory: Territory) -> Situ
 
 
 def _localize_instruction(text: str, country: str) -> str:
-    """Replace French emergency numbers with the country's."""
     for french, local in EMERGENCY_NUMBER_REPLACEMENTS.get(country, {}).items():
         text = text.replace(french, local)
     return text

@@ -10,8 +10,6 @@ from boucle.foundation.situations.models import Theme
 
 @dataclass(frozen=True)
 class Branch:
-    """A theme and its ordered subtrees."""
-
     theme: Theme
     children: tuple["Branch", ...] = ()
 
@@ -32,7 +30,6 @@ def list_root_themes() -> list[Theme]:
 
 
 def build_theme_choices(branches: Iterable[Branch], depth: int = 0) -> list[tuple[str, str]]:
-    """Return `(slug, name)` choices, indented by depth."""
     choices: list[tuple[str, str]] = []
     for each in branches:
         choices.append((each.theme.slug, "\u2003" * depth + each.theme.name))  # em space: browsers collapse plain ones
@@ -41,7 +38,6 @@ def build_theme_choices(branches: Iterable[Branch], depth: int = 0) -> list[tupl
 
 
 def list_theme_subtree_ids(theme: Theme | int) -> list[int]:
-    """Return the sorted ids of a theme and its descendants; [] for an unknown theme."""
     top = theme.pk if isinstance(theme, Theme) else theme
     parents = dict(Theme.objects.values_list("id", "parent"))
     return sorted(parent for parent in parents if _is_in_subtree(parent, top, parents))

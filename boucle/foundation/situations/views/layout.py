@@ -16,8 +16,6 @@ PUBLIC_LAYOUT, STAFF_LAYOUT = "site/base.html", "site/work.html"
 
 
 class PageRequest(HttpRequest):
-    """A request with its page context."""
-
     territory: Territory | None
     situation: Situation | None
     home: Territory | None  # target of the layout's links; looked up if no view set it
@@ -42,7 +40,6 @@ def set_page_context(request: HttpRequest, place: Territory | None, situation: S
 
 
 def set_nearest_page_context(request: HttpRequest, place: Territory) -> Territory:
-    """Set the context to the closest open territory and its current situation; return that territory."""
     nearest = territories_queries.find_nearest_open(place)
     set_page_context(request, nearest, queries.get_current_situation(nearest))
     cast(PageRequest, request).home = nearest if nearest.is_open else None
@@ -50,7 +47,6 @@ def set_nearest_page_context(request: HttpRequest, place: Territory) -> Territor
 
 
 def enter_territory(request: HttpRequest, slug: str) -> Territory:
-    """Return the open territory with this slug, or raise Http404, and set the page context."""
     return set_nearest_page_context(request, get_open_territory_or_404(slug))
 
 
@@ -64,7 +60,6 @@ def is_exercise_or_test(nature: str) -> bool:
 
 
 def render_page(request: HttpRequest, template: str, context: dict[str, Any], *, status: int = 200) -> HttpResponse:
-    """Render with the staff layout for signed-in users, else the public one."""
     base_template = STAFF_LAYOUT if request.user.is_authenticated else PUBLIC_LAYOUT
     return render(request, template, {"base_template": base_template, **context}, status=status)
 

@@ -33,7 +33,6 @@ class Badge:
 
 @register.simple_tag
 def standing(task: Task, now: datetime | None = None) -> Badge:
-    """Return the status badge; overdue takes precedence over other open statuses."""
     as_of = now or clock.now()
     if engine.is_late(task, as_of) and task.due_at is not None:
         return Badge("stale", _("late by"), as_of - task.due_at)
@@ -52,7 +51,6 @@ def _get_done_label(task: Task) -> str:
 
 @register.simple_tag
 def step_words(step: Step) -> str:
-    """Return a history step's label."""
     if step.number == 1 or step.source == step.target:
         if step.number > 1 and step.target == TaskStatus.DONE:
             return _("Evidence added")

@@ -41,7 +41,6 @@ def save_basin(*, name: str, communes: Collection[Territory]) -> Territory:
 
 
 def _create_basin(name: str, slug: str, country: str) -> Territory:
-    """Prefix the slug with `bassin-` if it is taken."""
     if Territory.objects.filter(slug=slug).exists():
         slug = f"bassin-{slug}"[:80]
     basin = Territory.objects.create(
@@ -68,7 +67,6 @@ def _build_ancestor_links(basin: Territory, members: Sequence[int]) -> list[With
 
 
 def _update_basin_stats(basin: Territory, members: Sequence[Territory]) -> None:
-    """Set the population and centre from the communes'."""
     points = [
         (territory.lat, territory.lon)
         for territory in members

@@ -20,8 +20,6 @@ NAME_KEYS = ("nom", "name", "nom_com", "nom_fr", "libelle")
 
 @dataclass(frozen=True)
 class OutlineReport:
-    """Feature labels by outcome."""
-
     drawn: tuple[str, ...]
     repaired: tuple[str, ...]  # subset of `drawn` whose geometry was invalid
     unknown: tuple[str, ...]  # no territory has this code or name
@@ -70,7 +68,6 @@ def _build_outline(territory_id: int, shape: Any) -> Outline:
 
 
 def _match_features(features: Sequence[Mapping[str, Any]]) -> dict[int, int]:
-    """Map feature indexes to territory ids, by code or else by unique commune name."""
     wanted = {number: _list_candidate_codes(_get_properties(feature)) for number, feature in enumerate(features)}
     known = dict(Territory.objects.values_list("code", "pk").filter(code__in=set().union(*wanted.values())))
     found = {

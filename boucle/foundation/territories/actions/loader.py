@@ -67,7 +67,6 @@ def _analyze_tables() -> None:
 
 
 def _copy_fields(territory: Territory, place: Place) -> bool:
-    """Copy the list's values, without saving; return whether any changed."""
     before = [getattr(territory, field) for field in LOADED_FIELDS]
     after = [getattr(place, field) for field in LOADED_FIELDS]
     for field, value in zip(LOADED_FIELDS, after, strict=True):
@@ -100,7 +99,6 @@ def _get_parent_id(place: Place, ids: dict[str, int]) -> int | None:
 
 
 def _assign_slugs(new: Sequence[Place]) -> list[tuple[Place, str]]:
-    """Pair each place with a unique slug, appending its code if needed."""
     taken = set(Territory.objects.values_list("slug", flat=True))
     slugged = []
     for place in new:

@@ -121,7 +121,6 @@ def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[Comm
 
 
 def _find_merged_commune(name: str, postal_code: str, country: str) -> Territory | None:
-    """Find the only commune with this former name, using the postal code to break ties."""
     called = PostalName.objects.filter(folded=names.fold(name), territory__country=country)
     territories = {row.territory for row in called.select_related("territory") if row.territory.level == Level.COMMUNE}
     if len(territories) > 1 and postal_code:
@@ -191,7 +190,6 @@ def _merge_spellings(
 def _iter_street_rows(
     content: ParsedAddresses, territories: dict[CommuneKey, int], last: int, report: ImportReport
 ) -> Iterator[tuple[int, int, str, str, str, str, float, float, str, bool]]:
-    """Yield rows in the order of `STREET_COLUMNS`."""
     for (territory, postal_code, place, street_tokens, is_hamlet), key in _merge_spellings(
         content, territories, report
     ):
@@ -221,7 +219,6 @@ def _parse_houses(written: bytearray) -> Iterator[house_numbers.House]:
 
 
 def _extract_index_words(street_tokens: str) -> set[str]:
-    """Return the words to index, across all of a street's names."""
     return {
         word[:MAX_WORD_LENGTH] for line in street_tokens.split("\n") for word in tokens.select_keywords(line.split(" "))
     }
@@ -240,7 +237,6 @@ def _quote_table(model: type[Model]) -> str:
 
 
 def _insert_rows(model: type[Model], columns: Sequence[str], rows: Sequence[Sequence[Any]]) -> None:
-    """Bulk-insert by each database's fastest method."""
     listed = ", ".join(map(connection.ops.quote_name, columns))
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":

@@ -40,7 +40,6 @@ class ParsedAddress:
 
     @property
     def has_street(self) -> bool:
-        """Whether there is a street type or a number, rather than only a commune."""
         return any(word in tokens.STREET_TYPES or word.isdigit() for word in self.words)
 
     def with_codes(self, known: Collection[str]) -> "ParsedAddress":

@@ -93,7 +93,6 @@ def _read_lines(path: Path) -> Iterator[list[str]]:
 
 @contextmanager
 def _open_text(path: Path) -> Iterator[IO[str]]:
-    """Open a file as text, detecting compression from its content."""
     with path.open("rb") as file:
         magic = file.read(2)
         file.seek(0)

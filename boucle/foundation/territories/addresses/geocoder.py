@@ -42,7 +42,6 @@ class Address:
 
     @property
     def label(self) -> str:
-        """`12 bis Rue de la Paix, 93140 Bondy`"""
         commune = f"{self.postal_code} {self.commune}".strip()
         return ", ".join(part for part in (self.line, self.locality, commune) if part)
 
@@ -90,12 +89,10 @@ class CommuneHints:
 
 @revision_cache.cache_by_revision
 def has_addresses(territory: Territory) -> bool:
-    """Return whether any commune of the territory has addresses loaded."""
     return Street.objects.filter(territory__outward__outside=territory).exists()
 
 
 def find_point(text: str, *, inside: Territory) -> tuple[float, float] | None:
-    """Return `(lat, lon)` from coordinates, a map URL or an unambiguous address."""
     point = points.parse_point(text)
     if point is None and has_addresses(inside):
         address = geocode(text, inside=inside).only
@@ -170,7 +167,6 @@ def _iter_candidate_streets(
 
 
 def _score_street(street: lookups.StreetRow, query: address_parser.ParsedAddress, hints: CommuneHints) -> StreetMatch:
-    """Score the best of a street's names; Belgian ones may have two."""
     around = (
         *lookups.tokenize_commune(f"{street.commune} {street.locality}"),
         *hints.named.get(street.territory_id, ()),

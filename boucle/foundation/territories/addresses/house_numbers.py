@@ -23,7 +23,6 @@ class Location:
 
 
 def parse_house_number(value: str) -> tuple[int, str] | None:
-    """Parse `12 bis`, `12BIS` or `6 a` into number and suffix."""
     match = NUMBER.match(value.strip())
     return (int(match[1]), "".join(text.tokenize(match[2]))[:12]) if match else None
 

@@ -92,7 +92,6 @@ def list_streets(
 
 
 def _shortlist_streets(rows: list[Any], entered: list[str]) -> list[Any]:
-    """Rank by words matched in the street's and commune's names, then by population."""
     all_matched = rows[0][1] >= len(entered)
     commune_scores: dict[str, float] = {}
 

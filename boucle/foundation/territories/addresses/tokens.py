@@ -88,7 +88,6 @@ def tokenize_street(name: str) -> list[str]:
 
 
 def normalize_words(folded: list[str]) -> list[str]:
-    """Like `tokenize_street`, for words that are already folded."""
     normalized: list[str] = []
     is_tens = False  # `vingt` may continue: `vingt trois`, `vingt et un`
     for word in folded:
@@ -114,7 +113,6 @@ def normalize_word(word: str, *, is_first: bool = False) -> str:
 
 
 def _normalize_number(word: str) -> str:
-    """Return an ordinal, spelled-out or Roman number as digits; "" for any other word."""
     ordinal = ORDINAL.fullmatch(word)
     if ordinal:
         return ordinal[1]
@@ -149,6 +147,5 @@ def select_rare_keywords(words: Sequence[str]) -> list[str]:
 
 
 def compute_weights(words: Sequence[str]) -> list[float]:
-    """Weight each word by how well it identifies a street."""
     keywords = set(select_keywords(words))
     return [STREET_TYPE_WEIGHT if word not in keywords else TITLE_WEIGHT if word in TITLES else 1.0 for word in words]

@@ -45,7 +45,6 @@ def _list_covered_squares(traces: Traces) -> set[tuple[int, int]]:
 
 
 def _list_blocks(covered: set[tuple[int, int]], zoom: int) -> list[tuple[int, int]]:
-    """Return the columns and rows of the blocks that contain a covered square."""
     side = BLOCK_SIDE * 2.0 ** (COVERAGE_ZOOM - zoom)
     return sorted({(int(column // side), int(row // side)) for column, row in covered})
 
@@ -76,7 +75,6 @@ def _render_block(
 
 
 def _select_visible_traces(traces: Traces, boxes: Array, kind: Kind, block: Tile) -> Array:
-    """Return the traces of a kind that touch a block, without surfaces of only a few pixels."""
     zoom, column, row = block
     unit = 2 ** (ZOOMS[-1] - zoom)
     side = TILE_SIZE * BLOCK_SIDE * unit
@@ -109,7 +107,6 @@ class Layer:
         self.traces_of = self.index_by_tile(column * BLOCK_SIDE, row * BLOCK_SIDE)
 
     def index_by_tile(self, column: int, row: int) -> dict[tuple[int, int], Array]:
-        """Map each tile of the block to the indexes of the shapes that touch it."""
         low = np.floor((self.boxes[:, :2] - TILE_BUFFER) / TILE_SIZE).astype(np.int64) - [column, row]
         high = np.floor((self.boxes[:, 2:] + TILE_BUFFER) / TILE_SIZE).astype(np.int64) - [column, row]
         low, high = np.clip(low, 0, BLOCK_SIDE), np.clip(high, -1, BLOCK_SIDE - 1)
@@ -175,7 +172,6 @@ def _render_tile(tile: Tile, layers: dict[Kind, Layer], texts: list[Label]) -> b
 
 @cache
 def render_empty_tile(zoom: int) -> bytes:
-    """A covered tile with no features."""
     return compress(tile_svg.render_svg(zoom, {}, [], (0, 0)))
 
 

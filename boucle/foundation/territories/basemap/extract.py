@@ -57,8 +57,6 @@ def read_extract(path: Path, area: tiles.Box | None, on_progress: ProgressCallba
 
 
 class ShapeBuffer:
-    """Collect WKB shapes and convert them in batches."""
-
     def __init__(self, on_flush: Callable[[Any, list[int], list[int]], None]) -> None:
         self.take = on_flush
         self.shapes: list[str] = []

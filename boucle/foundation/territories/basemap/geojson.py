@@ -23,7 +23,6 @@ MAX_BYTES = 200_000_000  # the file is read whole
 
 
 def is_geojson(path: Path) -> bool:
-    """Detect by content, not by extension."""
     with path.open("rb") as file:
         head = file.read(2)
     with gzip.open(path) if head == GZIP_MAGIC else path.open("rb") as file:
@@ -34,7 +33,6 @@ def is_geojson(path: Path) -> bool:
 
 
 def read_streets(path: Path, area: tiles.Box | None) -> Traces:
-    """Return the file's traces; raise InvalidExtractError."""
     collector = TraceCollector(area)
     for feature in _read_features(path):
         tags, shape = _parse_tags(feature.get("properties")), _parse_shape(feature.get("geometry"))
@@ -83,7 +81,6 @@ def _parse_shape(geometry: object) -> Any:
 
 
 def _is_in_degrees(shape: Any) -> bool:
-    """Reject projected coordinates."""
     west, south, east, north = shape.bounds
     return bool(-180 <= west <= east <= 180 and -90 <= south <= north <= 90)
 

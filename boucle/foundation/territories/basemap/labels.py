@@ -68,8 +68,6 @@ def place_labels(traces: Traces) -> list[Label]:
 
 @dataclass(frozen=True)
 class NamedLine:
-    """A whole street, merged from its segments."""
-
     text: str
     kind: Kind
     points: Array
@@ -77,7 +75,6 @@ class NamedLine:
 
 
 def _merge_named_lines(traces: Traces) -> Iterator[NamedLine]:
-    """Return main roads first, then the longest."""
     pieces: dict[int, list[int]] = defaultdict(list)
     for index in np.flatnonzero(traces.names != NO_NAME).tolist():
         if traces.kinds[index] in FIRST_LABEL_ZOOM:
@@ -94,8 +91,6 @@ def _merge_named_lines(traces: Traces) -> Iterator[NamedLine]:
 
 
 class CollisionGrid:
-    """The space occupied by labels at one zoom."""
-
     def __init__(self, zoom: int) -> None:
         self.zoom = zoom
         self.pixel = 8 * 2.0 ** (ZOOMS[-1] - zoom)  # world units
@@ -178,7 +173,6 @@ class CollisionGrid:
 
 
 def _iter_label_tiles(name: Label, zoom: int) -> Iterator[tuple[int, int]]:
-    """Yield the columns and rows of the tiles on which a label shows."""
     side = kinds.TILE_SIZE * 2.0 ** (ZOOMS[-1] - zoom)
     reach = name.length * 0.6 * 8 * 2.0 ** (ZOOMS[-1] - max(zoom, name.first))
     radians = math.radians(name.angle)

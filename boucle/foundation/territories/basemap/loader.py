@@ -58,7 +58,6 @@ def _iter_commune_places(traces: Traces) -> Iterator[Place]:
 
 
 def _get_served_area() -> tiles.Box | None:
-    """Return the box around all open territories; None (no limit) if none is open."""
     boxes = [queries.get_communes_box(territory, MARGIN_DEGREES) for territory in queries.list_open_territories()]
     known = [box for box in boxes if box is not None]
     if not known:

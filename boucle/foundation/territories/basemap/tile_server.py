@@ -36,7 +36,6 @@ class TileResponse(NamedTuple):
 
 
 def _build_tile_response(path: str, accept_encoding: str, if_none_match: str) -> TileResponse | None:
-    """Return None if there is no such tile."""
     match = TILE_PATH.fullmatch(path)
     basemap = tilefile.get_basemap()
     if match is None or basemap is None or int(match[2]) not in ZOOMS:

@@ -12,12 +12,10 @@ PROBE_ZOOM = 14  # such tiles exist only where streets are loaded
 
 
 def get_external_tile_host() -> str:
-    """Return "" if none is configured."""
     return urlsplit(str(settings.BOUCLE["TILES_URL"]).replace("{s}.", "")).hostname or ""
 
 
 def get_tile_config() -> dict[str, object]:
-    """Return the tile URL and attribution for templates, with the zooms and version of local tiles."""
     external_url, attribution = settings.BOUCLE["TILES_URL"], settings.BOUCLE["TILES_ATTRIBUTION"]
     basemap = None if external_url else tilefile.get_basemap()
     if basemap is None:

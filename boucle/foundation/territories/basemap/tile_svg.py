@@ -43,7 +43,6 @@ def render_svg(zoom: int, shown: dict[Kind, TileGeometry], names: Sequence[Label
 
 
 def render_hatched_svg(zoom: int) -> str:
-    """A tile outside the extract."""
     step = TILE_SIZE // 16
     lines = "".join(f"M{x} {TILE_SIZE}L{x + TILE_SIZE} 0" for x in range(-TILE_SIZE, TILE_SIZE, step))
     return (

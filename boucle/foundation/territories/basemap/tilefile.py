@@ -52,7 +52,6 @@ def write_tiles(tiles: Iterable[RenderedTile], metadata: Mapping[str, str]) -> i
 
 
 def _insert_tiles(file: sqlite3.Connection, tiles: Iterable[RenderedTile]) -> tuple[int, str]:
-    """Store identical tiles, such as empty fields, only once."""
     numbers: dict[str, int] = {}
     version_hash, count = hashlib.blake2b(digest_size=6), 0
     for tile, gzipped in tiles:
@@ -86,7 +85,6 @@ class Basemap:
 
     @cached_property
     def metadata(self) -> dict[str, str]:
-        """source, attribution, made_at, version, format."""
         return dict(self.cursor().execute("SELECT name, value FROM fact"))
 
     def get_tile(self, zoom: int, column: int, row: int) -> StoredTile | None:

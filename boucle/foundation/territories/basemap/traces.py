@@ -18,8 +18,6 @@ Array = np.ndarray[Any, Any]
 
 @dataclass(frozen=True)
 class Place:
-    """A city, village or neighbourhood to label."""
-
     text: str
     rank: str  # OpenStreetMap's `place` tag
     x: int
@@ -44,7 +42,6 @@ class Traces:
         return np.hstack([np.minimum.reduceat(self.points, first), np.maximum.reduceat(self.points, first)])
 
     def shapes(self, chosen: Array) -> Array:
-        """Return the chosen traces as Shapely lines."""
         lengths = np.diff(self.starts)[chosen]
         owners = np.repeat(np.arange(len(chosen)), lengths)
         within = np.arange(lengths.sum()) - np.repeat(np.cumsum(lengths) - lengths, lengths)

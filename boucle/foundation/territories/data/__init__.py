@@ -41,7 +41,6 @@ def list_places(*, countries: Collection[str] = ("FR", "BE"), departments: Colle
 
 
 def _filter_by_departments(listed: Collection[Place], departments: Collection[str]) -> list[Place]:
-    """Return the communes of some départements, and their ancestors."""
     wanted = {f"FR-{code}" for code in departments}
     communes = [place for place in listed if place.level == "commune" and wanted & set(place.within)]
     ancestors = {code for place in communes for code in place.within}
@@ -93,7 +92,6 @@ def _iter_french_communes(departments: dict[str, tuple[str, str]]) -> Iterator[P
 
 
 def _build_commune_slug(row: Row) -> str:
-    """Return `villeurbanne`; `saint-denis-93` for a shared name; else append the INSEE code."""
     plain = slugify(names.fold(row["name"]))
     if _count_commune_slugs()[plain] == 1:
         return plain
@@ -103,7 +101,6 @@ def _build_commune_slug(row: Row) -> str:
 
 @cache
 def _count_commune_slugs() -> Counter[str]:
-    """Count French communes by slug, with and without their département."""
     rows = _read_list("communes")
     plain = [slugify(names.fold(row["name"])) for row in rows]
     return Counter(plain) + Counter(
@@ -131,13 +128,11 @@ def _build_wider_place(listed: str, row: Row, code: str, within: tuple[str, ...]
 
 @cache
 def _list_shared_slugs() -> frozenset[str]:
-    """Return the slugs that a département shares with a region."""
     departments, regions = ({row["name"] for row in _read_list(listed)} for listed in ("departments", "regions"))
     return frozenset(slugify(names.fold(name)) for name in departments & regions)
 
 
 def _list_belgian_places() -> list[Place]:
-    """Communes lie in their province (Brussels has none), then in their region."""
     rows = _read_list("belgium")
     regions = {row["code"]: row["outside"] for row in rows if row["level"] == "department"}
     country = Place(code="BE", name=COUNTRIES["BE"], level="country", country="BE", slug="belgique")

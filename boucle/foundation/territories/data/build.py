@@ -81,7 +81,6 @@ def _build_france(folder: Path, packages: Path) -> list[str]:
 
 
 def _write_wider_lists(rows: Sequence[Row], folder: Path, epci: Sequence[Row]) -> None:
-    """Write the EPCI, département and region lists; each is located at its communes' area-weighted centre."""
     main_department = _map_most_populous(rows, "epci", "department")
     groups = [(place["code"], place["nom"], main_department[place["code"]]) for place in epci]
     departments = [(place["code"], place["nom"], place["region"]) for place in _read_source(folder, "departements")]
@@ -106,7 +105,6 @@ def _build_wider_rows(rows: Sequence[Row], key: str, listed: Iterable[tuple[str,
 
 
 def _aggregate_communes(rows: Sequence[Row]) -> Row:
-    """Return the communes' total population, centre of area and equal-area radius."""
     placed = [row for row in rows if row["lat"] != ""]
     weights = [float(row["radius"] or 1) ** 2 for row in placed]
     totals = {"population": sum(row["population"] for row in rows), "lat": "", "lon": "", "radius": ""}
@@ -120,7 +118,6 @@ def _aggregate_communes(rows: Sequence[Row]) -> Row:
 
 
 def _map_most_populous(rows: Sequence[Row], group: str, part: str) -> dict[str, str]:
-    """Map each group to the part where most of its people live."""
     people: dict[str, Counter[str]] = defaultdict(Counter)
     for row in rows:
         people[row[group]][row[part]] += row["population"] + 1
@@ -128,7 +125,6 @@ def _map_most_populous(rows: Sequence[Row], group: str, part: str) -> dict[str, 
 
 
 def _list_former_names(listed: Sequence[Row], names: Mapping[str, str]) -> list[Row]:
-    """Return merged communes and municipal districts under their current commune's code."""
     pairs = {(place.get("chefLieu") or place.get("commune"), place["nom"]) for place in listed}
     return [{"code": code, "name": name} for code, name in sorted(pairs - {(None, "")}, key=str) if code in names]
 

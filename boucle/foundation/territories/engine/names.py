@@ -21,8 +21,6 @@ ORDINAL = re.compile(r"^(\d+)(?:er|e|eme|ere|nd|nde)$")
 
 @dataclass(frozen=True)
 class PlaceQuery:
-    """One interpretation of the input; unspecified parts are empty."""
-
     name: str = ""  # folded
     postal_code: str = ""
     code: str = ""  # official: 69266
@@ -37,7 +35,6 @@ def fold(name: str) -> str:
 
 
 def strip_article(folded: str) -> str:
-    """Return `havre` for `le havre`; "" if there is no article."""
     first, _, rest = folded.partition(" ")
     return rest if first in ARTICLES and len(rest) > 2 else ""
 

@@ -27,7 +27,6 @@ class Border:
 
 
 def parse_border(geometry: object) -> Border:
-    """Parse and repair a GeoJSON geometry; raise InvalidGeometryError."""
     try:
         shape = shapely.geometry.shape(geometry)
     except Exception as error:  # shapely raises many exception types for invalid geometry
@@ -63,7 +62,6 @@ def simplify_borders(borders: Sequence[base.BaseGeometry]) -> list[base.BaseGeom
 
 
 def to_geojson(shape: base.BaseGeometry) -> dict[str, Any]:
-    """A GeoJSON geometry with five decimals."""
     mapped: dict[str, Any] = shapely.geometry.mapping(shape)
     return {"type": mapped["type"], "coordinates": _round_coordinates(mapped["coordinates"])}
 
@@ -112,7 +110,6 @@ class Viewport:
 
 
 def fit_viewport(area: tiles.Box, width: float, height: float) -> Viewport:
-    """Return the viewport that fits and centres a box, preserving its proportions."""
     corners = _to_mercator(np.array([[area.west, area.south], [area.east, area.north]]))
     wide, tall = np.maximum(corners[1] - corners[0], 1e-9)
     middle = corners.mean(axis=0)

@@ -37,7 +37,6 @@ HEMISPHERE_BEFORE = re.compile(rf"\b([NSEOW])\s*{ANGLE}")
 
 
 def parse_point(value: str) -> tuple[float, float] | None:
-    """Return `(lat, lon)` in degrees, or None."""
     line = " ".join(value[:MAX_INPUT_LENGTH].split())
     return _parse_map_url(line) or _parse_decimal_pair(line) or _parse_dms(line)
 
@@ -55,7 +54,6 @@ def _parse_decimal_pair(line: str) -> tuple[float, float] | None:
 
 
 def _parse_dms(line: str) -> tuple[float, float] | None:
-    """Parse degrees, minutes and seconds, with the hemisphere letter before or after."""
     text = re.sub(r"[A-Z]+", lambda word: HEMISPHERE_NAMES.get(word[0], word[0]), LABELS.sub("", line[:100]).upper())
     text = text.replace("D", "d")
     after = [(match[4], match.group(1, 2, 3)) for match in HEMISPHERE_AFTER.finditer(text)]

@@ -27,7 +27,6 @@ def build_outline_paths(
 
 
 def get_outlines_box(territories: Sequence[Territory]) -> tiles.Box | None:
-    """Return the box around these territories' borders; None if they have none."""
     rows = Outline.objects.filter(territory__in=[territory.pk for territory in territories])
     sides = rows.aggregate(Min("south"), Min("west"), Max("north"), Max("east"))
     values = [sides[name] for name in ("south__min", "west__min", "north__max", "east__max")]

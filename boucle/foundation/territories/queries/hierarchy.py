@@ -17,7 +17,6 @@ def list_ancestor_ids(territory_id: int) -> list[int]:
 
 
 def list_descendant_ids(territory: Territory) -> QuerySet[Within, int]:
-    """Return the ids of a territory and its descendants, usable as a subquery."""
     return Within.objects.filter(outside=territory).values_list("inside_id", flat=True)
 
 
@@ -39,14 +38,12 @@ def is_within(territory_id: int, outside_id: int) -> bool:
 
 
 def list_children(territory: Territory) -> QuerySet[Territory]:
-    """Return the direct children, or a basin's communes, by name and code."""
     if territory.level == Level.BASIN:
         return list_communes(territory)
     return territory.children.order_by("name", "code")
 
 
 def list_communes(territory: Territory) -> QuerySet[Territory]:
-    """Return every commune in the territory (itself, if it is one), by name and code."""
     inside = Territory.objects.filter(outward__outside=territory, level=Level.COMMUNE)
     return inside.order_by("name", "code")
 
@@ -72,7 +69,6 @@ def list_open_territories() -> QuerySet[Territory]:
 
 
 def get_postal_codes(territory_ids: Iterable[int]) -> dict[int, list[str]]:
-    """Map territory ids to their sorted postal codes."""
     named = PostalName.objects.filter(territory__in=list(territory_ids)).exclude(postal_code="")
     codes: dict[int, list[str]] = {}
     for territory_id, code in named.values_list("territory_id", "postal_code").order_by("postal_code").distinct():
@@ -81,7 +77,6 @@ def get_postal_codes(territory_ids: Iterable[int]) -> dict[int, list[str]]:
 
 
 def find_nearest_open(place: Territory) -> Territory:
-    """Return the place or its closest open ancestor; the place itself if there is none."""
     if place.is_open:
         return place
     territories = Territory.objects.open().filter(inward__inside=place.pk)

@@ -24,7 +24,6 @@ def find_commune_at(lat: float, lon: float, *, inside: Territory | None = None) 
 
 
 def contains_point(territory: Territory, lat: float, lon: float) -> bool:
-    """Test against the territory's own border, else its communes."""
     drawn = get_by_unique_field(Outline, "territory", territory.pk)
     if drawn is not None:
         return outlines.distance_to_border(drawn.geometry, lat, lon) <= BORDER_TOLERANCE_METRES

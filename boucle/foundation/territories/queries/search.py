@@ -100,7 +100,6 @@ def _rank_territories(
 
 
 def _filter_postal_names(query: names.PlaceQuery, levels: Collection[Level]) -> QuerySet[PostalName, PostalName]:
-    """Restrict to the wanted levels and the query's département."""
     postal_names = PostalName.objects.filter(territory__level__in=levels)
     if not query.department:
         return postal_names
@@ -144,7 +143,6 @@ def _build_rank_expression(query: names.PlaceQuery) -> Case:
 def _order_matches(
     postal_names: QuerySet[PostalName, Any], rank: Case | Value, inside: Territory | None
 ) -> QuerySet[PostalName, Any]:
-    """Group by territory, with its best rank and whether it is inside."""
     near = _match_inside(inside) if inside else Value(False, output_field=BooleanField())
     names_near = postal_names.order_by().annotate(near=near)
     grouped = names_near.values("territory", "near", "territory__population", "territory__code")

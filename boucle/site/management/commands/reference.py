@@ -41,7 +41,6 @@ def _render_routes_page() -> str:
 
 
 def _iter_routes(patterns: list[URLPattern | URLResolver], prefix: str = "/") -> Iterator[tuple[str, str]]:
-    """Yield (path, summary) for each of Boucle's routes."""
     for route in patterns:
         path = prefix + str(route.pattern)
         if isinstance(route, URLResolver):

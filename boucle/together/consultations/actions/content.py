@@ -9,7 +9,6 @@ CONSULTATION_FIELDS = ("method", "access")
 
 
 def apply_consultation(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save the fields present in `content`, creating the row if needed."""
     consultation = Consultation.objects.filter(pk=contribution.pk).first() or Consultation(contribution=contribution)
     for name in CONSULTATION_FIELDS:
         if name in content:

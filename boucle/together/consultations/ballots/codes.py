@@ -13,7 +13,6 @@ CONFUSABLES = str.maketrans("OIL", "011")
 
 
 def generate_code() -> str:
-    """Return a code such as `7K4P-92QX-M3TD`."""
     chars = "".join(secrets.choice(ids.ALPHABET) for _ in range(CODE_LENGTH))
     return format_code(chars)
 
@@ -23,7 +22,6 @@ def format_code(chars: str) -> str:
 
 
 def normalize_code(value: str) -> str:
-    """Normalize case, separators and confusable characters; return "" if the result is not a valid code."""
     chars = "".join(char for char in value.upper() if char.isalnum()).translate(CONFUSABLES)
     return chars if len(chars) == CODE_LENGTH and set(chars) <= set(ids.ALPHABET) else ""
 

@@ -30,7 +30,6 @@ def find_former_code(request: HttpRequest, code: str) -> str:
 
 
 def find_joined_code(request: HttpRequest, consultation: Consultation) -> str:
-    """Return the code with which this device already joined a public consultation, or ""."""
     code = request.COOKIES.get(_get_cookie_name(JOINED_COOKIE, consultation), "")
     participant = lookups.find_participant_by_code(code)
     return code if participant is not None and participant.consultation_id == consultation.pk else ""

@@ -46,7 +46,6 @@ class AnswerForm(forms.Form):
         """Adapt the fields to the item's settings."""
 
     def filled(self, value: Any) -> dict[str, Any]:
-        """Return the initial field values for a stored answer."""
         return {"value": value}
 
     def given(self, form_data: dict[str, Any]) -> Any:
@@ -154,8 +153,6 @@ class ChoiceForm(AnswerForm):
 
 
 class ListRadioSelect(forms.RadioSelect):
-    """Radio buttons for a field that holds a list."""
-
     def value_from_datadict(self, data: Any, files: Any, name: str) -> list[str]:
         selected = super().value_from_datadict(data, files, name)
         return [selected] if selected else []
@@ -253,5 +250,4 @@ FORMS_BY_TYPE: dict[ItemType, type[AnswerForm]] = {
 
 
 def build_answer_form(item: Item, data: Any = None, answer: Answer | None = None) -> AnswerForm:
-    """`data` is the POST data, if any; `answer` is the stored answer."""
     return FORMS_BY_TYPE[ItemType(item.type)](data, item=item, answer=answer)

@@ -44,7 +44,6 @@ class BallotProgress:
 
     @property
     def share(self) -> int:
-        """Percentage answered."""
         return round(100 * self.done / self.total) if self.total else 0
 
     @property
@@ -63,13 +62,11 @@ class BallotProgress:
         return next((line for line in self.lines if line.item.number == number), None)
 
     def next_unanswered(self, after: int = 0) -> BallotLine | None:
-        """Return the first unanswered line after a position, wrapping around."""
         unanswered = [line for line in self.lines if not line.is_answered and line.place != after]
         return next((line for line in unanswered if line.place > after), unanswered[0] if unanswered else None)
 
 
 def load_progress(participant: Participant, round_: Round) -> BallotProgress:
-    """Load the items, the ballot and its answers in three queries."""
     items = lookups.list_round_items(round_)
     ballot = lookups.find_ballot(participant, round_)
     answers = {answer.item_id: answer for answer in ballot.answers.all()} if ballot is not None else {}
@@ -83,13 +80,11 @@ def _number_lines(items: list[Item], answers: dict[int, Answer]) -> tuple[Ballot
 
 
 def find_previous_answer(participant: Participant, item: Item, round_: Round) -> Answer | None:
-    """Return the participant's latest submitted answer to this item in an earlier round."""
     sent = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, item=item)
     return sent.filter(sheet__round__number__lt=round_.number).order_by("-sheet__round__number").first()
 
 
 def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
-    """Return the participant's open answers that the item derives from."""
     answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 

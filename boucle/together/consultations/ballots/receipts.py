@@ -18,7 +18,6 @@ class RoundReceipts:
 
 
 def list_receipts(consultation: Consultation) -> list[RoundReceipts]:
-    """Return the receipts by round in one query, omitting rounds without ballots."""
     ballots = Ballot.objects.filter(round__consultation=consultation, is_sent=True).order_by("round__number", "receipt")
     by_round: dict[int, list[str]] = {}
     for number, receipt in ballots.values_list("round__number", "receipt"):
@@ -32,7 +31,6 @@ def compute_receipt(salt: str, answers: dict[int, Any]) -> str:
 
 
 def _serialize_canonical(answers: dict[int, Any]) -> bytes:
-    """Serialize answers by item number as JSON with sorted keys."""
     return orjson.dumps({str(number): value for number, value in answers.items()}, option=orjson.OPT_SORT_KEYS)
 
 

@@ -17,7 +17,6 @@ MAX_NUMBER = 10**12  # absolute value
 
 
 def check_open_round(round_: Round | None) -> Round:
-    """Return the round, or raise NotAllowedError if it is not accepting answers."""
     if round_ is None or not round_.is_open:
         raise NotAllowedError(_("No round is open: answers are no longer taken, those that were sent are kept."))
     if round_.closes_at is not None and clock.now() >= round_.closes_at:
@@ -78,7 +77,6 @@ def _clean_choice(item: Item, value: Any) -> list[int]:
 
 
 def _clean_ranking(item: Item, value: Any) -> list[int]:
-    """Return the option indexes, from first to last."""
     options = len(item.settings.get("options", []))
     ranking = [int(_parse_number(entry)) for entry in (value if isinstance(value, list) else [])]
     if sorted(ranking) != list(range(options)):
@@ -138,7 +136,6 @@ def _check_basket(answers: Sequence[Answer], budget: int) -> None:
 
 
 def _check_ranks(ranks: Sequence[int], max_ranks: int | None) -> None:
-    """Require distinct, consecutive ranks from 1."""
     if len(set(ranks)) < len(ranks):
         raise NotAllowedError(_("Two lines have the same rank: give each its own."))
     limit = min(max_ranks or len(ranks), len(ranks))

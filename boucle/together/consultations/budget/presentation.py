@@ -18,8 +18,6 @@ WINNER_STYLES, LOSER_STYLES = ("f-loop", "f-blue"), ("f-soft", "f-line")  # onli
 
 @dataclass(frozen=True)
 class OptionRow:
-    """One option as shown on the results page."""
-
     number: int
     text: str
     why: str
@@ -32,8 +30,6 @@ class OptionRow:
 
 @dataclass(frozen=True)
 class ComparedOption:
-    """Whether an option wins under each rule, in rule order."""
-
     text: str
     wins: list[bool]
 
@@ -84,7 +80,6 @@ def _format_ties(budget_results: results.BudgetResults) -> str:
 
 
 def format_ballot_count(budget_results: results.BudgetResults) -> str:
-    """Format the total, split into online and paper if there is any paper."""
     ballots = ngettext("%(count)s ballot", "%(count)s ballots", budget_results.voters) % {
         "count": formatting.format_integer(budget_results.voters)
     }
@@ -116,7 +111,6 @@ def build_option_row(budget_results: results.BudgetResults, line: results.Option
 
 
 def _format_votes(reason: Reason) -> str:
-    """Format the number of voters, with the points if they differ."""
     people = ngettext("%(count)s person", "%(count)s people", reason.votes) % {
         "count": formatting.format_integer(reason.votes)
     }
@@ -129,7 +123,6 @@ def _format_votes(reason: Reason) -> str:
 
 
 def _explain_reason(budget_results: results.BudgetResults, reason: Reason) -> str:
-    """Explain an outcome with the figures that decided it."""
     values = {
         "place": reason.place,
         "votes": _format_votes(reason),
@@ -176,7 +169,6 @@ def _get_reason_templates(has_money: bool) -> dict[str, str]:
 
 
 def _explain_tie(budget_results: results.BudgetResults, reason: Reason) -> str:
-    """Explain the tie-break if a losing option has as many points as a winner."""
     if reason.reason != allocation.OVER_LEFT or not reason.points:
         return ""
     equal = [line for line in budget_results.winners if line.reason.points == reason.points]
@@ -189,7 +181,6 @@ def _explain_tie(budget_results: results.BudgetResults, reason: Reason) -> str:
 
 
 def build_channel_legend(budget_results: results.BudgetResults, minimum: int) -> StackedBarChart | None:
-    """Return None unless both paper and online ballots reach `minimum`."""
     if min(budget_results.box.paper_count, budget_results.box.online_count) < minimum:
         return None
     return StackedBarChart(
@@ -200,7 +191,6 @@ def build_channel_legend(budget_results: results.BudgetResults, minimum: int) ->
 
 
 def compare_options(budget_results: results.BudgetResults) -> list[ComparedOption]:
-    """Return the options that win under at least one rule."""
     return [
         ComparedOption(
             f"{line.item.number}. {line.item.text}", [rule in line.winning_rules for rule in budget_results.rules]
@@ -226,7 +216,6 @@ def summarise_rules(budget_results: results.BudgetResults) -> list[tuple[str, bo
 
 
 def build_group_table(consultation: Consultation, budget_results: results.BudgetResults) -> Table | None:
-    """Tabulate each winning option's supporters by stakeholder group."""
     groups = results.count_group_votes(consultation, budget_results.box)
     if not groups or not budget_results.winners:
         return None

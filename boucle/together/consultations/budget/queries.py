@@ -50,12 +50,10 @@ class BallotBox:
         return self.rule.get("allocation") != "most-votes" and any(item.cost for item in self.options)
 
     def costs(self) -> dict[str, int]:
-        """Map option numbers to their cost, which is 1 without money."""
         return {str(item.number): (item.cost or 0) if self.has_money else 1 for item in self.options}
 
 
 def load_ballot_box(consultation: Consultation) -> BallotBox:
-    """Load in five queries, whatever the number of ballots. Empty before the first round."""
     round_ = lookups.find_counted_round(consultation)
     if round_ is None:
         return BallotBox(consultation.rule, [], [])

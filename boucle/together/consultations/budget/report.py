@@ -57,7 +57,6 @@ def _list_result_sections(consultation: Consultation, budget_results: BudgetResu
 
 
 def _build_winners_section(consultation: Consultation, budget_results: BudgetResults) -> Section:
-    """List the winners in the order in which the rule selected them."""
     rows = tuple(
         (f"{option.number}. {option.text}", option.votes, option.why)
         for option in (
@@ -98,7 +97,6 @@ def _format_rule_heading(rule: str, counts: bool) -> str:
 
 
 def _list_robustness_paragraphs(consultation: Consultation, budget_results: BudgetResults) -> Iterator[str]:
-    """State which winners do not depend on the rule, and what anyone can verify."""
     unanimous = [line for line in budget_results.winners if len(line.winning_rules) == len(budget_results.rules)]
     message = ngettext(
         "%(same)s of the %(count)s line kept is kept by each rule: there the choice of a rule changes nothing.",
@@ -188,7 +186,6 @@ def _list_ballot_lines(participation: public.PublicTurnout, budget_results: Budg
 
 
 def _format_rule_differences(budget_results: BudgetResults) -> str:
-    """List the options on which the rules disagree."""
     differing = [option for option in presentation.compare_options(budget_results) if len(set(option.wins)) > 1]
     if not differing:
         return _("The same lines, by each of the rules that were compared.")

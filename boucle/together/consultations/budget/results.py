@@ -71,7 +71,6 @@ class BudgetResults:
 
 
 def compute_budget(consultation: Consultation) -> BudgetResults:
-    """Compute the results. With no ballots, no option wins."""
     box = queries.load_ballot_box(consultation)
     rule = consultation.rule
     has_money = box.has_money
@@ -109,7 +108,6 @@ def _allocate_budget(problem: allocation.Problem, rule: str) -> allocation.Alloc
 
 
 def _list_incompatible(box: queries.BallotBox) -> tuple[tuple[str, str], ...]:
-    """Return the mutually exclusive pairs of option numbers, ignoring pairs with an unknown option."""
     numbers = set(box.option_numbers())
     pairs = [tuple(str(number) for number in pair) for pair in box.rule.get("incompatible") or [] if _is_pair(pair)]
     return tuple((first, other) for first, other in pairs if first in numbers and other in numbers)
@@ -143,18 +141,15 @@ def _list_option_results(
 
 
 def sum_spent(budget_results: BudgetResults, rule: str) -> int:
-    """Return the total cost of the options that a rule selects."""
     return sum(budget_results.allocations[rule].explained[number].cost for number in budget_results.chosen[rule])
 
 
 def count_satisfied_voters(budget_results: BudgetResults, rule: str) -> int:
-    """Count the voters who supported at least one of a rule's winners."""
     winners = set(budget_results.chosen[rule])
     return sum(1 for ballot in budget_results.box.cast if winners & ballot.points.keys())
 
 
 def build_recompute_command(consultation: Consultation, budget_results: BudgetResults) -> str:
-    """Return the shell command that recounts the exported ballots."""
     pairs = "".join(f" --incompatible {first} {other}" for first, other in budget_results.incompatible)
     file = f"{consultation.contribution.reference}.pb"
     return f"boucle recompute budget {file} --rule {CLI_RULE_NAMES[budget_results.declared_rule]}{pairs}"
@@ -170,7 +165,6 @@ class GroupVotes:
 
 
 def count_group_votes(consultation: Consultation, box: queries.BallotBox) -> list[GroupVotes]:
-    """Count by stakeholder group, ungrouped voters last. Empty if nobody is in a group."""
     sizes = Counter(ballot.group_id for ballot in box.cast)
     if not set(sizes) - {None}:
         return []

@@ -50,7 +50,6 @@ def add_code(*, consultation: Consultation, user: User, label: str, definition: 
 
 @transaction.atomic
 def update_code(*, code: Code, user: User, label: str, definition: str = "", facet: str = "") -> Code:
-    """Edit a code; its codings are unaffected."""
     consultation = setup_consultation.lock_consultation(code.consultation)
     rules.check_code(consultation, user)
     for name, value in _clean_code_fields(consultation, label, definition, facet, code).items():

@@ -18,8 +18,6 @@ EMPTY_CODE_LABEL = "–"  # read, with nothing to code
 
 @dataclass(frozen=True)
 class CodingProgress:
-    """An open question, with its number of answers and how many this coder has read."""
-
     item: Item
     answers: int
     read: int
@@ -80,7 +78,6 @@ def list_coding_progress(consultation: Consultation, coder: User) -> list[Coding
 
 
 def list_coded_texts(answers: QuerySet[Answer] | list[Answer], coder: User) -> list[CodedText]:
-    """Attach this coder's codes to the answers, in one extra query."""
     rows = list(answers)
     codes: dict[UUID, set[int]] = {}
     mine = Coding.objects.filter(coder=coder, answer__in=rows).select_related("code")

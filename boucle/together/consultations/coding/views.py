@@ -47,8 +47,6 @@ class CodeForm(ModelForm):
 
 
 class ItemForm(forms.Form):
-    """A new item derived from codes."""
-
     text = forms.CharField(
         label=gettext_lazy("The proposal to be marked by everybody"),
         help_text=gettext_lazy(
@@ -83,7 +81,6 @@ def _parse_selected_codes(data: QueryDict, texts: Iterable[CodedText]) -> dict[U
 
 
 def _parse_quotes(data: Mapping[str, str], candidates: Iterable[QuoteCandidate]) -> list[actions.QuotedPassage]:
-    """Return the selected quotes with their edited text."""
     return [
         _parse_quote(data, quote_candidate)
         for quote_candidate in candidates
@@ -108,8 +105,6 @@ PAGE_SIZE = 20
 
 @dataclass(frozen=True)
 class CoderAgreement:
-    """One code's row in the agreement table."""
-
     name: str
     uses: list[tuple[str, int]]  # (coder letter, count)
     percent: str
@@ -177,7 +172,6 @@ def _build_codebook_context(
 
 
 def _handle_coder_form(request: HttpRequest, consultation: Consultation, user: User) -> None:
-    """Add or remove a coder."""
     if request.POST["do"] == "coder":
         email = request.POST.get("email", "")
         message = _("%(email)s may read the answers: a mail says how.") % {"email": email}
@@ -314,7 +308,6 @@ def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResp
 
 
 def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[str, Any]:
-    """Return a candidate's form values: the submitted ones, else its current quote, else the original text."""
     key, quote = candidate.answer.pk.hex, candidate.quote
     return {
         "key": key,

@@ -78,7 +78,6 @@ def ask_question(*, participant: Participant, text: str, code: str = "") -> Rema
 
 @transaction.atomic
 def react_to_proposal(*, participant: Participant, text: str, code: str = "") -> Remark:
-    """Record a reaction, which gets no reply."""
     return _save_remark(participant, text, code, RemarkType.REACTION, ConsentStep.REACT, _("Write your reaction."))
 
 
@@ -99,7 +98,6 @@ def _save_remark(
 
 @transaction.atomic
 def answer_question(*, remark: Remark, user: User, text: str) -> Remark:
-    """Set or replace the facilitator's answer to a question."""
     consultation = lock_consultation(remark.consultation)
     rules.check_facilitate(consultation, user)
     rules.check_running(consultation)
@@ -255,7 +253,6 @@ def _set_step(consultation: Consultation, step: ConsentStep) -> Consultation:
 
 
 def _clean_text(text: Any, max_length: int, empty_message: str = "") -> str:
-    """Clean a text; raises if it is too long, or empty when `empty_message` is given."""
     cleaned = core_text.clean(str(text))
     if empty_message and not cleaned:
         raise NotAllowedError(empty_message)

@@ -107,8 +107,6 @@ class SettleForm(forms.Form):
 
 
 class AmendForm(forms.Form):
-    """The new text, and for each open objection an optional note on how it is addressed."""
-
     text = forms.CharField(
         label=_("The new text"),
         max_length=8000,

@@ -26,8 +26,6 @@ TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
 @dataclass(frozen=True)
 class NumberedRemark:
-    """A remark or objection, with its author's pseudonymous number."""
-
     row: Remark | Objection
     number: int
     is_mine: bool
@@ -35,8 +33,6 @@ class NumberedRemark:
 
 @dataclass(frozen=True)
 class VersionDiff:
-    """A version with its diff from the previous one, empty for the first."""
-
     version: Version
     lines: list[list[word_diff.Segment]]
 
@@ -50,8 +46,6 @@ class ProcessStep:
 
 @dataclass(frozen=True)
 class ProposalHistory:
-    """All anonymous contributions to a proposal, with its versions newest first."""
-
     versions: list[VersionDiff]
     questions: list[NumberedRemark]
     reactions: list[NumberedRemark]
@@ -77,12 +71,10 @@ class ConsentResult:
 
     @property
     def is_adopted(self) -> bool:
-        """True if consent is reached and no objection is upheld."""
         return self.compared.consent.met and not self.upheld
 
 
 def list_steps(consultation: Consultation) -> list[ProcessStep]:
-    """Return all steps, flagged as done or current."""
     order = list(ConsentStep)
     now = order.index(ConsentStep(consultation.step or ConsentStep.CLARIFY))
     is_over, is_open = consultation.is_over, consultation.opened_at is not None
@@ -93,7 +85,6 @@ def list_steps(consultation: Consultation) -> list[ProcessStep]:
 
 
 def load_proposal_history(consultation: Consultation, participant: Participant | None = None) -> ProposalHistory:
-    """Load in four queries, whatever the number of participants."""
     shown_types = (RemarkType.QUESTION, RemarkType.REACTION)  # "no objection" remarks are counted, not shown
     remarks = list(Remark.objects.filter(consultation=consultation, type__in=shown_types).order_by("id"))
     objections = list(
@@ -165,7 +156,6 @@ STYLES = ("f-loop", "f-line", "f-clay")
 
 
 def build_result_chart(result: ConsentResult) -> Figure:
-    """Build a stacked bar of the final votes. Requires at least one."""
     verdict = result.compared.majority
     counts, names = (verdict.yes, verdict.abstain, verdict.no), _get_vote_labels()
     total = max(1, sum(counts))
@@ -192,7 +182,6 @@ def _get_vote_labels() -> tuple[str, str, str]:
 
 
 def format_vote_counts(result: ConsentResult) -> str:
-    """Format as `7 say yes, 2 can live with it, 0 say no`."""
     verdict = result.compared.majority
     parts = (
         ngettext("%(count)s says yes", "%(count)s say yes", verdict.yes) % {"count": verdict.yes},

@@ -27,7 +27,6 @@ class ResponseCounts:
 
 
 def count_responses(consultation: Consultation) -> ResponseCounts:
-    """Count responses to the current version only."""
     version = consultation.versions.last()
     if version is None:
         return ResponseCounts(0, 0, 0, 0)
@@ -45,13 +44,11 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
 
 
 def has_responded(participant: Participant, version: Version) -> bool:
-    """True if the participant objected to this version or declared no objection."""
     harmless = participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number))
     return harmless.exists() or participant.objections.filter(version=version).exists()
 
 
 def has_declared_no_objection(participant: Participant) -> bool:
-    """Applies to the current version, during the objections step."""
     version = participant.consultation.versions.last()
     if version is None or participant.consultation.step != ConsentStep.OBJECT:
         return False
@@ -64,6 +61,5 @@ def count_expected(consultation: Consultation) -> int:
 
 
 def compute_quorum(consultation: Consultation, answered: int, people: int) -> tally.Quorum:
-    """Combine the rule's share of invitees with the consultation's minimum number."""
     share = Fraction(consultation.rule.get("quorum_share") or 0, 100)
     return tally.quorum(answered, people, share=share, number=consultation.quorum or 0)

@@ -75,7 +75,6 @@ def _build_outcome_section(consultation: Consultation, result: ConsentResult | N
 
 
 def _list_version_sections(history: ProposalHistory) -> Iterator[Section]:
-    """Yield the versions, newest first."""
     for changed_version in history.versions:
         version = changed_version.version
         values = {"number": version.number, "day": report.format_date(version.created_at)}
@@ -150,7 +149,6 @@ def _build_checklist(
     history: ProposalHistory,
     result: ConsentResult | None,
 ) -> Checklist:
-    """`result` is None until the process is over."""
     return Checklist(
         _get_checklist_source(), tuple(_list_checklist_lines(consultation, participation, history, result))
     )
@@ -232,7 +230,6 @@ def _list_result_lines(consultation: Consultation, result: ConsentResult) -> Ite
 
 
 def _build_review_line(consultation: Consultation) -> Line:
-    """Give the decision's review date or, before the decision, the rule's delay."""
     made = decisions_actions.find_decision(consultation)
     months = _("%(count)s months after the decision.") % {"count": consultation.rule.get("review_months", 12)}
     return Line(_("When it is looked at again"), date_format(made.review_on, "j F Y") if made else months)

@@ -38,13 +38,11 @@ def expects_responses(consultation: Consultation) -> bool:
 
 
 def check_final_vote_open(item: Item) -> None:
-    """A consent proposal can only be voted on at the decision step."""
     if item.type == ItemType.PROPOSAL and item.consultation.method == Method.CONSENT:
         check_step(item.consultation, ConsentStep.DECIDE)
 
 
 def find_next_step(consultation: Consultation) -> ConsentStep | None:
-    """Return the next step, skipping integration if no objection is open."""
     step = ConsentStep(consultation.step)
     if step == ConsentStep.OBJECT and not consultation.objections.filter(fate=ObjectionOutcome.RAISED).exists():
         return ConsentStep.DECIDE
@@ -52,7 +50,6 @@ def find_next_step(consultation: Consultation) -> ConsentStep | None:
 
 
 def check_can_advance(consultation: Consultation) -> ConsentStep:
-    """Return the next step; raises while something is unresolved at this one."""
     check_step(consultation, *ConsentStep)
     next_step = find_next_step(consultation)
     if next_step is None:

@@ -33,7 +33,6 @@ def find_decision(consultation: Consultation) -> Decision | None:
 
 
 def list_outcomes(consultation: Consultation) -> list[Outcome]:
-    """Return the outcomes, adopted items first, then by item number."""
     outcomes = Outcome.objects.filter(decision__consultation=consultation).select_related("item")
     return list(outcomes.order_by("-is_kept", "item__number"))
 
@@ -43,8 +42,6 @@ MAX_TEXT_LENGTH, MAX_REASON_LENGTH = 8000, 1000
 
 @dataclass(frozen=True)
 class ItemOutcome:
-    """Whether an item is adopted, and why."""
-
     is_kept: bool
     reason: str
 
@@ -102,7 +99,6 @@ def _build_outcome(decision: Decision, item: Item, choice: ItemOutcome | None) -
 
 
 def _notify_participants(consultation: Consultation) -> None:
-    """Send one email per address to panellists and statement authors."""
     invited = Contact.objects.filter(panellist__consultation=consultation, panellist__left_on=None)
     authors = Contact.objects.authors().filter(contribution__statement__consultation=consultation)
     notified = set()

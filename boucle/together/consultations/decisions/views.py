@@ -125,7 +125,6 @@ def _publish_from_form(consultation: Consultation, user: Any, form: DecisionForm
 
 
 def _build_initial(consultation: Consultation) -> dict[str, Any]:
-    """Prefill outcomes from the verdicts, and the review date from the rule's `review_months`."""
     months = int(consultation.rule.get("review_months", DEFAULT_REVIEW_MONTHS))
     initial: dict[str, Any] = {"review_on": add_months(clock.today(), months)}
     verdicts = {"agreed": "yes", "rejected": "no"}
@@ -136,6 +135,5 @@ def _build_initial(consultation: Consultation) -> dict[str, Any]:
 
 
 def add_months(day: date, months: int) -> date:
-    """Add months, clamping to the last day of the month."""
     year, month = divmod(day.year * 12 + day.month - 1 + months, 12)
     return date(year, month + 1, min(day.day, calendar.monthrange(year, month + 1)[1]))

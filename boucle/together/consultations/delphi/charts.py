@@ -22,7 +22,6 @@ STRONG_CONCORDANCE, MODERATE_CONCORDANCE = 0.7, 0.5  # conventional thresholds f
 
 
 def _build_bars(rows: Sequence[tuple[str, str, float]]) -> stacks.StackedBarChart:
-    """Build a bar chart from (name, label, share from 0 to 1) rows."""
     return stacks.StackedBarChart([stacks.Stack(name, [share], label) for name, label, share in rows], has_track=True)
 
 
@@ -72,7 +71,6 @@ def _draw_ranking(feedback: Feedback) -> Figure:
 
 
 def _format_concordance(value: float | None) -> str:
-    """Describe Kendall's W in a sentence."""
     if value is None:
         return _("How far the rankings agree cannot be told.")
     values = {"w": format_number(value)}
@@ -108,7 +106,6 @@ def _format_axes(feedback: Feedback) -> str:
 
 
 def draw_feedback(feedback: Feedback) -> Figure | None:
-    """Return the chart for the item's type, or None if there are too few answers."""
     draw = DRAW_BY_TYPE.get(ItemType(feedback.type))
     return draw(feedback) if draw is not None and not feedback.is_hidden else None
 
@@ -181,7 +178,6 @@ def _format_interquartile_range(feedback: Feedback) -> str:
 
 
 def _format_scale_headline(feedback: Feedback) -> str:
-    """State which way the panel leans, and which groups have a median outside its interquartile range."""
     assert feedback.median is not None and feedback.q1 is not None and feedback.q3 is not None
     middle = (feedback.scale[0] + feedback.scale[1]) / 2
     outliers = [

@@ -34,7 +34,6 @@ def find_feedback(round_: Round, item: Item, participant: Participant) -> Feedba
 
 
 def _find_source_round(round_: Round, item: Item) -> Round | None:
-    """Return the last earlier closed round in which the item was answered."""
     earlier = Round.objects.filter(consultation=round_.consultation_id, closed_at__isnull=False, asked__item=item)
     answers = Answer.objects.filter(item=item, sheet__is_sent=True, sheet__round=OuterRef("pk"))
     return (
@@ -46,14 +45,12 @@ def _find_source_round(round_: Round, item: Item) -> Round | None:
 
 
 def _list_item_answers(source: Round, item: Item) -> list[tuple[Any, Any, str]]:
-    """Return (participant id, value, group) for each submitted answer."""
     sent = Answer.objects.filter(item=item, sheet__round=source, sheet__is_sent=True).order_by("sheet__voice_id")
     answers = sent.values_list("sheet__voice_id", "value", "sheet__voice__group__name")
     return [(key, value, group or "") for key, value, group in answers]
 
 
 def _build_derived_item_feedback(round_: Round, item: Item) -> Feedback | None:
-    """Return feedback for an item derived from open answers and not yet rated."""
     earlier_rounds = Round.objects.filter(
         consultation=round_.consultation_id, closed_at__isnull=False, number__lt=round_.number
     )
@@ -105,8 +102,6 @@ def _add_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
 
 @dataclass(frozen=True)
 class Origin:
-    """A code and the number of open answers that carry it."""
-
     code: Code
     answers: int
 

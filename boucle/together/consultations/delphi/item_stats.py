@@ -68,7 +68,6 @@ class Feedback:
     is_born: bool = False  # derived from open answers: quotes, no statistics
 
     def as_json(self) -> dict[str, Any]:
-        """Return the snapshot stored with the answer."""
         return {name: value for name, value in asdict(self).items() if value not in (None, ()) or name == "own"}
 
 
@@ -77,7 +76,6 @@ Rows = Sequence[tuple[Any, str]]  # (value, group name or "")
 
 
 def compute_feedback(source: Round, item: Item, rows: Rows, own: Any) -> Feedback:
-    """Compute an item's statistics for a round, without quotes."""
     consultation = source.consultation
     rule = queries.parse_rule(consultation)
     opinions = [(value, group) for value, group in rows if value is not None]
@@ -104,7 +102,6 @@ def compute_feedback(source: Round, item: Item, rows: Rows, own: Any) -> Feedbac
 
 
 def _order_groups(lines: Sequence[GroupStats], names: Iterable[str]) -> tuple[GroupStats, ...]:
-    """Sort groups in panel order; a group suppressed from the answers is listed as hidden."""
     by_name = {line.name: line for line in lines}
     return tuple(
         by_name.get(name) or GroupStats(name, None, None, None, None, is_hidden=True) for name in names if lines
@@ -156,7 +153,6 @@ def _compute_ranking(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feed
 
 
 def _list_ranks(order: Sequence[int]) -> list[float | None]:
-    """Convert an ordering of options to the rank of each option."""
     return [float(order.index(index) + 1) for index in range(len(order))]
 
 

@@ -16,7 +16,6 @@ MAX_DECIMALS = 2
 
 
 def format_number(number: float | None) -> str:
-    """Format in the current locale; a dash for None."""
     if number is None:
         return "–"
     rounded = round(number, MAX_DECIMALS)
@@ -45,16 +44,12 @@ def format_round_summary(feedback: Feedback) -> str:
 
 @dataclass(frozen=True)
 class VerdictBadge:
-    """A label and its CSS class."""
-
     word: str
     style: str
 
 
 @dataclass(frozen=True)
 class VerdictPart:
-    """One aspect of a verdict: consensus, stability or dropouts."""
-
     name: str
     mark: VerdictBadge
     text: str
@@ -81,7 +76,6 @@ def get_verdict_badge(verdict: Verdict) -> VerdictBadge:
 
 
 def summarize_items(judged_items: Sequence[JudgedItem]) -> str:
-    """Summarize all verdicts in a sentence: "Of 12 proposals: 5 agreements, 2 of them fragile, …"."""
     parts = list(filter(None, _list_verdict_counts(judged_items)))
     first = ngettext("Of %(count)s proposal", "Of %(count)s proposals", len(judged_items)) % {
         "count": len(judged_items)
@@ -140,7 +134,6 @@ def _explain_consensus(judged: JudgedItem, rule: Rule) -> VerdictPart:
 
 
 def _list_conditions(summary: Summary, rule: Rule) -> Iterator[str]:
-    """Yield each statistic with the rule's threshold for it."""
     consensus, bands = rule.consensus, rule.seventy_fifteen
     if bands:
         values = {"share": format_share(summary.high_share), "asked": format_share(bands.in_at_least)}

@@ -32,7 +32,6 @@ def parse_rule(consultation: Consultation) -> Rule:
 
 
 def _get_scale(item: Item, rule: Rule) -> tuple[float, float] | None:
-    """Return the item's scale, or None if it has no bounds."""
     if item.settings.get("scale"):
         low, high = item.settings["scale"]
         return float(low), float(high)
@@ -64,7 +63,6 @@ def fit_rule(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
 
 
 def get_rating(item: Item, value: Any) -> float | None:
-    """Return a rating or an estimate's best guess as a number; None for no opinion."""
     if value is None:
         return None
     return float(value["best"] if item.type == ItemType.ESTIMATE else value)
@@ -105,7 +103,6 @@ class DelphiAnswers:
 
     @cached_property
     def by_item(self) -> dict[tuple[int, int], list[SubmittedAnswer]]:
-        """Answers keyed by (item number, round number)."""
         answers: dict[tuple[int, int], list[SubmittedAnswer]] = {}
         for line in self.said:
             answers.setdefault((line.item, line.round), []).append(line)
@@ -167,7 +164,6 @@ def _find_answered_rounds(
 
 
 def _list_asked_items(rounds: Sequence[Round]) -> tuple[tuple[Item, ...], dict[int, tuple[int, ...]]]:
-    """Return the asked items and their round numbers, without items withdrawn by moderation."""
     asked_items = RoundItem.objects.filter(round__in=rounds, item__is_withdrawn=False).select_related("item", "round")
     items: dict[int, Item] = {}
     rounds_by_item: dict[int, tuple[int, ...]] = {}
@@ -213,7 +209,6 @@ class GroupTurnout:
 
     @property
     def shares(self) -> tuple[float | None, ...]:
-        """Response rate per round, from 0 to 1."""
         return tuple(None if count is None or not self.invited else count / self.invited for count in self.sent)
 
 
@@ -233,7 +228,6 @@ Counts = dict[int | None, int]
 
 
 def count_turnout(answers: DelphiAnswers) -> PanelTurnout:
-    """Count turnout by group and round in three queries."""
     consultation = answers.consultation
     panel = list(
         Panellist.objects.filter(consultation=consultation)
@@ -271,7 +265,6 @@ def _suppress_small_dropout(consultation: Consultation, stopped: int) -> int | N
 
 
 def _count_ballots(answers: DelphiAnswers) -> dict[object, Counts]:
-    """Count submitted ballots by closed round and group."""
     ballots = Ballot.objects.filter(round__in=answers.rounds, is_sent=True).order_by()
     counts: dict[object, Counts] = {consultation_round.number: {} for consultation_round in answers.rounds}
     for number, group, count in ballots.values_list("round__number", "voice__group").annotate(Count("pk")):

@@ -64,13 +64,11 @@ class JudgedItem:
 
     @property
     def previous_round(self) -> int | None:
-        """Number of the last but one round that asked the item."""
         earlier = [number for number in self.rounds if number < self.round]
         return max(earlier, default=None)
 
 
 def judge_items(answers: DelphiAnswers) -> list[JudgedItem]:
-    """Return the verdicts of the items on the rule's scale, in item order."""
     rounds = delphi_rounds.rounds(answers.lines(), answers.rule)
     judged_items = []
     for item in answers.items:
@@ -139,7 +137,6 @@ def build_worst_case_ratings(asked_item: ItemResult, rule: Rule) -> Ratings:
 
 
 def list_dropout_ratings(answers: DelphiAnswers, item: Item, before: int, last: int) -> Iterator[float | None]:
-    """Yield the previous ratings of those who did not answer again."""
     stayed = {line.who for line in answers.by_item.get((item.number, last), [])}
     for line in answers.by_item[item.number, before]:
         if line.who not in stayed:
@@ -147,7 +144,6 @@ def list_dropout_ratings(answers: DelphiAnswers, item: Item, before: int, last: 
 
 
 def compute_verdict(answers: DelphiAnswers, item: Item, round_: int) -> Verdict | None:
-    """Return an item's verdict in a round, or None if the rule does not apply to it."""
     values = [value for value, _group in answers.rows(item, round_)]
     if item.type == ItemType.CHOICE:
         return _judge_choice(item, values, answers.rule)
@@ -166,7 +162,6 @@ def _judge_choice(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | No
 
 
 def get_stop_reason(consultation: Consultation) -> str:
-    """Return why no further round may open, or "" if one may."""
     closed = consultation.rounds.filter(closed_at__isnull=False).count()
     if consultation.method != Method.DELPHI or not closed:
         return ""
@@ -182,7 +177,6 @@ def get_stop_reason(consultation: Consultation) -> str:
 
 
 def _is_every_item_stable(consultation: Consultation) -> bool:
-    """Return whether all items of the last answered round were rated before and are stable."""
     judged = judge_items(queries.load_answers(consultation))
     last = max((judged_item.round for judged_item in judged), default=0)
     return bool(judged) and all(judged_item.is_stable for judged_item in judged if judged_item.round == last)

@@ -36,7 +36,6 @@ class VerdictRow:
 
 
 def render_delphi_results(request: HttpRequest, consultation: Consultation) -> HttpResponse:
-    """Render the results of the closed rounds, without statistics if too few answered."""
     answers = queries.load_answers(consultation)
     judged = [] if answers.is_hidden else verdicts.judge_items(answers)
     others = [item for item in answers.items if item.number not in {judged_item.item.number for judged_item in judged}]
@@ -58,7 +57,6 @@ def render_delphi_results(request: HttpRequest, consultation: Consultation) -> H
 
 
 def _get_other_item_badge(answers: DelphiAnswers, item: Item) -> tuple[Item, VerdictBadge | None]:
-    """Return an item that is off the rule's scale with its badge; a choice may still have a verdict."""
     verdict = None if answers.is_hidden else verdicts.compute_verdict(answers, item, answers.asked[item.number][-1])
     return item, labels.get_verdict_badge(verdict) if verdict is not None else None
 

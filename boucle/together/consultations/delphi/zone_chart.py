@@ -16,7 +16,6 @@ from boucle.together.consultations.engine.delphi_zones import Row, ZoneBounds, Z
 
 
 def draw_zones(answers: DelphiAnswers, judged: JudgedItem) -> Figure | None:
-    """Return the chart, or None if the rule has no agreement threshold."""
     cut, rule = delphi_zones.get_zone_bounds(answers.rule), answers.rule
     if cut.high is None:
         return None
@@ -102,7 +101,6 @@ def _build_zone_row(name: str, ratings: list[float], cut: ZoneBounds, *, is_alar
 
 
 def _get_zone_labels(rule: Rule, cut: ZoneBounds) -> tuple[str, str, str]:
-    """Return labels such as "1 to 3", "4 to 6", "7 to 9"."""
     low = [rating for rating in rule.marks if cut.low is not None and rating <= cut.low]
     high = [rating for rating in rule.marks if cut.high is not None and rating >= cut.high]
     middle = [rating for rating in rule.marks if rating not in low and rating not in high]

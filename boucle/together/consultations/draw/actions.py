@@ -78,7 +78,6 @@ def _finish_once(draw: Draw, **fields: object) -> None:
 
 
 def purge_drawn_names() -> int:
-    """Erase expired names and emails; return the number of draws affected."""
     return Draw.objects.filter(names_until__lte=clock.now()).update(people={}, names_until=None)
 
 
@@ -88,7 +87,6 @@ THREAD_NAME = "draws"
 
 
 def start_draws() -> int:
-    """Start a thread for the pending draws unless one is running; return how many it will handle."""
     if background.is_running(THREAD_NAME) or not (waiting := draw_files.list_pending_draws().count()):
         return 0
     background.start(THREAD_NAME, run_pending_draws)
@@ -96,7 +94,6 @@ def start_draws() -> int:
 
 
 def run_pending_draws() -> int:
-    """Run all pending draws and return their number."""
     done = 0
     while (draw := claim_draw()) is not None:
         _run_draw(draw)

@@ -38,8 +38,6 @@ class DrawFiles:
 
 @dataclass(frozen=True)
 class QuotaSeat:
-    """A quota and the number of panellists who match it."""
-
     quota: quotas.Quota
     drawn: int
 
@@ -92,7 +90,6 @@ def parse_draw_files(pool_file: BinaryIO, quotas_file: BinaryIO, *, size: int | 
 
 
 def extract_contact(cells: dict[str, str]) -> list[str]:
-    """Return [name, email, group], recognizing the same column names as a panel import."""
     fields = {name: cells[column] for name, column in imports.match_columns(list(cells)).items()}
     name = " ".join(fields[part] for part in ("first_name", "name") if fields.get(part))
     return [name or cells["id"], fields.get("email", ""), fields.get("group", "")]
@@ -125,7 +122,6 @@ def _load_pool(draw: Draw) -> quotas.Pool:
 
 
 def count_seats(draw: Draw, drawn_panel: sortition.DrawnPanel) -> list[int]:
-    """Count the panellists who match each quota."""
     counts = quotas.count_by_value(drawn_panel.panel, _load_pool(draw))
     return [counts[quota.category, quota.value] for quota in _load_quotas(draw)]
 
@@ -168,11 +164,9 @@ def list_pending_draws() -> QuerySet[Draw]:
 
 
 def is_stalled(draw: Draw) -> bool:
-    """Return whether the draw has waited so long that no worker seems to be running."""
     return draw.state == DrawState.WAITING and clock.now() - draw.asked_at > STALL_THRESHOLD
 
 
 def list_draws(consultation: Consultation) -> list[Draw]:
-    """Return the latest draws, deferring their large columns."""
     heavy = ("pool", "people", "found", "quotas", "categories")
     return list(consultation.draws.select_related("asked_by").defer(*heavy)[:MAX_LISTED_DRAWS])

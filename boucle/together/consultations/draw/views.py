@@ -71,7 +71,6 @@ def _get_draw_or_404(consultation: Consultation, number: int) -> Draw:
 
 
 def _render_progress(request: HttpRequest, consultation: Consultation, draw: Draw) -> HttpResponse:
-    """Answer an htmx poll with the progress, or redirect to the result."""
     context = {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
     response = render(request, "consultations/facilitate/drawing_part.html", context)
     if draw.is_finished:

@@ -89,7 +89,6 @@ def krippendorff(units: Iterable[Sequence[Hashable | None]]) -> float | None:
 
 
 def _count_pairable_values(units: Iterable[Sequence[Hashable | None]]) -> Iterable[Counter[Hashable]]:
-    """Yield the value counts of each unit that has at least two values."""
     for unit in units:
         counts: Counter[Hashable] = Counter(value for value in unit if value is not None)
         if counts.total() > 1:

@@ -86,7 +86,6 @@ class Problem:
 
     @cached_property
     def order(self) -> list[int]:
-        """Project indexes in priority order."""
         return sorted(
             range(len(self.ids)),
             key=lambda at: (-self.points[at], -self.votes[at], self.costs[at], natural_sort_key(self.ids[at])),
@@ -145,12 +144,10 @@ def problem(
 
 
 def natural_sort_key(name: str) -> tuple[int, int, str]:
-    """Sort numeric ids by value, before the others."""
     return (0, int(name), name) if name.isdecimal() else (1, 0, name)
 
 
 def find_exclusion(asked: Problem, index: int) -> Reason | None:
-    """Return why a project is excluded from the count, or None."""
     if asked.points[index] <= 0:
         return asked.build_reason(index, NO_VOTES)
     if asked.points[index] < asked.threshold:

@@ -61,7 +61,6 @@ def check(ballot: Ballot, rule: Rule) -> list[Violation]:
 
 
 def _to_pairs(ballot: Ballot, rule: Rule) -> list[tuple[str, int]]:
-    """Return (item, number) pairs, preserving duplicates."""
     if isinstance(ballot, Mapping) != (rule.kind in WEIGHTED):
         raise TypeError(f"a ballot of {rule.kind} is {'a mapping' if rule.kind in WEIGHTED else 'a list of items'}")
     return list(ballot.items()) if isinstance(ballot, Mapping) else [(item, 1) for item in ballot]

@@ -65,7 +65,6 @@ def _get_codes(readings: Mapping[str, CodesByAnswer], coder: str, answer: str) -
 def _list_decisions(
     readings: Mapping[str, CodesByAnswer], coders: Sequence[str], answer: str, name: str
 ) -> list[bool | None]:
-    """Return whether each coder applied the code to the answer; None if they did not read it."""
     return [name in readings[coder][answer] if answer in readings[coder] else None for coder in coders]
 
 

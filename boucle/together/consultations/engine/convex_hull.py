@@ -17,7 +17,6 @@ def compute_hull(points: Sequence[Point], padding: float = PADDING) -> list[Poin
 
 
 def _build_chain(corners: Sequence[Point]) -> list[Point]:
-    """Return one side of the hull, without its last vertex."""
     side: list[Point] = []
     for corner in corners:
         while len(side) > 1 and cross_product(side[-2], side[-1], corner) <= 0:

@@ -98,8 +98,6 @@ class Bands:
 
 @dataclass(frozen=True)
 class Histogram:
-    """Histogram of ratings with the interquartile range, the median and the reader's answer, above the group bands."""
-
     axis: Axis
     counts: Sequence[int]
     labels: Sequence[str]  # one per rating
@@ -178,7 +176,6 @@ def _draw_iqr_bar(svg: Element, left: float, right: float, y: int, height: int) 
 
 
 def _draw_marker(svg: Element, share: float, style: str, kind: str, label: str, y: int = 28) -> None:
-    """Draw a triangle that points at the axis, with its label below and within the chart."""
     place = shapes.add_origin(svg, share, MARKERS_Y)
     shapes.add_element(place, "path", style, d="M0 0l8 12h-16z")
     side, x = ("", -8) if share < EDGE_SHARE else ("e ", 8) if share > 1 - EDGE_SHARE else ("m ", 0)

@@ -89,7 +89,6 @@ def _parse_step(reader: ObjectParser, scale: Range) -> float:
 
 
 def _parse_single_threshold(reader: ObjectParser, name: str, key: str, low: float, high: float) -> float | None:
-    """Return the number in a one-key object such as `{"at_most": x}`, or None if the object is absent."""
     part = reader.get_object(name)
     if not reader.has(name):
         return None
@@ -176,7 +175,6 @@ def _parse_drop(reader: ObjectParser) -> frozenset[Verdict]:
 
 
 def _check_consistency(reader: ObjectParser, rule: Rule) -> None:
-    """Check the constraints that involve several keys."""
     if rule.ipras and rule.scale != RAND_SCALE:
         reader.fail("ipras", gettext_noop("“%(key)s” holds on the scale [1, 9] only."))
     low, high = rule.median_at_most, rule.median_at_least

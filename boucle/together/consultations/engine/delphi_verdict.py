@@ -19,7 +19,6 @@ class Ending(StrEnum):
 
 
 def compute_verdict(stats: Summary, rule: Rule) -> Verdict:
-    """Return the verdict; "too_few" takes precedence."""
     if stats.n < max(1, rule.minimum_answers):
         return Verdict.TOO_FEW
     if not (rule.has_consensus_condition and all(_consensus_conditions(stats, rule))):
@@ -30,7 +29,6 @@ def compute_verdict(stats: Summary, rule: Rule) -> Verdict:
 
 
 def compute_choice_verdict(n: int, share: float | None, is_tied: bool, rule: Rule) -> Verdict:
-    """Return "agreed" if exactly one leading option reaches the rule's share."""
     if n < max(1, rule.minimum_answers) or share is None:
         return Verdict.TOO_FEW
     is_agreed = not is_tied and at_least(share, rule.choice_share_at_least)
@@ -38,7 +36,6 @@ def compute_choice_verdict(n: int, share: float | None, is_tied: bool, rule: Rul
 
 
 def is_settled(found: Verdict, rule: Rule) -> bool:
-    """Return whether an item with this verdict is dropped from the next round."""
     return found in rule.drop
 
 
@@ -82,7 +79,6 @@ def _disagreement_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
 
 
 def _is_met(conditions: Iterator[bool]) -> bool:
-    """Return whether there is at least one condition and all hold."""
     found = list(conditions)
     return bool(found) and all(found)
 

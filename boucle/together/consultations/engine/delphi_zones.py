@@ -21,7 +21,6 @@ class ZoneBounds:
     high: float | None
 
     def count(self, opinions: Sequence[float]) -> tuple[int, int, int]:
-        """Count the opinions in the low, middle and high zones."""
         tolerance = delphi_summary.TOLERANCE
         low = sum(self.low is not None and rating <= self.low + tolerance for rating in opinions)
         high = sum(self.high is not None and rating >= self.high - tolerance for rating in opinions)
@@ -29,7 +28,6 @@ class ZoneBounds:
 
 
 def get_zone_bounds(rule: Rule) -> ZoneBounds:
-    """Return the rule's 70/15 bands, or else its median thresholds."""
     if rule.seventy_fifteen is not None:
         return ZoneBounds(rule.seventy_fifteen.low[1], rule.seventy_fifteen.high[0])
     return ZoneBounds(rule.median_at_most, stability.get_agreement_threshold(rule))
@@ -52,8 +50,6 @@ class Row:
 
 @dataclass(frozen=True)
 class ZoneChart:
-    """One bar per row, from low to high ratings, with a line at the threshold."""
-
     rows: Sequence[Row]
     names: tuple[str, str, str]  # zone labels; empty if the zone does not exist
     limit: float | None  # required share of high ratings

@@ -77,7 +77,6 @@ def raise_shares(
 
 
 def _can_fund_more(count: payments.SharesProblem, state: payments.CountState) -> bool:
-    """Return whether an unfunded project still fits in the remaining budget."""
     left = count.asked.budget - state.spent
     excluded = state.blocked.union(payment.at for payment in state.payments)
     return any(index not in excluded and count.asked.costs[index] <= left for index in count.supporters)
@@ -103,7 +102,6 @@ def _explain_funded(asked: allocation.Problem, payment: payments.Payment, left: 
 
 
 def _explain_unfunded(count: payments.SharesProblem, state: payments.CountState) -> dict[int, allocation.Reason]:
-    """Return the reason for each unfunded project when there is no greedy completion."""
     problem, funded = count.asked, {payment.at for payment in state.payments}
     reasons = {}
     for index in problem.order:

@@ -82,7 +82,6 @@ def solve_maximin(problem: PanelProblem) -> list[tuple[Composition, float]]:
 
 
 def _find_covering_panels(problem: PanelProblem) -> list[Composition]:
-    """Return panels that together include every type that can be drawn."""
     panels: list[Composition] = []
     uncovered = np.ones(len(problem.members))
     while uncovered.any():

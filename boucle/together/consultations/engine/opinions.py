@@ -16,8 +16,6 @@ from boucle.together.consultations.engine.votes import Votes
 
 
 class Why(StrEnum):
-    """Why there are no groups."""
-
     FEW_PEOPLE = "few-people"  # too few eligible voters for two groups of the minimum size
     SAME_VOTES = "same-votes"  # everybody voted alike
     SMALL_GROUPS = "small-groups"  # those who differ are too few to show

@@ -52,7 +52,6 @@ class Election:
     threshold: int
 
     def to_currency(self, amount: float) -> float:
-        """Convert a scaled amount back to the file's currency."""
         return amount // self.unit if amount % self.unit == 0 else amount / self.unit
 
 

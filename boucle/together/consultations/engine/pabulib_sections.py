@@ -97,7 +97,6 @@ def compute_unit(sections: dict[str, list[Row]]) -> int:
 
 
 def parse_int(cell: str, section: str, line: int) -> int:
-    """Accept 12 or 12.0."""
     parsed = parse_decimal(cell, section, line, minimum=None)
     if parsed != parsed.to_integral_value():
         raise errors.TranslatableError(INVALID_NUMBER, section=section, line=line, value=cell)
@@ -105,7 +104,6 @@ def parse_int(cell: str, section: str, line: int) -> int:
 
 
 def parse_decimal(cell: str, section: str, line: int, minimum: int | None = 0) -> Decimal:
-    """Reject non-finite amounts, absurd magnitudes and amounts below `minimum`."""
     try:
         parsed = Decimal(cell)
     except InvalidOperation:

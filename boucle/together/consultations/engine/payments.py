@@ -41,8 +41,6 @@ class Supporters:
 
 @dataclass
 class CountState:
-    """Voters' balances as projects are funded one by one."""
-
     left: Floats
     spent: int
     payments: list[Payment]
@@ -54,14 +52,11 @@ class CountState:
 
 @dataclass(frozen=True)
 class SharesProblem:
-    """An allocation problem with a satisfaction function."""
-
     asked: allocation.Problem
     satisfaction: str
 
     @cached_property
     def supporters(self) -> dict[int, Supporters]:
-        """Supporters of each eligible project, in tie-breaking order."""
         given, costs = self.asked.given, self.asked.costs
         found = {}
         for index in self.asked.order:

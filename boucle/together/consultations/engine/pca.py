@@ -89,7 +89,6 @@ def _compute_covariance(matrix: NDArray[np.int8], mean: NDArray[np.float64]) -> 
 
 
 def _compute_top_eigenpairs(cov: NDArray[np.float64]) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
-    """Return the two largest eigenvalues in decreasing order, and their eigenvectors as columns."""
     if len(cov) > MAX_DENSE_SIZE:
         # Use a random start: a vector of ones can be orthogonal to the solution when two camps have the same size.
         start = np.random.default_rng(0).standard_normal(len(cov))

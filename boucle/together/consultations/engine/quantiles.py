@@ -43,7 +43,6 @@ class Quartiles:
 
 
 def validate_method(method: Any) -> str:
-    """Return the method, or raise TranslatableError if it is unknown."""
     if not isinstance(method, str) or method not in METHODS:
         message = gettext_noop("“%(key)s”: no quantile method is called “%(method)s”. Known: %(known)s.")
         raise TranslatableError(message, key="quantile", method=method, known=", ".join(METHODS))

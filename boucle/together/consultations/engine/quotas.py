@@ -147,7 +147,6 @@ def compute_size_range(quotas: Sequence[Quota]) -> tuple[int, int]:
 
 
 def choose_size(quotas: Sequence[Quota], size: int | None, pool: int) -> int:
-    """Validate and return `size`; by default, the middle of the allowed range, rounded down."""
     low, high = compute_size_range(quotas)
     chosen = (low + high) // 2 if size is None else size
     if not low <= chosen <= high:
@@ -165,5 +164,4 @@ def list_violated_quotas(panel: Iterable[str], pool: Pool, quotas: Sequence[Quot
 
 
 def count_by_value(panel: Iterable[str], pool: Pool) -> Counter[tuple[str, str]]:
-    """Count a panel's members by (category, value)."""
     return Counter(pair for name in panel for pair in zip(pool.categories, pool.people[name], strict=True))

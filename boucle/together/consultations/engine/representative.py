@@ -62,7 +62,6 @@ def tally(matrix: NDArray[np.int8], labels: NDArray[np.int64], groups: int) -> C
 
 
 def compute_measures(counts: Counts, way: str = AGREE) -> Measures:
-    """Compare each group with all the others pooled."""
     agreeing, seen = (counts.agree if way == AGREE else counts.disagree), counts.seen
     others, others_seen = agreeing.sum(axis=0) - agreeing, seen.sum(axis=0) - seen
     p = smooth_share(agreeing, seen)

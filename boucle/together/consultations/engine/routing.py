@@ -51,5 +51,4 @@ def pick_next_statement(
 
 
 def _hash_to_fraction(text: str) -> float:
-    """Hash a text to a number in [0, 1)."""
     return int.from_bytes(hashlib.blake2b(text.encode(), digest_size=8).digest()[:6], "big") / 2**48

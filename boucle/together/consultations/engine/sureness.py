@@ -52,8 +52,6 @@ class BootstrapResult:
 
 @dataclass
 class Accumulator:
-    """Running totals over resamples for the map's groups."""
-
     drawn: NDArray[np.float64]
     members: NDArray[np.float64]
     sizes: list[NDArray[np.int64]]

@@ -45,8 +45,6 @@ class Verdict:
 
 @dataclass(frozen=True)
 class Comparison:
-    """Verdicts on the same votes by consent, consensus and majority."""
-
     consent: Verdict
     consensus: Verdict
     majority: Verdict

@@ -77,7 +77,6 @@ def collect(participants: Ids, statements: Ids, values: Numbers, order: Numbers,
 
 
 def count_latest(matrix: NDArray[np.int8]) -> Counts:
-    """Count these rows' latest votes per statement."""
     agree, disagree, passed = (np.count_nonzero(matrix == value, axis=0) for value in (AGREE, DISAGREE, PASS))
     return Counts(agree, disagree, passed)
 

@@ -13,8 +13,6 @@ LINE_BREAK = "\n"
 
 @dataclass(frozen=True)
 class Segment:
-    """A run of unchanged, added or removed words."""
-
     kind: str  # same, added or removed
     text: str
 
@@ -52,7 +50,6 @@ Opcode = tuple[str, int, int, int, int]
 
 
 def _merge_adjacent_changes(before: list[str], changes: Sequence[Opcode]) -> list[Opcode]:
-    """Merge changes separated only by spaces."""
     result: list[Opcode] = []
     for index, (tag, start, end, begin, stop) in enumerate(changes):
         is_gap = tag == "equal" and 0 < index < len(changes) - 1 and not "".join(before[start:end]).strip(" ")

@@ -10,8 +10,6 @@ from boucle.together.consultations.models.rounds import Item
 
 
 class Code(models.Model):
-    """A codebook entry."""
-
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="codes")
     label = models.CharField(max_length=120)
     definition = models.TextField(max_length=1000, blank=True)

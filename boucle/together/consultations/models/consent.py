@@ -40,8 +40,6 @@ class Remark(models.Model):
 
 
 class Objection(models.Model):
-    """An objection to a version: its reason, author, proposed amendment and resolution."""
-
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="objections")
     version = models.ForeignKey(Version, models.PROTECT, related_name="objections")
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="objections")  # author

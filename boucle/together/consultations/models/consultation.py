@@ -95,8 +95,6 @@ class Coder(models.Model):
 
 
 class Group(models.Model):
-    """A stakeholder group, such as carers, rescue services or residents."""
-
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="groups")
     name = models.CharField(max_length=80)
     position = models.PositiveSmallIntegerField(default=0)

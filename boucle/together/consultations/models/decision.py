@@ -23,8 +23,6 @@ class Decision(models.Model):
 
 
 class Outcome(models.Model):
-    """Whether an item is adopted; a reason is required either way."""
-
     decision = models.ForeignKey(Decision, models.CASCADE, related_name="outcomes")
     item = models.OneToOneField(Item, models.CASCADE, related_name="outcome")
     is_kept = models.BooleanField()

@@ -85,8 +85,6 @@ class Item(models.Model):
 
 
 class RoundItem(models.Model):
-    """An item's fixed position in a round."""
-
     round = models.ForeignKey(Round, models.CASCADE, related_name="asked")
     item = models.ForeignKey(Item, models.CASCADE, related_name="asked")
     position = models.PositiveIntegerField()

@@ -142,7 +142,6 @@ def _check_group_name(name: str, sentence: str) -> None:
 
 @transaction.atomic
 def delete_group_name(*, consultation: Consultation, user: User, number: int) -> None:
-    """Delete a group's name. Idempotent."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_can_name_groups(locked)

@@ -28,8 +28,6 @@ MAX_SHARED_STATEMENTS = 6
 
 @dataclass(frozen=True)
 class StatementChart:
-    """A statement with its stacked bars and a note."""
-
     key: str
     text: str
     picture: StackedBarChart
@@ -39,8 +37,6 @@ class StatementChart:
 
 @dataclass(frozen=True)
 class GroupProfile:
-    """A group and its distinguishing statements; `name` includes its letter."""
-
     letter: str
     name: str
     sentence: str
@@ -49,7 +45,6 @@ class GroupProfile:
 
 
 def get_group_label(opinion_map: OpinionMap, group: int) -> str:
-    """Return `Group A`, or `Group A: those who want shelters first` if it has a name."""
     name = opinion_map.names.get(group)
     if name is None:
         return _("Group %(letter)s") % {"letter": GROUP_LETTERS[group]}
@@ -194,7 +189,6 @@ def _build_group_row(opinion_map: OpinionMap, group: int) -> tuple[str, ...]:
 
 
 def draw_bridging_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
-    """Chart the statements on which all groups vote alike, by decreasing consensus."""
     return [
         _draw_bridging_statement(opinion_map, items[opinion_map.statements[bridge.statement]], bridge, interval)
         for bridge, interval in zip(opinion_map.ties, opinion_map.intervals, strict=True)
@@ -249,7 +243,6 @@ def _format_agreeing_share(opinion_map: OpinionMap, group: int, column: int) -> 
 
 
 def build_statements_table(opinion_map: OpinionMap, items: dict[int, Item]) -> Table:
-    """Tabulate the latest votes on every statement, in item order."""
     rows = []
     for column, number in enumerate(opinion_map.statements):
         item = items[number]
@@ -264,7 +257,6 @@ def build_statements_table(opinion_map: OpinionMap, items: dict[int, Item]) -> T
 
 
 def draw_group_profiles(opinion_map: OpinionMap, items: dict[int, Item]) -> list[GroupProfile]:
-    """Chart up to two distinguishing statements per group."""
     profiles = []
     for group, chosen in enumerate(opinion_map.chosen):
         columns = [
@@ -295,7 +287,6 @@ def _draw_representative_statement(
 
 
 def draw_shared_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
-    """Chart the majority statements of a map without groups."""
     columns = [
         shared_statement.statement
         for shared_statement in opinion_map.shared
@@ -322,7 +313,6 @@ def _draw_statement(key: str, item: Item, lines: Iterable[tuple[str, Sequence[in
 
 
 def _build_stack(name: str, counts: Sequence[int]) -> Stack:
-    """`counts` is (agree, pass, disagree)."""
     total = sum(counts)
     shares = [count / total if total else 0.0 for count in counts]
     label = _("%(agree)s agree · %(disagree)s disagree")
@@ -338,7 +328,6 @@ def _get_counts(counts: Counts, group: int, column: int) -> tuple[int, int, int]
 
 
 def draw_stability(opinion_map: OpinionMap) -> Figure | None:
-    """Chart the share of resamples in which each number of groups holds; None without resamples."""
     if not opinion_map.sureness.trials:
         return None
     chosen_count = opinion_map.found.count

@@ -10,8 +10,6 @@ from boucle.together.consultations.opinions.maps import OpinionMap
 
 @dataclass(frozen=True)
 class GroupNames:
-    """Names by group, and the orphaned ones that no longer match any group."""
-
     by_group: dict[int, GroupName]
     orphaned: list[GroupName]
 

@@ -58,7 +58,6 @@ def explain_no_groups(opinion_map: OpinionMap) -> str:
 
 
 def format_map_counts(consultation: Consultation, opinion_map: OpinionMap) -> str:
-    """For example "412 people, 58 statements, 14,930 votes"."""
     message = ngettext("%(count)s statement", "%(count)s statements", len(opinion_map.statements))
     cast = ngettext("%(count)s vote", "%(count)s votes", opinion_map.cast)
     people = ngettext("%(count)s person", "%(count)s people", opinion_map.people)
@@ -67,7 +66,6 @@ def format_map_counts(consultation: Consultation, opinion_map: OpinionMap) -> st
 
 
 def list_caveats(opinion_map: OpinionMap) -> list[str]:
-    """Return warnings about unstable groups and unplaced participants."""
     caveats = [
         message for group in range(opinion_map.found.count) if (message := _describe_unstable_group(opinion_map, group))
     ]
@@ -121,7 +119,6 @@ def describe_sample(consultation: Consultation, turnout: public.PublicTurnout) -
 
 
 def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
-    """Describe the two stakeholder groups furthest from their population share, if all shares are known."""
     groups = [entry for entry in turnout.families if entry.group.population and entry.answered is not None]
     everybody = sum(entry.group.population or 0 for entry in turnout.families)
     if not everybody or any(not entry.group.population for entry in turnout.families):
@@ -156,7 +153,6 @@ def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
 
 
 def describe_own_position(opinion_map: OpinionMap, position: OwnPosition | None) -> str:
-    """Describe the participant's group and how certain it is."""
     if position is None:
         return _("You have not voted yet, or your votes are not in this map yet: it is made again every few seconds.")
     votes = ngettext("You voted on %(count)s statement", "You voted on %(count)s statements", position.seen)

@@ -75,7 +75,6 @@ class OpinionMap:
 
     @property
     def unplaced_count(self) -> int:
-        """Participants with too few votes to be on the map."""
         return self.people - len(self.found.people)
 
 
@@ -124,7 +123,6 @@ def compute_map(consultation: Consultation) -> OpinionMap:
 
 
 def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.MajorityStatement]:
-    """Return the majority statements, shown when the map has no groups."""
     if not votes.participants:
         return []
     statements = [*bridges.shared(totals), *bridges.shared(totals, representative.DISAGREE)]
@@ -154,7 +152,6 @@ def _is_map_cached(consultation_id: int) -> bool:
 
 
 def _is_map_stale(consultation: Consultation, cached: OpinionMap) -> bool:
-    """Return whether the limits changed, or there are new votes and the cooldown or the consultation has ended."""
     if cached.limits != _get_limits(consultation):
         return True
     if consultation.closed_at is not None:
@@ -197,7 +194,6 @@ class OwnPosition:
 
 
 def find_own_position(opinion_map: OpinionMap, participant: Participant) -> OwnPosition | None:
-    """Return None if the participant had not voted when the map was computed."""
     index = int(np.searchsorted(opinion_map.participants, queries.get_pseudonym(participant)))
     if index == opinion_map.people or opinion_map.participants[index] != queries.get_pseudonym(participant):
         return None
@@ -230,7 +226,6 @@ THREAD_NAME = "opinion-maps"
 
 
 def start_map_refresh() -> int:
-    """Start a thread to refresh outdated maps unless one is running; return how many it will handle."""
     if background.is_running(THREAD_NAME) or not (consultations := list_outdated_maps()):
         return 0
     background.start(THREAD_NAME, lambda: refresh_maps(consultations))

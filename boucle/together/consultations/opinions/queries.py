@@ -66,7 +66,6 @@ def count_votes(consultation_id: int) -> int:
 
 
 def compute_pseudonym(consultation_id: int, participant: str) -> int:
-    """Compute the pseudonym from a participant's id in hex."""
     message = f"{consultation_id}:{participant}".encode()
     digest = hmac.digest(settings.SECRET_KEY.encode(), b"participant:" + message, hashlib.sha256)
     return MIN_PSEUDONYM + int.from_bytes(digest[:8], "big") % PSEUDONYM_RANGE
@@ -77,7 +76,6 @@ def get_pseudonym(participant: Participant) -> int:
 
 
 def load_votes(consultation_id: int, last_id: int = MAX_VOTE_ID) -> VoteLog:
-    """Load the votes up to `last_id` in one query, and the statement numbers in another."""
     pseudonyms: dict[Any, int] = {}
     columns: list[Columns] = []
     last = 0
@@ -185,19 +183,16 @@ def get_next_statements(participant: Participant) -> VotingQueue:
 
 
 def _list_asked_statements(consultation: Consultation) -> list[Item]:
-    """Return the asked, non-withdrawn statements in order."""
     items = Item.objects.filter(consultation=consultation, type=ItemType.STATEMENT, is_withdrawn=False)
     opened = items.filter(asked__round__opened_at__isnull=False).distinct()
     return list(opened.only("number", "text", "consultation_id").order_by("number"))
 
 
 def get_latest_votes(participant: Participant) -> dict[int, int]:
-    """Return the participant's latest vote by item id."""
     return dict(Vote.objects.filter(voice=participant).order_by("id").values_list("item_id", "value"))
 
 
 def list_own_votes(participant: Participant) -> list[OwnVote]:
-    """Return the participant's votes in statement order, without withdrawn statements."""
     last_votes = get_latest_votes(participant)
     return [
         OwnVote(item, last_votes[item.pk])

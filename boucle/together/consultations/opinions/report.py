@@ -18,8 +18,6 @@ from boucle.together.consultations.results.report import Checklist, Line, Report
 
 @dataclass(frozen=True)
 class MapData:
-    """A consultation's map and its items by number."""
-
     consultation: Consultation
     opinion_map: maps.OpinionMap
     items: dict[int, Item]
@@ -81,7 +79,6 @@ def _build_outcome_section(data: MapData) -> Section:
 
 
 def _build_group_sections(data: MapData) -> Iterator[Section]:
-    """Yield the bridging statements, then each group's distinguishing ones."""
     bridging_table = charts.build_bridging_table(data.opinion_map, data.items)
     none = _("No statement has most of every group on the same side. Whoever knows one may bring it.")
     yield Section(
@@ -103,7 +100,6 @@ def _build_group_sections(data: MapData) -> Iterator[Section]:
 
 
 def _build_majority_sections(data: MapData) -> Iterator[Section]:
-    """Yield the majority statements of a map without groups."""
     rows = tuple(
         (_quote_statement(statement), *_list_labels(statement))
         for statement in charts.draw_shared_statements(data.opinion_map, data.items)
@@ -151,7 +147,6 @@ def _build_recompute_section(data: MapData) -> Section:
 def _build_checklist(
     consultation: Consultation, turnout: public.PublicTurnout, opinion_map: OpinionMap | None
 ) -> Checklist:
-    """`opinion_map` is None if too few people voted."""
     return Checklist(_get_checklist_source(), tuple(_list_checklist_lines(consultation, turnout, opinion_map)))
 
 
@@ -183,7 +178,6 @@ def _list_checklist_lines(
 
 
 def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
-    """Yield the lines on the origin and moderation of statements."""
     yield Line(_("Who wrote the first statements, and what they left out"), "")
     submitted = consultation.statements.count()
     asked = consultation.items.filter(source__isnull=False).count()

@@ -22,7 +22,6 @@ RESEND_INTERVAL_MINUTES = 10
 
 
 def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
-    """Return the panellists who have an email address and have not left."""
     staying = consultation.panel.filter(left_on=None, contact__isnull=False).exclude(contact__email="")
     return staying.select_related("contact", "consultation__contribution__territory").order_by("id")
 

@@ -34,8 +34,6 @@ class InvalidListError(Exception):
 
 @dataclass(frozen=True)
 class ListedPerson:
-    """A parsed row; `problem` is why it is skipped."""
-
     line: int
     name: str = ""
     email: str = ""
@@ -73,7 +71,6 @@ def _find_person_columns(columns: list[str]) -> dict[str, str]:
 
 
 def match_columns(columns: list[str]) -> dict[str, str]:
-    """Map our column names to those in the file, in French or English."""
     matches = {}
     for name, aliases in COLUMN_ALIASES.items():
         matching = [column for column in columns if " ".join(core_text.tokenize(column)) in aliases]
@@ -113,8 +110,6 @@ def _is_valid_email(value: str) -> bool:
 
 @dataclass(frozen=True)
 class InvitedRow:
-    """Result of importing a row: invited, already on the panel, or skipped for `person.problem`."""
-
     person: ListedPerson
     panellist: Panellist | None = None
     is_new: bool = False
@@ -122,7 +117,6 @@ class InvitedRow:
 
 @transaction.atomic
 def invite_many(*, consultation: Consultation, user: User, people: Sequence[ListedPerson]) -> list[InvitedRow]:
-    """Invite every valid row, creating missing groups."""
     rules.check_facilitate(consultation, user)
     rules.check_running(consultation)
     groups = {group.name.lower(): group for group in consultation.groups.all()}

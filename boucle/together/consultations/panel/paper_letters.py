@@ -73,7 +73,6 @@ def print_blank_ballot(request: HttpRequest, reference: str) -> HttpResponseBase
 
 
 def _list_printed_items(round_: Round | None) -> list[tuple[Item, range]]:
-    """Return the round's items, each with its scale points."""
     items = lookups.list_round_items(round_) if round_ is not None else []
     return [(item, _list_scale_points(item)) for item in items]
 

@@ -37,7 +37,6 @@ class TurnoutCounts:
 
 
 def count_turnout(consultation: Consultation, round_: Round | None) -> TurnoutCounts:
-    """Count turnout in a constant number of queries."""
     counts: dict[int | None, Counts] = {row["group"]: row for row in _count_by_group(consultation, round_)}
     groups: list[Group | None] = list(consultation.groups.all())
     if None in counts and groups:
@@ -134,8 +133,6 @@ REMAINDER_KEY = -1
 
 @dataclass(frozen=True)
 class DisplayTurnoutLine:
-    """A TurnoutLine whose counts may be replaced by text."""
-
     group: Group | None
     population: int | None
     invited: int

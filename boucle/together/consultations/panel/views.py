@@ -32,8 +32,6 @@ MAX_SEED = 2**31 - 1  # limit of the database column
 
 
 class GroupField(forms.ModelChoiceField):  # type: ignore[type-arg]  # no type argument at run time
-    """Optional choice of one of a consultation's stakeholder groups."""
-
     def __init__(self, **options: Any) -> None:
         none = pgettext_lazy("group", "none")
         super().__init__(Group.objects.none(), required=False, empty_label=none, label=gettext_lazy("Group"), **options)
@@ -65,8 +63,6 @@ class InviteForm(forms.Form):
 
 
 class ImportPeopleForm(forms.Form):
-    """A list of people, pasted or uploaded."""
-
     text = forms.CharField(
         label=gettext_lazy("Paste the list"),
         help_text=gettext_lazy("The first line names the columns: name, email, group. One person per line."),
@@ -160,7 +156,6 @@ def _invite_from_form(consultation: Consultation, user: Any, form: InviteForm) -
 def _redirect_after_invite(
     request: HttpRequest, consultation: Consultation, invitation: actions.Invitation
 ) -> HttpResponse:
-    """Report the result; for someone without an email, redirect to their letter."""
     name = (
         str(invitation.panellist.contact.name or invitation.panellist.contact.email)
         if invitation.panellist.contact
@@ -211,7 +206,6 @@ def _render_panel(request: HttpRequest, consultation: Consultation, user: User, 
 
 
 def _can_remind(consultation: Consultation) -> bool:
-    """Return whether someone with an email has not answered the open round; if anonymous, whether a round is open."""
     round_ = lookups.find_open_round(consultation) if consent_rules.expects_responses(consultation) else None
     if round_ is None or consultation.is_anonymous:
         return round_ is not None and consultation.panel.exists()

@@ -16,19 +16,16 @@ def format_decimal(number: float, places: int = 2) -> str:
 
 
 def format_percentage(share: float) -> str:
-    """Format a share from 0 to 1 as `41%`."""
     return _("%(number)s%%") % {"number": format_integer(100 * share)}
 
 
 def format_small_percentage(share: float) -> str:
-    """Format a small share as `0.2%`, or `less than 0.1%`."""
     if share < MIN_SHOWN_SHARE:
         return _("less than %(number)s%%") % {"number": format_decimal(100 * MIN_SHOWN_SHARE, 1)}
     return _("%(number)s%%") % {"number": format_decimal(100 * share, 1)}
 
 
 def spell_out(number: int) -> str:
-    """Spell out 2 to 5; format other numbers as digits."""
     names = {
         2: pgettext("number", "two"),
         3: pgettext("number", "three"),
@@ -39,7 +36,6 @@ def spell_out(number: int) -> str:
 
 
 def join_names(names: list[str]) -> str:
-    """Join as `A, B and C`."""
     if len(names) < 2:
         return "".join(names)
     return _("%(first)s and %(last)s") % {"first": ", ".join(names[:-1]), "last": names[-1]}

@@ -32,8 +32,6 @@ def find_consultation(reference: str) -> Consultation | None:
 
 
 def list_public(territory: Territory) -> QuerySet[Consultation]:
-    """Return the public consultations of a territory and those within it, ordered by closing date, then newest
-    first."""
     return (
         select_consultations()
         .filter(contribution__state=State.PUBLISHED, contribution__territory__outward__outside=territory)
@@ -51,7 +49,6 @@ def find_open_round(consultation: Consultation) -> Round | None:
 
 
 def find_last_round(consultation: Consultation) -> Round | None:
-    """Return the last opened round."""
     return consultation.rounds.filter(opened_at__isnull=False).order_by("-number").first()
 
 
@@ -62,7 +59,6 @@ def find_counted_round(consultation: Consultation) -> Round | None:
 
 
 def list_round_items(round_: Round) -> list[Item]:
-    """Return a round's items in order, without withdrawn ones."""
     asked_items = RoundItem.objects.filter(round=round_, item__is_withdrawn=False).select_related("item")
     return [asked_item.item for asked_item in asked_items.order_by("position", "id")]
 
@@ -106,7 +102,6 @@ def has_answered(panellist: Panellist) -> bool:
 
 
 def select_nonrespondents(round_: Round) -> QuerySet[Panellist]:
-    """Return the active, invited panellists who have not submitted this round."""
     panel = Panellist.objects.filter(consultation=round_.consultation_id, invited_on__isnull=False, left_on=None)
     panellists = panel.exclude(attendances__round=round_).order_by("id")
     return panellists.select_related("contact", "consultation__contribution__territory")

@@ -23,8 +23,6 @@ class PublicGroup:
 
 @dataclass(frozen=True)
 class PublicRound:
-    """A round and its number of submitted ballots."""
-
     round: Round
     sent: int
 
@@ -42,7 +40,6 @@ class PublicTurnout:
 
     @property
     def share(self) -> float | None:
-        """Response rate, from 0 to 1."""
         return self.taking / self.invited if self.invited else None
 
     @property
@@ -51,7 +48,6 @@ class PublicTurnout:
 
 
 def count_respondents(consultation: Consultation) -> int:
-    """Count the people who gave a countable answer."""
     return _select_respondents(consultation).count()
 
 
@@ -78,7 +74,6 @@ def _select_active_participants(consultation: Consultation) -> QuerySet[Particip
 
 
 def get_public_turnout(consultation: Consultation) -> PublicTurnout:
-    """Compute the turnout in a constant number of queries."""
     panel = consultation.panel.aggregate(invited=Count("pk"), stopped=Count("pk", filter=Q(left_on__isnull=False)))
     return PublicTurnout(
         taking=count_respondents(consultation),
@@ -96,7 +91,6 @@ def can_show_count(consultation: Consultation, count: int) -> bool:
 
 
 def _list_opened_rounds(consultation: Consultation) -> list[PublicRound]:
-    """Return the opened rounds with their ballot counts; an opinion map has one round and no ballots."""
     rounds = consultation.rounds.filter(opened_at__isnull=False).annotate(
         sent=Count("sheets", filter=Q(sheets__is_sent=True))
     )
@@ -104,7 +98,6 @@ def _list_opened_rounds(consultation: Consultation) -> list[PublicRound]:
 
 
 def _list_public_groups(consultation: Consultation) -> list[PublicGroup]:
-    """Return the groups in the facilitator's order, with small cells suppressed."""
     invited = dict(consultation.panel.values_list("group").annotate(Count("pk")))
     groups = list(consultation.groups.all())
     answered = dict.fromkeys([group.pk for group in groups], 0)
@@ -118,14 +111,11 @@ def _list_public_groups(consultation: Consultation) -> list[PublicGroup]:
 
 @dataclass(frozen=True)
 class ItemLineage:
-    """An item and its earlier wordings, oldest generation first."""
-
     tip: Item
     generations: list[list[Item]]
 
 
 def list_lineages(consultation: Consultation) -> list[ItemLineage]:
-    """Return the lineage of each reworded item that has no later version, in three queries."""
     tips = consultation.items.filter(parents__isnull=False, children__isnull=True).distinct().order_by("number")
     return [ItemLineage(tip, _list_generations(tip)) for tip in tips.prefetch_related("parents__parents")]
 
@@ -137,7 +127,6 @@ def _list_generations(tip: Item) -> list[list[Item]]:
 
 
 def list_with_open_rounds(consultations: QuerySet[Consultation], limit: int) -> list[Consultation]:
-    """Return the consultations with `open_round` set, in two queries."""
     rows = list(consultations[:limit])
     opened = Round.objects.filter(
         consultation__in=[consultation.pk for consultation in rows], opened_at__isnull=False, closed_at=None
@@ -149,11 +138,9 @@ def list_with_open_rounds(consultations: QuerySet[Consultation], limit: int) -> 
 
 
 def get_deadline(consultation: Consultation, round_: Round | None) -> object:
-    """Return the round's deadline, else the consultation's."""
     return (round_.closes_at if round_ else None) or consultation.closes_at
 
 
 def count_current_items(consultation: Consultation) -> int:
-    """Count the items of the open round, or of the last one."""
     last = lookups.find_open_round(consultation) or lookups.find_last_round(consultation)
     return last.asked.filter(item__is_withdrawn=False).count() if last else 0

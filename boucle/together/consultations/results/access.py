@@ -20,7 +20,6 @@ CSV_CONTENT_TYPE, PABULIB_CONTENT_TYPE = csv_writer.CONTENT_TYPE, "text/plain; c
 
 
 def are_results_public(consultation: Consultation) -> bool:
-    """Return whether the consultation is closed or does not hide its results."""
     return consultation.is_over or not consultation.is_hidden
 
 
@@ -40,7 +39,6 @@ def has_closed_round(consultation: Consultation) -> bool:
 
 
 def set_cache_control(consultation: Consultation, response: HttpResponse) -> HttpResponse:
-    """Mark a results page public if its results are, else private."""
     return (
         page_cache.mark_public(response, consultation.contribution.territory)
         if are_results_public(consultation)
@@ -93,7 +91,6 @@ def allow_cors(response: HttpResponseBase) -> HttpResponseBase:
 
 
 def retry_later_response() -> HttpResponseBase:
-    """Return a 503 while the map is being computed."""
     message = _("The map is being computed: come back in a minute.")
     response = HttpResponse(message, content_type="text/plain; charset=utf-8", status=503)
     response["Retry-After"] = "60"

@@ -24,7 +24,6 @@ def list_first_lines(consultation: Consultation) -> Iterator[Line]:
 
 
 def list_people_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
-    """Yield the lines on eligibility, recruitment, population and anonymity."""
     yield build_access_line(consultation, turnout.invited, len(turnout.families))
     yield Line(_("How people heard of it, and who was looked for"), "")
     yield build_population_line(turnout.population)

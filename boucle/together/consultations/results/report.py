@@ -28,22 +28,17 @@ class NotReadyError(Exception):
 
 @dataclass(frozen=True)
 class Table:
-    """A table whose first column holds the row headers."""
-
     caption: str
     head: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
 
     @property
     def labelled(self) -> list[list[tuple[str, str]]]:
-        """Rows of (column name, cell) pairs, for narrow screens."""
         return [list(zip(self.head, row, strict=True)) for row in self.rows]
 
 
 @dataclass(frozen=True)
 class File:
-    """A downloadable data file; `path` is its URL on this site."""
-
     name: str
     path: str
 
@@ -67,8 +62,6 @@ class Line:
 
 @dataclass(frozen=True)
 class Checklist:
-    """A method checklist; `source` names the standard that it follows."""
-
     source: str
     lines: tuple[Line, ...]
 
@@ -126,7 +119,6 @@ def render_pdf(report: Report) -> bytes:
 
 
 def format_date(timestamp: Any) -> str:
-    """Format a datetime's local date; a dash for None."""
     return date_format(localtime(timestamp), "j F Y") if timestamp else "–"
 
 
@@ -139,5 +131,4 @@ def strip_markdown(text: str) -> str:
 
 
 def split_paragraphs(text: str) -> tuple[str, ...]:
-    """Split Markdown into plain-text paragraphs."""
     return tuple(paragraph for part in text.split("\n\n") if (paragraph := strip_markdown(part)))

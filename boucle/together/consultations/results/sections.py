@@ -17,7 +17,6 @@ from boucle.together.consultations.setup import rule_text
 
 
 def build_intro_sections(consultation: Consultation) -> Iterator[Section]:
-    """Yield the question and the rule."""
     yield Section(_("What was asked"), report.split_paragraphs(consultation.contribution.text))
     yield Section(_("The rule"), (*rule_text.describe_rule(consultation), _describe_rule_lock(consultation)))
 
@@ -28,7 +27,6 @@ def _describe_rule_lock(consultation: Consultation) -> str:
 
 
 def build_turnout_section(consultation: Consultation, turnout: public.PublicTurnout, *sentences: str) -> Section:
-    """Tabulate turnout by group; `sentences`, if given, replace the default summary."""
     head = (_("Family"), _("Population"), pgettext("column", "Invited"), _("Have answered"))
     rows = [_build_group_row(group, turnout.invited > 0) for group in turnout.families]
     rows.append(
@@ -70,7 +68,6 @@ def _build_groups_caption(consultation: Consultation, turnout: public.PublicTurn
 
 
 def describe_turnout(turnout: public.PublicTurnout) -> str:
-    """Compare the number of respondents with those invited, or with the population."""
     people = ngettext("%(count)s person took part", "%(count)s people took part", turnout.taking)
     values = {"people": people % {"count": formatting.format_integer(turnout.taking)}}
     if turnout.share is not None:
@@ -108,7 +105,6 @@ def get_too_few_note() -> tuple[str, ...]:
 
 
 def to_report_table(table: figure.Table) -> Table:
-    """Convert a chart's table."""
     rows = tuple(tuple(str(cell) for cell in line) for line in table.rows)
     return Table(table.caption, tuple(str(cell) for cell in table.head), rows)
 

@@ -30,8 +30,6 @@ class FacilitatorStep:
 
 @dataclass(frozen=True)
 class SetupCheck:
-    """A line of the setup checklist."""
-
     label: str
     is_done: bool
     route: str
@@ -124,7 +122,6 @@ def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> Fa
 
 
 def _needs_coding(consultation: Consultation, rounds: Sequence[Round]) -> bool:
-    """Return whether the next round has nothing to ask until the last round's open answers are coded."""
     last = max(
         (consultation_round for consultation_round in rounds if consultation_round.closed_at),
         key=lambda consultation_round: consultation_round.number,
@@ -136,7 +133,6 @@ def _needs_coding(consultation: Consultation, rounds: Sequence[Round]) -> bool:
 
 
 def list_setup_checks(consultation: Consultation, rounds: Sequence[Round]) -> list[SetupCheck]:
-    """Return what is needed before the first round; a consent process has its own page for items and rounds."""
     checks: list[SetupCheck] = []
     if consultation.method != Method.CONSENT:
         count = consultation.items.count()
@@ -153,7 +149,6 @@ def list_setup_checks(consultation: Consultation, rounds: Sequence[Round]) -> li
 
 
 def list_default_items(consultation: Consultation, rounds: Sequence[Round]) -> list[Any]:
-    """Return the next round's default items, without settled items or open questions already asked."""
     items = consultation.items.filter(is_withdrawn=False)
     if any(consultation_round.opened_at for consultation_round in rounds):
         items = items.filter(verdict="", settled_in=None).exclude(

@@ -27,8 +27,6 @@ from boucle.together.consultations.views.facilitate import layout
 
 
 class LocalDateTimeField(forms.DateTimeField):
-    """Optional `datetime-local` input, in the platform's time zone."""
-
     def __init__(self, **options: Any) -> None:
         widget = forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
         super().__init__(required=False, widget=widget, **options)
@@ -125,7 +123,6 @@ def _build_round_form(
 
 
 def _get_default_deadline(consultation: Consultation) -> Any:
-    """Return 18:00 in two weeks, or the next day in crisis mode."""
     end = timezone.localtime(clock.now() + (FAST_DURATION if consultation.is_fast else DEFAULT_DURATION))
     return end.replace(hour=18, minute=0, second=0, microsecond=0)
 

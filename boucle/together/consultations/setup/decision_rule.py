@@ -29,7 +29,6 @@ DEFAULT_RULES: dict[Method, dict[str, Any]] = {
 
 
 def validate_rule(method: Method, rule: Any) -> dict[str, Any]:
-    """Return the rule, or raise NotAllowedError naming the problem."""
     if not isinstance(rule, dict):
         raise NotAllowedError(_("The rule is a list of names and values."))
     VALIDATORS[method](rule)

@@ -14,7 +14,6 @@ Rule = Mapping[str, Any]
 
 
 def describe_rule(consultation: Consultation) -> list[str]:
-    """Return sentences that describe the consultation's current rule."""
     sentences = list(DESCRIBE_BY_METHOD[Method(consultation.method)](consultation.rule))
     if consultation.quorum:
         sentences.append(
@@ -29,7 +28,6 @@ def _count_params(count: float) -> dict[str, str]:
 
 
 def _format_number(number: float) -> str:
-    """Format in the current locale."""
     decimals = 0 if number == int(number) else len(f"{number:g}".partition(".")[2])
     return number_format(number, decimals, use_l10n=True, force_grouping=True)
 

@@ -13,7 +13,6 @@ EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 
 
 def set_page_context(request: HttpRequest, consultation: Consultation) -> Consultation:
-    """Set the layout's territory and, for an exercise or test, its ribbon and watermark. Return the consultation."""
     contribution = consultation.contribution
     layout.set_nearest_page_context(request, contribution.territory)
     if contribution.nature in EXERCISE_NATURES and contribution.situation is not None:

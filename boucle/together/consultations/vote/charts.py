@@ -15,8 +15,6 @@ from boucle.together.consultations.vote.results import ChoiceResult, ProposalRes
 
 @dataclass(frozen=True)
 class RuleVerdict:
-    """The verdict that one rule gives on the votes, with its explanation."""
-
     name: str
     passes: bool
     why: str

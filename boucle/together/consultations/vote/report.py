@@ -50,7 +50,6 @@ def _build_sections(
 
 
 def _build_question_sections(consultation: Consultation, summary: VoteSummary) -> Iterator[Section]:
-    """Yield a question's verdict, its comparison under other rules, and its counts by group."""
     sentences = (
         *report.split_paragraphs(summary.detail),
         *sections.get_provisional_note(consultation),

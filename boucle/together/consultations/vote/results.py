@@ -20,8 +20,6 @@ MAJORITY_SHARES = {"absolute": Fraction(1, 2), "two-thirds": Fraction(2, 3)}
 
 @dataclass(frozen=True)
 class CastVote:
-    """A submitted ballot, with its answers by item number."""
-
     is_paper: bool
     group_id: int | None
     answers: dict[int, Any]
@@ -29,8 +27,6 @@ class CastVote:
 
 @dataclass(frozen=True)
 class ProposalResult:
-    """Result of a yes/no proposal: the rule's verdict, and those of consent, consensus and simple majority."""
-
     item: Item
     poll: tally.Poll
     quorum: tally.Quorum
@@ -56,7 +52,6 @@ class ChoiceResult:
 
 
 def list_cast_votes(consultation: Consultation) -> list[CastVote]:
-    """Return the ballots of the last answered round, sorted by content."""
     round_ = lookups.find_counted_round(consultation)
     if round_ is None:
         return []
@@ -73,7 +68,6 @@ def list_cast_votes(consultation: Consultation) -> list[CastVote]:
 
 
 def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[ProposalResult | ChoiceResult]:
-    """Return the results in question order, ignoring open questions."""
     round_ = lookups.find_counted_round(consultation)
     if round_ is None:
         return []

@@ -45,8 +45,6 @@ def _build_description_field(label: Any, hint: Any) -> LineField:
 
 
 class ProfileForm(PlaceForm):
-    """An actor's public fields, without the consent boxes."""
-
     who = forms.ChoiceField(
         label=gettext_lazy("You present"),
         choices=[(ORGANISATION, gettext_lazy("an organisation, a team, a group")), (PERSON, gettext_lazy("yourself"))],
@@ -116,7 +114,6 @@ class ProfileForm(PlaceForm):
             self.add_error(name, _("A person is shown by their commune only. Empty this, or present an organisation."))
 
     def content(self) -> dict[str, Any]:
-        """Return the public content as JSON values, for the lifecycle actions."""
         form_data = self.cleaned_data
         return {
             **{name: form_data[name] for name in PLAIN_FIELDS},
@@ -131,7 +128,6 @@ class ProfileForm(PlaceForm):
 
 
 def _get_theme_names(branches: Iterable[situations_queries.Branch]) -> dict[str, str]:
-    """Return the names of all themes in these branches, by slug."""
     names: dict[str, str] = {}
     for branch in branches:
         names |= {branch.theme.slug: branch.theme.name, **_get_theme_names(branch.children)}
@@ -139,7 +135,6 @@ def _get_theme_names(branches: Iterable[situations_queries.Branch]) -> dict[str,
 
 
 def build_initial(content: dict[str, Any], territory: Territory) -> dict[str, Any]:
-    """Convert stored content to initial form data."""
     point = f"{content['lat']}, {content['lon']}" if content.get("lat") is not None else ""
     return {
         **{name: value for name, value in content.items() if name not in {"lat", "lon", "theme", "is_person"}},
@@ -150,8 +145,6 @@ def build_initial(content: dict[str, Any], territory: Territory) -> dict[str, An
 
 
 class ActorForm(ProfileForm):
-    """An actor's public fields and consents."""
-
     agrees = forms.BooleanField(
         label=gettext_lazy(
             "I agree that what I write here is shown in the directory. I can take it back at any time, and everything"
@@ -164,7 +157,6 @@ class ActorForm(ProfileForm):
     )
 
     def check_person(self, form_data: dict[str, Any]) -> None:
-        """Also require a person's consent."""
         super().check_person(form_data)
         if not form_data.get("agrees"):
             self.add_error("agrees", _("A person is shown only if they agree: tick this box."))

@@ -40,8 +40,6 @@ class TieRequestForm(GuardedForm):
 
 
 class PrivateLinkForm(forms.Form):
-    """A pasted private link, or just its secret."""
-
     link = LineField(
         label=gettext_lazy("Your private link"),
         help_text=gettext_lazy("It was shown when you presented yourself, and sent to your email."),

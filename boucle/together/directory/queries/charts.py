@@ -17,7 +17,6 @@ MAX_DRAWN_ACTORS = 40  # the table lists them all
 
 
 def build_ties_figure(territory: Territory) -> Figure | None:
-    """Return None if there are no ties."""
     ties = actors_ties.list_territory_ties(territory)
     return _draw_ties(territory, ties) if ties else None
 
@@ -39,7 +38,6 @@ def _draw_ties(territory: Territory, ties: Sequence[Tie]) -> Figure:
 
 
 def list_actors_by_degree(ties: Sequence[Tie]) -> list[Actor]:
-    """Sort by decreasing number of ties, then by name."""
     by_id = {actor.pk: actor for tie in ties for actor in (tie.asker, tie.asked)}
     count = Counter(pk for tie in ties for pk in (tie.asker_id, tie.asked_id))
     return sorted(by_id.values(), key=lambda actor: (-count[actor.pk], actor.contribution.title, actor.pk))

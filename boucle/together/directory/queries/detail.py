@@ -16,8 +16,6 @@ from boucle.together.directory.queries.listing import SideSummary
 
 @dataclass(frozen=True)
 class Partner:
-    """Another actor and the tie to them."""
-
     tie: Tie
     actor: Actor
 
@@ -37,7 +35,6 @@ class ActorDetail:
 
 
 def get_actor_detail(actor: Actor) -> ActorDetail:
-    """Load the page's data in a constant number of queries."""
     return ActorDetail(list_sides(actor), _list_partners(actor), _list_linked_contributions(actor.contribution))
 
 
@@ -50,7 +47,6 @@ def _list_partners(actor: Actor) -> list[Partner]:
 
 
 def _list_linked_contributions(contribution: Contribution) -> list[LinkedContribution]:
-    """Return the published contributions linked to this one, in either direction."""
     linked_ids = [*contribution.links_out.values_list("target", flat=True)]
     linked_ids += contribution.links_in.values_list("source", flat=True)
     others = Contribution.objects.filter(pk__in=linked_ids, state=State.PUBLISHED).order_by("title", "pk")

@@ -14,7 +14,6 @@ OPEN_DATA_PARAM = "donnees"
 
 
 def _filter_by_role(rows: Rows, value: str) -> Rows:
-    """`role=researcher`."""
     return rows.filter(actor__role=value) if value in Role.values else rows
 
 

@@ -18,8 +18,6 @@ SIDE_BY_PARAM = {"sait": Side.KNOWS, "cherche": Side.SEEKS, "offre": Side.OFFERS
 
 @dataclass(frozen=True)
 class ActorRow:
-    """A numbered list row, with what the actor knows, seeks and offers."""
-
     number: int
     row: projection.ListRow
     said: list["SideSummary"]
@@ -34,7 +32,6 @@ class SideSummary:
 
 
 def build_actor_rows(rows: Sequence[projection.ListRow], start: int = 1) -> list[ActorRow]:
-    """Build the rows, loading all their themes in one query."""
     themes = get_theme_names([row.id for row in rows])
     return [
         ActorRow(number, row, list_side_summaries(row.own, themes.get(row.id, {})))
@@ -54,7 +51,6 @@ MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 
 def get_theme_names(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
-    """Return theme names by actor and side, in tree order."""
     names: dict[int, dict[str, list[str]]] = {}
     subjects = (
         Subject.objects.filter(actor__in=list(ids)).select_related("theme").order_by("theme__rank", "theme__slug")
@@ -65,7 +61,6 @@ def get_theme_names(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
 
 
 def list_side_summaries(actor: Any, themes: dict[str, list[str]]) -> list[SideSummary]:
-    """Return the sides that have a text or themes."""
     labels = {Side.KNOWS: _("Knows"), Side.SEEKS: _("Seeks"), Side.OFFERS: _("Offers")}
     summaries = [SideSummary(side, labels[side], getattr(actor, side.value), themes.get(side, [])) for side in Side]
     return [summary for summary in summaries if summary.words or summary.themes]

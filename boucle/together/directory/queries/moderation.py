@@ -6,6 +6,5 @@ from boucle.foundation.lifecycle.registry import Panel
 
 
 def build_consent_panel(contribution: Contribution) -> Panel | None:
-    """Return None if the actor has been erased."""
     actor = fields.get_actor(contribution)
     return Panel("directory/deciding.html", {"actor": actor}) if actor is not None else None

@@ -27,8 +27,6 @@ STATUS_LABELS = {
 
 @dataclass(frozen=True)
 class RequestSummary:
-    """A tie or meeting request between the actor and another, with its status label."""
-
     row: Any
     other: Actor
     is_mine: bool
@@ -46,7 +44,6 @@ class PrivatePage:
 
 
 def get_private_page(actor: Actor) -> PrivatePage:
-    """Load the page's data in a constant number of queries."""
     is_public = actor.contribution.is_public
     return PrivatePage(
         detail.list_sides(actor),
@@ -70,11 +67,9 @@ def _summarize_request(row: Any, actor: Actor) -> RequestSummary:
 
 
 def search_other_actors(actor: Actor, territory: Territory, q: str) -> list[projection.ListRow]:
-    """Search the directory, excluding the actor; empty without a query."""
     search_filter, _errors = parser.parse_filter({"q": q}, territory, "actor")
     return [row for row in pagination.get_page(search_filter).rows if row.id != actor.pk] if q else []
 
 
 def list_match_reasons(actor: Actor, other: Actor) -> list[str]:
-    """Return why the two should meet, addressed to the first."""
     return suggestions.explain_match(actor, other)

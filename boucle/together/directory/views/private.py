@@ -84,7 +84,6 @@ class ActorPages(ContributionPages):
 
 
 def _find_own_actor(request: HttpRequest, reference: str) -> Actor | None:
-    """Return the actor if the signed-in user is its author."""
     user = current_user.get_member_or_none(request)
     actor = lookups.find_by_reference(reference) if user is not None else None
     return actor if actor is not None and rules.is_author(actor.contribution, rules.Principal(user=user)) else None
@@ -94,8 +93,6 @@ PAGES = ActorPages()
 
 
 def with_private_actor(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Resolve a private link and pass its actor to the view."""
-
     @functools.wraps(view)
     def wrapper(request: HttpRequest, secret: str, **kwargs: Any) -> HttpResponseBase:
         return PAGES.dispatch_private(request, secret, view, **kwargs)

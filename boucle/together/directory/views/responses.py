@@ -52,7 +52,6 @@ def answer_tie(request: HttpRequest, secret: str) -> HttpResponseBase:
 def _handle_answer(
     request: HttpRequest, row: Any, template: str, *, accept: Callable[[], Any], decline: Callable[[], Any]
 ) -> HttpResponseBase:
-    """Handle `answer=yes` or `no`; a request that is already answered just shows its status."""
     layout.set_nearest_page_context(request, lookups.find_home_territory(row.asked.contribution))
     status, error_message = 200, ""
     if request.method == "POST":
@@ -75,7 +74,6 @@ def _handle_answer(
 
 
 def _get_display_status(row: Tie | Meeting) -> RequestStatus:
-    """Return the request's status, showing it as expired if it can no longer be accepted."""
     if row.answer in {RequestStatus.ACCEPTED, RequestStatus.DECLINED}:
         return RequestStatus(row.answer)
     are_both_public = row.asker.contribution.is_public and row.asked.contribution.is_public

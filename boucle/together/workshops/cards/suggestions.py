@@ -18,7 +18,6 @@ class GroupSuggestion:
 
 
 def suggest_groups(board: Board, step: Step) -> list[GroupSuggestion]:
-    """Suggest groups among the step's ungrouped input cards."""
     ungrouped = [card for card in board.list_inputs(step) if card.group_id is None][:MAX_COMPARED_CARDS]
     groups = similarity.cluster_texts([card.text for card in ungrouped], text.list_stems)
     return [

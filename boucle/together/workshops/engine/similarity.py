@@ -21,14 +21,11 @@ Stemmer = Callable[[str], list[str]]
 
 @dataclass(frozen=True)
 class TextGroup:
-    """Indexes of similar texts, and a name for them."""
-
     indexes: tuple[int, ...]
     name: str
 
 
 def compute_similarity(texts: Sequence[str], stems: Stemmer) -> np.ndarray:
-    """Return the pairwise similarity matrix, from 0 to 1."""
     trigrams = TfidfVectorizer(analyzer="char_wb", ngram_range=(3, 3), sublinear_tf=True).fit_transform(texts)
     similarity = (trigrams @ trigrams.T).toarray()
     if any(stems(text) for text in texts):
@@ -38,7 +35,6 @@ def compute_similarity(texts: Sequence[str], stems: Stemmer) -> np.ndarray:
 
 
 def cluster_texts(texts: Sequence[str], stems: Stemmer) -> list[TextGroup]:
-    """Return groups of two or more texts, the most cohesive first."""
     if len(texts) < 2:
         return []
     similarity = compute_similarity(texts, stems)
@@ -67,6 +63,5 @@ def assign_clusters(similarity: np.ndarray, threshold: float) -> np.ndarray:
 
 
 def _name_group(texts: Sequence[str], similarity: np.ndarray) -> str:
-    """Return the first words of the most central text."""
     words = texts[int(similarity.sum(axis=1).argmax())].split()
     return " ".join(words[:MAX_NAME_WORDS]) + ("…" if len(words) > MAX_NAME_WORDS else "")

@@ -65,7 +65,6 @@ def save_availabilities(*, workshop: Workshop, participant: Participant, answers
 
 @transaction.atomic
 def choose_date(*, date: ProposedDate, user: User) -> Workshop:
-    """Set the meeting date and, if it changed, email the participants."""
     workshop = lock_workshop(date.workshop, user)
     if workshop.held_at == date.starts_at:
         return workshop

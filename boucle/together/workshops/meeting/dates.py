@@ -14,8 +14,6 @@ MIN_EVENT_MINUTES = 60
 
 @dataclass(frozen=True)
 class DateTally:
-    """A proposed date and its answer counts; `own` is the reader's answer, if any."""
-
     date: ProposedDate
     yes: int
     if_needed: int
@@ -42,7 +40,6 @@ def list_date_tallies(workshop: Workshop, participant: Participant | None = None
 
 
 def _rank_date(counts: list[int]) -> tuple[int, int]:
-    """Sort key: people who can come, then those who answered a plain yes."""
     _no, if_needed, yes = counts
     return yes + if_needed, yes
 

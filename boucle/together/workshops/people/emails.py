@@ -17,7 +17,6 @@ def notify_participants(
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
 ) -> None:
-    """Send one email to each participant, deduplicated by template and key."""
     contribution = workshop.contribution
     for participant in workshop.participants.exclude(contact=None).select_related("contact"):
         messages_actions.enqueue_email(
@@ -31,7 +30,6 @@ def notify_participants(
 
 
 def list_unsent_emails(workshop: Workshop) -> list[tuple[Participant, OutgoingEmail]]:
-    """Return the participants whose latest email is pending or has failed."""
     people = {participant.contact_id: participant for participant in workshop.participants.exclude(contact=None)}
     latest = {email.contact_id: email for email in OutgoingEmail.objects.filter(contact__in=list(people))}
     return [(people[key], email) for key, email in latest.items() if email.sent_at is None]

@@ -108,7 +108,6 @@ def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
 
 
 def _render_step(request: HttpRequest, workshop: Workshop, participant: Participant) -> HttpResponse:
-    """Render the current step or, with `?step=`, another that has begun."""
     workshop_board = board.load_board(workshop)
     number = parse_int(request.GET.get("step"), None)
     step = workshop_board.current if number is None else workshop_board.find_step(number)

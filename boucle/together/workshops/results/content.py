@@ -22,5 +22,4 @@ LABELS = {
 
 
 def get_content(contribution: Contribution) -> dict[str, Any]:
-    """Return nothing: steps and cards are not part of revisions."""
     return {}

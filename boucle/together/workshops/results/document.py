@@ -18,7 +18,6 @@ TEMPLATE_DIR = Path(__file__).parents[1] / "templates" / "workshops"
 
 
 def _build_report_data(board: Board, url: str) -> dict[str, Any]:
-    """Return the content shared by both formats."""
     contribution = board.workshop.contribution
     return {
         "language": (get_language() or "fr")[:2],
@@ -50,7 +49,6 @@ def _serialize_project(project: report.ProjectSummary) -> dict[str, Any]:
 
 
 def _format_card(shown: DisplayCard) -> str:
-    """Return the card's text, with its dot count if any."""
     return f"{shown.card.text} ({shown.tally.dots} ●)" if shown.tally.dots else shown.card.text
 
 

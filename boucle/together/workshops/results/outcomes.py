@@ -10,15 +10,12 @@ from boucle.together.workshops.steps.board import Board
 
 @dataclass(frozen=True)
 class CardOutcome:
-    """A card with the group that it joined and the projects that it led to."""
-
     card: Card
     group: Card | None
     projects: list[Card]
 
 
 def list_card_outcomes(board: Board, participant: Participant) -> list[CardOutcome]:
-    """Return the participant's cards, those that led to a project first."""
     children: dict[int, list[Card]] = defaultdict(list)
     for card in board.cards.values():
         for origin in card.origins.all():
@@ -34,7 +31,6 @@ def list_card_outcomes(board: Board, participant: Participant) -> list[CardOutco
 
 
 def _list_descendants(board: Board, children: dict[int, list[Card]], card: Card) -> list[Card]:
-    """Return the cards derived from this one or from its group."""
     seen: dict[int, Card] = {card.pk: card}
     stack = [card]
     while stack:

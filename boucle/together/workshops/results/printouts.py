@@ -15,7 +15,6 @@ TEMPLATE_DIR = Path(__file__).parents[1] / "templates" / "workshops"
 
 
 def render_board_pdf(board: Board, step: Step) -> bytes:
-    """Render the step's cards, including empty columns to fill in by hand."""
     lanes = [{"name": lane.name, "cards": [card.text for card in lane.cards]} for lane in board.list_lanes(step)]
     content = {
         "language": (get_language() or "fr")[:2],
@@ -42,7 +41,6 @@ def render_ballots_pdf(board: Board, step: Step, url: str) -> bytes:
 
 
 def render_kit_pdf(board: Board, url: str) -> bytes:
-    """Render the agenda on one page, then blank cards, eight to a page."""
     steps = [
         {
             "title": step.title,

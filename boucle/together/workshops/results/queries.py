@@ -18,7 +18,6 @@ def find_workshop(reference: str) -> Workshop | None:
 
 
 def list_public(territory: Territory) -> QuerySet[Workshop]:
-    """Return the published workshops of a territory and those within it, ordered by end date, then newest first."""
     return (
         _select_workshops()
         .filter(contribution__state=State.PUBLISHED, contribution__territory__outward__outside=territory)

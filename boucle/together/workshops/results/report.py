@@ -12,8 +12,6 @@ from boucle.together.workshops.steps.context import DisplayCard, build_display_c
 
 @dataclass(frozen=True)
 class ProjectSummary:
-    """A project card with its filled-in fields and the cards that led to it, oldest first."""
-
     card: Card
     lines: list[tuple[Any, str]]
     lineage: list[list[Card]]
@@ -43,7 +41,6 @@ def list_projects(board: Board) -> list[ProjectSummary]:
 
 
 def list_step_summaries(board: Board) -> list[StepSummary]:
-    """Return the steps that have cards on their board, except project steps."""
     steps = [
         step for step in board.steps if step.began_at is not None and step.way not in (StepType.TALK, StepType.PROJECT)
     ]

@@ -81,7 +81,6 @@ def _get_published_or_404(request: HttpRequest, reference: str) -> Workshop:
 
 
 def _load_visible_board(request: HttpRequest, reference: str) -> Board:
-    """Load the board if the report is public or the user facilitates the workshop."""
     workshop = queries.find_workshop(reference)
     if workshop is None:
         raise Http404

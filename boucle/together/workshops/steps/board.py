@@ -16,8 +16,6 @@ MAX_SILENT_LISTED = 30
 
 @dataclass
 class Lane:
-    """A board column; `number` is its index in the step."""
-
     number: int
     name: str
     cards: list[Card]
@@ -25,8 +23,6 @@ class Lane:
 
 @dataclass
 class Tally:
-    """The votes on one card in one step."""
-
     dots: int = 0
     yes: int = 0
     no_objection: int = 0
@@ -59,7 +55,6 @@ class Board:
 
     @cached_property
     def members(self) -> dict[int, list[Card]]:
-        """Cards by group id."""
         members: dict[int, list[Card]] = defaultdict(list)
         for card in self.cards.values():
             if card.group_id is not None:
@@ -72,12 +67,10 @@ class Board:
         return [card for card in own if step.way != StepType.GROUP or card.pk in self.members]
 
     def list_inputs(self, step: Step) -> list[Card]:
-        """Return the cards that the step receives from its source."""
         source = next((item for item in self.steps if item.pk == step.source_id), None)
         return self.list_outputs(source) if source is not None and source.number < step.number else []
 
     def list_outputs(self, step: Step) -> list[Card]:
-        """Return the cards that the step passes on."""
         own = [card for card in self.list_own(step) if card.group_id is None]
         if step.way == StepType.GROUP:
             return own + [card for card in self.list_inputs(step) if card.group_id is None]
@@ -123,7 +116,6 @@ class Board:
         return tally
 
     def list_lineage(self, card: Card) -> list[list[Card]]:
-        """Return the generations of cards that led to this one, oldest first and ending with it."""
         lineage, generation, seen = [], [card], {card.pk}
         while generation:
             lineage.append(generation)
@@ -147,7 +139,6 @@ def load_board(workshop: Workshop) -> Board:
 
 
 def list_silent_participants(whole: Board, step: Step) -> list[str]:
-    """Return the nicknames of those present who have written no card in this step."""
     if step.way not in TYPES_WITH_OWN_CARDS or step.began_at is None:
         return []
     authors = {card.author_id for card in whole.cards.values() if card.author_id and card.step_id == step.pk}

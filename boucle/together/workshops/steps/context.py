@@ -22,8 +22,6 @@ def _to_pixels(x: int, y: int) -> tuple[int, int]:
 
 @dataclass(frozen=True)
 class DisplayCard:
-    """A card with its group members, its tally and the reader's own vote."""
-
     card: Card
     members: list[Card]
     tally: Tally
@@ -64,7 +62,6 @@ class DisplayLane:
 
 
 def build_step_context(board: Board, step: Step | None, participant: Participant | None) -> dict[str, Any]:
-    """`step` is None before the workshop has begun."""
     workshop = board.workshop
     context = {
         "steps": board.steps,

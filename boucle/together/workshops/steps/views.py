@@ -44,7 +44,6 @@ MAX_LANE_LENGTH, MAX_EVENT_LENGTH = 60, 300
 
 
 def private_login_required(view: View) -> View:
-    """Require login and disable caching; permissions are checked by `get_facilitated`."""
     return never_cache(login_required(view))
 
 
@@ -76,7 +75,6 @@ class WorkshopForm(forms.Form):
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
     def format_choices(self) -> list[tuple[Any, Any]]:
-        """Return each format's radio button with the format."""
         return [(button, FORMATS[str(button.data["value"])]) for button in self["chain"]]
 
 
@@ -224,7 +222,6 @@ def go_to_step(request: HttpRequest, workshop: Workshop, user: User) -> None:
 
 
 def get_posted_step(request: HttpRequest, workshop: Workshop) -> Step:
-    """Return the step on whose page the form was submitted."""
     step = workshop.steps.filter(number=get_post_int(request, "on")).first()
     if step is None:
         raise Http404

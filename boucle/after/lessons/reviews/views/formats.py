@@ -70,7 +70,6 @@ def _serialize_step(number: int, step: catalogue.Step) -> dict[str, Any]:
 
 
 def _format_elapsed(minutes: int) -> str:
-    """Format as `1 h 05`."""
     return _("%(hours)d h %(minutes)02d") % {"hours": minutes // 60, "minutes": minutes % 60}
 
 
@@ -86,7 +85,6 @@ def _format_fact(fact: Fact) -> str:
 
 
 def _add_french_spaces(value: Any) -> Any:
-    """Apply French typographic spacing to all nested strings."""
     if isinstance(value, str):
         return apply_french_spacing(value)
     if isinstance(value, dict):

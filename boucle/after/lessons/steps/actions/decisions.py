@@ -114,7 +114,6 @@ def add_task(
 
 
 def _delegate_task(task: Task, email: str) -> None:
-    """Delegate the task to `email`, or to the role's known contacts, and notify them."""
     details = lifecycle_actions.ContactDetails(name=task.role, email=email)
     given = (
         lifecycle_actions.save_contact(contribution=None, purpose=Purpose.DIRECTORY, details=details) if email else None

@@ -165,7 +165,6 @@ def set_review(*, lesson: Lesson, user: User, review: Review) -> Lesson:
 
 @transaction.atomic
 def reopen_lesson(*, lesson: Lesson, user: User, why: str) -> Lesson:
-    """Return a verified or refused lesson to "analysed", with a reason."""
     locked = stages.lock_lesson(lesson, user)
     if not text.clean(why):
         raise NotAllowedError(_("Say why it is taken up again."))

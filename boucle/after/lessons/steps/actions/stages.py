@@ -28,7 +28,6 @@ MAX_REASON_LENGTH = 1000
 
 
 def lock_lesson(lesson: Lesson, user: User) -> Lesson:
-    """Lock and refetch a lesson, checking that the user manages it."""
     Lesson.objects.select_for_update(of=("self",)).values_list("pk").get(pk=lesson.pk)
     reloaded = Lesson.objects.select_related("contribution__territory", "contribution__situation", "event").get(
         pk=lesson.pk
@@ -54,7 +53,6 @@ def move_lesson(lesson: Lesson, target: Stage, user: User, why: str = "") -> Les
 
 
 def _reset_stage_dates(lesson: Lesson) -> None:
-    """Restart the stage dates on reopening; moves retain the old ones."""
     lesson.reopened_on = clock.today()
     lesson.decided_on = lesson.acted_on = lesson.changed_on = lesson.verified_on = lesson.refused_on = None
 
@@ -90,7 +88,6 @@ def check_stage(lesson: Lesson, stages: Collection[Stage]) -> None:
 
 
 def check_can_add_task(lesson: Lesson) -> None:
-    """Tasks require an accepted or amended decision."""
     if lesson.stage in (Stage.OBSERVED, Stage.ANALYSED):
         raise NotAllowedError(_("Have it decided first: an action answers a decision."))
     check_stage(lesson, (Stage.DECIDED, Stage.UNDER_WAY))
@@ -119,7 +116,6 @@ def check_done(lesson: Lesson) -> None:
 
 
 def check_can_verify(lesson: Lesson, evidence: str) -> None:
-    """Require evidence, then the "done" stage."""
     if not evidence:
         raise NotAllowedError(_("Say what shows it: a lesson closes only on evidence."))
     if lesson.stage != Stage.DONE:

@@ -76,7 +76,6 @@ def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_requested_testimonies(request: HttpRequest, place: Territory) -> list[Testimony]:
-    """Return the testimonies in `?from=` whose territory the user manages."""
     testimonies = (lookups.find_testimony(reference) for reference in request.GET.getlist("from")[:20])
     return [
         testimony
@@ -100,7 +99,6 @@ def _get_requested_review(request: HttpRequest, place: Territory) -> Review | No
 
 
 def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
-    """Prefill from all of a review's changes, or from one line, which also gives the title."""
     lines = review.lines
     chosen = lines[int(line) - 1] if 0 < parse_int(line, 0) <= len(lines) else ""
     title = documents_engine.summarize(chosen, MAX_TITLE_LENGTH)

@@ -239,7 +239,6 @@ def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _save_task(request: HttpRequest, lesson: Lesson, user: User, form: TaskForm) -> None:
-    """Create the task, and warn the user if nobody could be emailed."""
     data = form.cleaned_data
     task = decisions.add_task(
         lesson=lesson,

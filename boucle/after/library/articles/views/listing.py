@@ -20,7 +20,6 @@ EXPORT_FORMATS = (("csv", _("CSV (spreadsheet)")), ("json", _("JSON (programs)")
 
 
 def _get_lessons_url(place: Territory) -> str:
-    """Return the territory's lesson list URL, or "" if that app is not installed."""
     try:
         return reverse("lessons:list", args=[place.slug])
     except NoReverseMatch:

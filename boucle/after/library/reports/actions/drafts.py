@@ -86,7 +86,6 @@ def discard_draft(*, draft: Draft, user: User) -> None:
 
 
 def lock_draft(draft: Draft, user: User) -> Draft:
-    """Lock and refetch a draft, checking that the user may edit it and that it is still under review."""
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).get(pk=draft.pk)
     if locked.is_waiting:

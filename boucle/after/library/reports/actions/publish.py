@@ -99,7 +99,6 @@ def _lock_queued_draft(draft_id: int) -> Draft | None:
 
 
 def _validate_draft(draft: Draft) -> None:
-    """Run every validation before the first article is created."""
     undated = [session["title"] for session in draft.found["sessions"] if not session["date"]]
     if undated:
         raise rules.NotAllowedError(_("Say on which day it was held: %(titles)s.") % {"titles": " ; ".join(undated)})
@@ -119,7 +118,6 @@ def _build_placeholders() -> report_articles.Placeholders:
 
 
 def _publish_session(draft: Draft, user: User) -> None:
-    """Publish the next session and its pieces; the last one completes the draft."""
     planner = report_articles.ArticlePlanner(draft.found, _build_placeholders())
     publisher = SessionPublisher(draft, rules.Principal(user=user), planner.plan_session(draft.sessions_done))
     if draft.report is None:
@@ -132,8 +130,6 @@ def _publish_session(draft: Draft, user: User) -> None:
 
 
 class SessionPublisher:
-    """Create one session's articles, skipping those that already exist."""
-
     def __init__(self, draft: Draft, by: rules.Principal, session: PlannedSession) -> None:
         self.draft, self.by, self.planned = draft, by, session
         self.source = draft.found["name"][:200]
@@ -151,7 +147,6 @@ class SessionPublisher:
         return f"{self.draft.territory.code}:{sheet.key}"
 
     def get_or_create_report(self, report: PlannedArticle) -> Contribution:
-        """Return the report that this session already belongs to, else the one with this key, else a new one."""
         session = self.known.get(self.get_source_key(self.planned.sheet))
         article = fields.get_article(session) if session is not None else None
         if article is not None and article.session is not None:

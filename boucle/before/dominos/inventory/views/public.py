@@ -56,7 +56,6 @@ def inventory_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def list_black_start_deadlocks(town: queries.Town) -> list[tuple[list[str], int]]:
-    """Return (service names, number of services blocked) for the largest deadlocks."""
     return [
         ([town.services[row].name for row in deadlock.loop], deadlock.held)
         for deadlock in deadlocks.black_start(town.model)[:10]
@@ -110,6 +109,5 @@ def _build_service_context(inventory: Inventory, service: Service, is_whole: boo
 
 
 def _list_visible_dependencies(rows: Any, name: str, is_whole: bool) -> list[Dependency]:
-    """Exclude dependencies whose other end is private, unless `is_whole`."""
     is_shown = Q() if is_whole else Q(**{f"{name}__is_open": True})
     return list(rows.filter(is_shown).select_related(name).order_by("pk"))

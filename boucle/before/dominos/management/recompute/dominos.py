@@ -35,8 +35,6 @@ COLUMNS = {
 
 @dataclass(frozen=True)
 class Inputs:
-    """The parsed territory, outages and measures."""
-
     town: Model
     plan: reading_plan.Plan
     measures: list[Measure]

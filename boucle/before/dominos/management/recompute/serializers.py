@@ -119,7 +119,6 @@ def _serialize_named_bands(names: Sequence[str], columns: Floats) -> dict[str, A
 
 
 def _serialize_vital_bands(names: Sequence[str], found: draws.Draws) -> dict[str, Any]:
-    """Give the share of draws in which each function fails, and its failure time in hours."""
     broken = found.breaks != NEVER
     return {
         names[index]: {

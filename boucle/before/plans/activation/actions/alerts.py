@@ -26,7 +26,6 @@ MeasureTasks = Sequence[tuple[Measure, Task]]
 
 
 def _build_public_path(plan: Plan) -> str:
-    """Return a path that needs no account."""
     return reverse("plans:plan", args=[plan.slug]) if plan.is_open else "/"
 
 

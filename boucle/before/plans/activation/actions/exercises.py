@@ -28,7 +28,6 @@ MAX_LESSONS = 12  # four hours of play
 
 
 def _list_affected_measures(plan: Plan, lessons: Collection[int]) -> QuerySet[Measure]:
-    """Return the measures of the sections these lessons change or support, or else of the whole plan."""
     types = [LinkType.CHANGES, LinkType.SUPPORTS]
     touched = Link.objects.filter(source__in=lessons, type__in=types, target__kind="section").values("target")
     measures = Measure.objects.filter(ACTIVE_MEASURES, section__plan=plan)
@@ -71,7 +70,6 @@ def schedule_exercise(
 
 
 def _normalize_title(title: str) -> str:
-    """Return the title as stored and compared: one line, truncated."""
     return text.clean_line(title)[:MAX_TITLE_LENGTH].rstrip()
 
 
@@ -88,7 +86,6 @@ def _validate_exercise(plan: Plan, title: str, on: date, scenario: Scenario | No
 
 @transaction.atomic
 def cancel_exercise(*, plan: Plan, user: User, number: int) -> None:
-    """Delete a scheduled exercise; a no-op if it is already gone."""
     rules.check_manage(plan, user)
     for exercise in plan.exercises.filter(pk=number):
         _invalidate_lesson_pages(exercise)
@@ -150,7 +147,6 @@ def _validate_unique_exercise(plan: Plan, title: str, on: date) -> None:
 
 
 def _create_lesson_scenario(plan: Plan, user: User, title: str, lessons: Sequence[PastLesson]) -> Scenario:
-    """Create a scenario with the affected measures and one inject per lesson."""
     lesson_list = "\n".join(f"- {past_lesson.title}" for past_lesson in lessons)
     introduction = "\n\n".join((_("What was learnt and is still open, put to the test:"), lesson_list))
     measures = _list_affected_measures(plan, [past_lesson.contribution for past_lesson in lessons])

@@ -46,7 +46,6 @@ def _deliver_inject(activation: Activation, inject: Inject, by: User | None, see
 
 @transaction.atomic
 def save_observation(*, played: Played, user: User, seen: str) -> Played:
-    """Record how the players reacted to an inject, for the debrief."""
     rules.check_run(played.activation, user)
     played.seen = text.clean_line(seen)[:MAX_OBSERVATION_LENGTH]
     played.save(update_fields=["seen"])
@@ -65,7 +64,6 @@ def set_autoplay(*, activation: Activation, user: User, alone: bool) -> Activati
 
 
 def play_due_injects() -> int:
-    """Play the due injects of all autoplay exercises and return how many were played."""
     running = Activation.objects.filter(
         plays_alone=True, ended_at=None, situation__closed_at=None, situation__nature=Nature.EXERCISE
     )
@@ -106,7 +104,6 @@ def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, eng
 
 
 def _split_title(description: str) -> tuple[str, str]:
-    """Return (title, text); a long event is truncated in the title and repeated whole in the text."""
     max_length = activations.INJECT_FIELD_LENGTHS["title"]
     return (
         (description, "")

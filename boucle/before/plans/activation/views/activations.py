@@ -90,7 +90,6 @@ def _format_board_summary(board: board.Board) -> str:
 
 
 def _build_static_board_context(request: HttpRequest, activation: Activation, is_staff: bool) -> dict[str, Any]:
-    """Return the context that does not change during the activation, including the history for staff."""
     can_run = activation_rules.can_run(activation, request.user)
     return {
         "runs": can_run,
@@ -219,7 +218,6 @@ def _get_activation_or_404(request: HttpRequest, number: int) -> Activation:
 
 
 def get_managed_activation(request: HttpRequest, number: int) -> Activation:
-    """Return the activation; raises PermissionDenied unless the user manages its plan."""
     activation = _get_activation_or_404(request, number)
     activation_rules.check_run(activation, request.user)
     return activation

@@ -156,7 +156,6 @@ def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_requested_lessons(request: HttpRequest, plan: Plan) -> list[PastLesson]:
-    """Return the lesson named in the query string, however old, if the plan may use it."""
     contribution = (
         lifecycle_queries.find_by_reference(request.GET.get("lesson", "")) if request.GET.get("lesson") else None
     )
@@ -164,7 +163,6 @@ def _get_requested_lessons(request: HttpRequest, plan: Plan) -> list[PastLesson]
 
 
 def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[PastLesson]) -> dict[str, Any]:
-    """Suggest the requested or newest lessons, an unused title and a date."""
     title = requested[0].title if requested else _("What we have learnt")
     full_title = (_("Put to the test: %(title)s") % {"title": title})[:MAX_TITLE_LENGTH]
     return {

@@ -187,7 +187,6 @@ def _handle_inject_form(
 
 
 def _get_inject_prefill(request: HttpRequest, inject: Inject | None) -> dict[str, str]:
-    """Return a new inject's initial values from the query string, as set by the link on an open lesson."""
     if inject is not None:
         return {}
     values = {name: text.clean_line(request.GET.get(name, "")) for name in ("title", "text", "expected")}

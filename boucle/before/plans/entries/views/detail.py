@@ -41,7 +41,6 @@ def entry_list(request: HttpRequest, reference: str) -> HttpResponse:
 
 
 def _find_pending_verification(request: HttpRequest, section: Section) -> date | None:
-    """Return the date that a plan manager may record as "contacts verified"."""
     if section.content != Content.DIRECTORY or not rules.can_manage(section.plan, request.user):
         return None
     return queries.find_unrecorded_verification(section.plan)
@@ -67,7 +66,6 @@ def get_section_or_404(reference: str) -> Section:
 
 
 def _get_readable_section(request: HttpRequest, reference: str) -> Section:
-    """Return the section, or raise Http404 if the user may not read it."""
     section = get_section_or_404(reference)
     if not access.can_read_section(section, request.user):
         raise Http404

@@ -119,7 +119,6 @@ def _render_entry_form(
 
 
 def _list_conflicting_values(form: EntryForm) -> list[tuple[Any, str]]:
-    """After an edit conflict, return the (label, value) pairs now in the database."""
     if not form.has_conflict:
         return []
     current = form.type.model._default_manager.get(pk=form.instance.pk)
@@ -127,14 +126,12 @@ def _list_conflicting_values(form: EntryForm) -> list[tuple[Any, str]]:
 
 
 def _is_message_preview(request: HttpRequest, form: EntryForm) -> bool:
-    """True if the request only composes or measures a message, without saving."""
     return isinstance(form, MessageForm) and "compose" in request.POST
 
 
 def _render_message_preview(
     request: HttpRequest, section: Section, form: EntryForm, entry: Entry | None = None
 ) -> HttpResponse:
-    """Redisplay the form with the text composed from its five parts."""
     assert isinstance(form, MessageForm)
     data = request.POST.copy()
     data["text"] = form.compose_text() or data.get("text", "")

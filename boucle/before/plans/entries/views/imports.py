@@ -45,8 +45,6 @@ def _build_file_field(max_bytes: int) -> forms.FileField:
 
 
 class UploadForm(forms.Form):
-    """Accept a list as an uploaded file or as pasted text."""
-
     file = _build_file_field(MAX_LIST_BYTES)
     pasted = forms.CharField(
         label=gettext_lazy("or paste the list"), required=False, strip=False, widget=forms.Textarea(attrs={"rows": 7})
@@ -113,7 +111,6 @@ def _render_upload_page(request: HttpRequest, section: Section, type_: EntryType
 def _handle_import_step(
     request: HttpRequest, section: Section, user: User, type_: EntryType, text: str
 ) -> HttpResponse:
-    """Run a dry run or the real import; on error, redisplay the upload page with the text."""
     is_trial = "go" not in request.POST
     try:
         report = _run_import(request, section, user, type_, text, is_trial)
@@ -150,13 +147,11 @@ def _run_import(
 
 
 def _get_type_choices(type_: EntryType) -> list[tuple[str, Any]]:
-    """Return the choices of the model's `variety` field, if it has one."""
     fields: dict[str, Any] = {field.name: field for field in type_.model._meta.get_fields()}
     return list(fields["variety"].flatchoices) if "variety" in type_.labels else []
 
 
 def _get_posted_mapping(request: HttpRequest, type_: EntryType, file: io.BytesIO) -> dict[str, str] | None:
-    """Return the submitted column mapping, or None on the first preview."""
     if "text" not in request.POST:
         return None
     header = importer.parse_file(file, type_.content)[1]

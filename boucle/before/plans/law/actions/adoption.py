@@ -66,7 +66,6 @@ def tag_section(*, section: Section, user: User, code: str, points: Mapping[str,
 
 @transaction.atomic
 def remove_milestone(*, plan: Plan, user: User, number: int) -> None:
-    """Delete a milestone recorded by mistake; a no-op if it is already gone."""
     rules.check_manage(plan, user)
     plan.milestones.filter(pk=number).delete()
     actions.invalidate_pages(plan)

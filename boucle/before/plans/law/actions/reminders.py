@@ -31,8 +31,6 @@ BATCH_SIZE = 200  # deadlines per run
 
 @dataclass(frozen=True)
 class DueItem:
-    """A legal deadline, overdue section review or scheduled exercise, at a reminder stage."""
-
     plan: Plan
     due_on: date
     stage: Stage
@@ -44,14 +42,12 @@ class DueItem:
 
     @property
     def key(self) -> ReminderKey:
-        """The unique key of the reminder."""
         section_id = self.section.pk if self.section else None
         exercise_id = self.exercise.pk if self.exercise else None
         return (self.plan.pk, self.regime, self.clock, section_id, exercise_id, self.due_on, str(self.stage))
 
 
 def find_stage(days: int) -> Stage | None:
-    """Return the reminder stage for the days left, or None if the deadline is far off."""
     if days < 0:
         return Stage.LATE
     if days <= SECOND_REMINDER_DAYS:
@@ -64,7 +60,6 @@ def _list_sent_reminder_keys() -> set[ReminderKey]:
 
 
 def _list_due_clocks() -> Iterator[DueItem]:
-    """Yield the due legal deadlines of all plans, except waiting periods, in three queries."""
     for plan in Plan.objects.filter(regimes__isnull=False).distinct().prefetch_related("regimes", "milestones"):
         for deadline in deadlines.compute_deadlines(plan.regimes.all(), plan.milestones.all()):
             if deadline.due_on is None or deadline.is_stay:
@@ -74,7 +69,6 @@ def _list_due_clocks() -> Iterator[DueItem]:
 
 
 def _list_late_sections() -> Iterator[DueItem]:
-    """Yield published sections past their review date, oldest first."""
     sections = Section.objects.published().filter(contribution__review_on__lt=clock.today())
     sections = sections.select_related("contribution", "plan", "keeper").order_by(
         "contribution__review_on", "contribution"
@@ -145,7 +139,6 @@ def send_reminders() -> int:
 
 
 def _claim_reminders(due_items: Iterable[DueItem]) -> Iterable[tuple[ClaimedReminder, list[User]]]:
-    """Claim the unsent reminders and yield each with its recipients. Those with no recipient wait."""
     claimed_count, sent_keys = 0, _list_sent_reminder_keys()
     for due in due_items:
         if due.key in sent_keys:
@@ -185,7 +178,6 @@ def _send_reminder_email(person: User, items: list[ClaimedReminder]) -> None:
 
 
 def _serialize_deadline(due: DueItem) -> dict[str, Any]:
-    """Return a deadline's email context: public text and a link."""
     path = (
         queries.build_section_url(due.plan, due.section.contribution.reference)
         if due.section

@@ -51,7 +51,6 @@ def _check_page(regimes: list[LegalRegime]) -> None:
 
 
 def _format_summary_lines(regimes: list[LegalRegime]) -> Iterator[str]:
-    """Yield tab-separated lines: code, country, start date, points, clocks, unconfirmed items, name."""
     for regime in regimes:
         for version in regime.versions:
             checklist = regime.at(version)
@@ -66,7 +65,6 @@ def _count_unconfirmed(checklist: Checklist) -> int:
 
 
 def _render_page(regimes: list[LegalRegime]) -> str:
-    """Render the reference page as Markdown, with titles in both languages."""
     return "\n".join([INTRODUCTION, *(line for regime in regimes for line in _render_regime(regime))]).rstrip() + "\n"
 
 

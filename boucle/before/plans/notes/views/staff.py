@@ -33,7 +33,6 @@ def pending_note_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_answerable_note(request: HttpRequest, reference: str) -> tuple[Note, User]:
-    """Return (published note, user); raises Http404, or a permission error unless the user edits the section."""
     note = views.get_public_note_or_404(reference)
     rules.check_write(note.section, request.user)
     layout.set_nearest_page_context(request, note.section.plan.territory)
@@ -99,7 +98,6 @@ def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _list_writable_sections(note: Note, user: User) -> list[tree.SectionNode]:
-    """Return the sections the user can edit among the published ones and the note's own, in plan order."""
     nodes = tree.build_tree(note.section.plan, is_staff=True).nodes
     can_manage = rules.can_manage(note.section.plan, user)
     candidates = [node for node in nodes if node.section.contribution.is_public or node.section.pk == note.section.pk]
@@ -119,7 +117,6 @@ def _get_target_section(request: HttpRequest, note: Note, targets: list[tree.Sec
 
 
 def _get_revision_initial(note: Note, into: Section) -> dict[str, Any]:
-    """Prefill the revision and its reason; the proposed text is used only for the note's own section."""
     contribution = into.contribution
     fields = get_section_initial(contribution, into)
     if note.variety == NoteType.CHANGE and into == note.section:
@@ -128,7 +125,6 @@ def _get_revision_initial(note: Note, into: Section) -> dict[str, Any]:
 
 
 def _build_diff_context(into: Section, form: AcceptNoteForm) -> dict[str, Any]:
-    """Diff the form's text against the section's current text."""
     text = str(form["text"].value() or "")
     return {"pieces": tree.compare_texts(into.contribution.text, text)}
 

@@ -180,7 +180,6 @@ def _load_public_plan(plan: Plan) -> PlanContent:
 
 
 def load_staff_plan(request: HttpRequest, plan: Plan) -> tuple[PlanContent, User]:
-    """Return (content, user); raises unless the user is crisis staff."""
     rules.check_staff(plan, request.user)
     assert isinstance(request.user, User)
     return content.load_plan_content(plan, is_staff=True), request.user
@@ -202,7 +201,6 @@ def _get_card_or_404(section: NumberedSection, number: int) -> Card:
 
 
 def _get_pack_or_404(whole_plan: PlanContent, request: HttpRequest) -> RolePack:
-    """Build the pack for `?role=`, a role name or a discipline."""
     result = packs.build_pack(whole_plan, request.GET.get("role", "")[:MAX_ROLE_LENGTH])
     if result is None:
         raise Http404

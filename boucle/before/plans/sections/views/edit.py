@@ -234,7 +234,6 @@ def _save_staff_text(section: Section, user: User, form: StaffTextForm) -> objec
 
 
 def _list_staff_text_versions(section: Section) -> list[dict[str, Any]]:
-    """Return the versions, newest first, each with its diff."""
     staff_texts = list(section.staff_texts.select_related("written_by"))
     pairs = zip_longest(staff_texts, staff_texts[1:])
     return [

@@ -22,7 +22,6 @@ from boucle.foundation.territories.models import Territory
 
 
 def _get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
-    """Return the territory; raises Http404, or PermissionDenied unless the user coordinates it."""
     place = territories_queries.find_by_slug(slug)
     if place is None:
         raise Http404

@@ -40,7 +40,6 @@ def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
-    """Return the context shared by all pages of a plan."""
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     plan_tree = tree.build_tree(plan, is_staff=is_staff)
     changed = summary.list_changed_sections(plan, plan_tree)
@@ -74,7 +73,6 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _build_section_context(request: HttpRequest, section: Section, *, is_staff: bool) -> dict[str, Any]:
-    """Return the section page's context; drafts and staff text are added for staff only."""
     versions = tree.list_versions(section)
     context: dict[str, Any] = {
         "row": section.contribution,
@@ -93,7 +91,6 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
 
 
 def _build_staff_context(request: HttpRequest, section: Section) -> dict[str, Any]:
-    """Return the staff text, the pending revision and the user's permissions."""
     can_write = rules.can_write(section, request.user)
     waiting = lifecycle_queries.get_pending_revision(section.contribution)
     current = lifecycle_queries.get_content(section.contribution)
@@ -112,7 +109,6 @@ def _build_staff_context(request: HttpRequest, section: Section) -> dict[str, An
 
 
 def _get_consultation_url(section: Section) -> str:
-    """Return the URL to start a consultation about the section, or "" if that route is not installed."""
     try:
         return (
             f"{reverse('consultations:new', args=[section.plan.territory.slug])}?about={section.contribution.reference}"

@@ -66,7 +66,6 @@ class Command(BaseCommand):
             actions.delete_run(run=run)
 
     def print_json(self, run: ImportRun) -> None:
-        """Print one JSON object, streaming its rows."""
         head = {
             "file": run.file_name,
             "total": run.total,

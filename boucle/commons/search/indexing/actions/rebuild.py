@@ -128,7 +128,6 @@ def _fill_fts_table(cursor: CursorWrapper) -> None:
 
 
 def merge_fts_segments() -> int:
-    """Merge incrementally; return the number of steps."""
     if connection.vendor != "sqlite":
         return 0
     steps = 0

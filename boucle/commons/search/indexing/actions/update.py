@@ -33,8 +33,6 @@ name_stems = lru_cache(4096)(engine.stem_text)
 
 
 class IndexLookup:
-    """Caches the themes, territories and situations needed to index many contributions."""
-
     def __init__(self) -> None:
         self.themes = {theme.pk: theme for theme in Theme.objects.all()}
         self.theme_stems = {id_: name_stems(f"{theme.name_fr} {theme.name_en}") for id_, theme in self.themes.items()}
@@ -47,7 +45,6 @@ class IndexLookup:
         self.lanes: dict[tuple[str, int, int | None, bool], list[tuple[int, int]]] = {}
 
     def load(self, contributions: Collection[Contribution]) -> None:
-        """Load what these contributions need and is not cached yet."""
         self.load_nestings({contribution.territory_id for contribution in contributions} - self.outward.keys())
         self.load_territories(
             {outside for contribution in contributions for outside in self.outward[contribution.territory_id]}
@@ -109,7 +106,6 @@ class IndexLookup:
         return engine.compute_index_tile(contribution.tile, self.middles.get(contribution.territory_id))
 
     def get_name_stems(self, contribution: Contribution) -> str:
-        """Return the stems of the names of its themes and enclosing territories."""
         themes = [self.theme_stems[theme] for theme in self.list_theme_ids(contribution.theme_id)[1:]]
         return " ".join([*themes, *(self.stems[territory] for territory in self.outward[contribution.territory_id])])
 
@@ -134,7 +130,6 @@ def _lock_contributions(ids: Collection[int]) -> set[str]:
 
 
 def _remove_from_index(ids: Collection[int]) -> set[int]:
-    """Return the ids of the territories under which they were indexed."""
     index_rows = IndexRow.objects.filter(contribution__in=ids).order_by()
     places = set(index_rows.values_list("territory_id", flat=True).distinct())
     if places:
@@ -147,7 +142,6 @@ def _remove_from_index(ids: Collection[int]) -> set[int]:
 
 
 def iter_published(ids: Collection[int], kinds: Collection[str]) -> Iterator[Contribution]:
-    """Yield the public contributions among `ids`, by id, with their kind's row joined."""
     known = sorted(registry.KINDS.keys() & set(kinds))
     contributions = Contribution.objects.filter(
         pk__in=ids, kind__in=known, state=State.PUBLISHED, erased_at__isnull=True
@@ -213,7 +207,6 @@ def _list_regional_stems(document_: Document, large: Iterable[tuple[int, int]]) 
 
 
 def count_stems(documents: Iterable[Document]) -> Counter[str]:
-    """Count the documents that contain each stem."""
     counts: Counter[str] = Counter()
     for document in documents:
         counts.update(set(f"{document.title} {document.body} {document.names}".split()))
@@ -233,7 +226,6 @@ def _update_term_counts(documents: Iterable[Document], sign: int) -> None:
 
 
 def _create_missing_terms(stems: Sequence[str]) -> None:
-    """Also creates their typo keys."""
     known: set[str] = set()
     for start in range(0, len(stems), BATCH_SIZE):
         batch = stems[start : start + BATCH_SIZE]

@@ -68,7 +68,6 @@ def run(options: dict[str, Any]) -> dict[str, Any]:
 
 
 def _has_themes(rows: list[dict[str, Any]]) -> bool:
-    """Return whether every row has a theme: the column may be missing, or hold free text."""
     return all(row["themes"] and max(map(len, row["themes"])) <= MAX_THEME_LENGTH for row in rows)
 
 
@@ -83,7 +82,6 @@ def _build_arrays(rows: list[dict[str, Any]], themes: dict[str, int], *names: st
 
 
 def _load_rows(path: str, defaults: dict[str, int]) -> list[dict[str, Any]]:
-    """Load a CSV file, accepting decimal commas and giving missing columns their default."""
     wanted = {"id", "lat", "lon", "theme", *defaults}
     try:
         with Path(path).open("rb") as file:
@@ -104,7 +102,6 @@ def _load_rows(path: str, defaults: dict[str, int]) -> list[dict[str, Any]]:
 
 
 def _parse_row(path: str, line: int, cells: dict[str, str], defaults: dict[str, int]) -> dict[str, Any]:
-    """Parse a row. Without coordinate columns, all rows share one location."""
     try:
         return {
             "id": cells.get("id") or str(line),

@@ -66,7 +66,6 @@ def request_erasure(*, contribution: Contribution, by: rules.Principal) -> bool:
 
 @transaction.atomic
 def restore(*, contribution: Contribution, by: rules.Principal) -> None:
-    """Restore the contribution and cancel its pending erasure."""
     item = _lock(contribution)
     lifecycle_actions.restore(contribution=contribution, by=by)
     item.erasure_requested_at = None
@@ -74,7 +73,6 @@ def restore(*, contribution: Contribution, by: rules.Principal) -> None:
 
 
 def run_pending_erasures() -> int:
-    """Carry out the pending erasures whose hold has ended."""
     pending = [item for model in (Need, Offer) for item in model.objects.exclude(erasure_requested_at=None)]
     return sum(_erase_pending(item) for item in pending if find_hold(item) is None)
 

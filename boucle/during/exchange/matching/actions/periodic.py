@@ -22,7 +22,6 @@ SUSPENSION_RETENTION = timedelta(days=3 * 365)
 
 
 def process_matches() -> int:
-    """Run the periodic task and return how many rows changed."""
     is_due = Q(standing=MatchStatus.ASKED) | Q(
         standing=MatchStatus.AGREED, need__due_at__lte=clock.now() + REMINDER_BEFORE
     )

@@ -17,7 +17,6 @@ def handle_transition(pk: int) -> None:
 
 @transaction.atomic
 def end_matches(contribution: Contribution) -> None:
-    """End the contribution's running matches. Idempotent."""
     running = Match.objects.active().filter(**{contribution.kind: contribution.pk})
     for match in running.select_related("need", "offer"):
         workflow.end_match(workflow.lock_match(match), _("taken back"))

@@ -89,7 +89,6 @@ def _check_summary(need: Need, offer: Offer, summary: str) -> None:
 
 
 def auto_match(need: Need) -> Match | None:
-    """Propose the best candidate not yet asked, without a dispatcher."""
     asked = set(need.matches.values_list("offer", flat=True))
     for candidate in candidates.find_candidates(need):
         if candidate.offer.pk in asked:
@@ -236,7 +235,6 @@ def _reset_consent(match: Match) -> None:
 
 @transaction.atomic
 def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = "", user: User | None = None) -> Need:
-    """Close a need as met, referred to a service, or unmet with a reason."""
     locked = lock_need(need)
     service, outcome = text.clean_line(service)[:120], text.clean_line(outcome)[:500]
     if locked.stage not in OPEN_STAGES:

@@ -97,7 +97,6 @@ def update_alert(*, alert: PublicAlert, user: User, draft: AlertDraft, seen: dat
 
 @transaction.atomic
 def discard_alert(*, alert: PublicAlert, user: User) -> None:
-    """Delete an unapproved draft. Idempotent."""
     rules.check_enter(alert.room, user)
     actions.lock_room(alert.room)
     if PublicAlert.objects.filter(pk=alert.pk, sent_at=None).delete()[0]:
@@ -209,7 +208,6 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
 
 
 def _validate_and_save(alert: PublicAlert) -> None:
-    """Save the alert, or raise NotAllowedError with the violated constraint's message."""
     try:
         alert.validate_constraints()
     except ValidationError as error:

@@ -16,7 +16,6 @@ from boucle.foundation.situations.actions import situation
 
 
 def process_expiring_alerts() -> int:
-    """Log reminders for alerts about to expire and notes for expired ones; return the number of entries."""
     now = clock.now()
     alerts = PublicAlert.objects.filter(
         ~Exists(queries.SENT_SUCCESSORS),

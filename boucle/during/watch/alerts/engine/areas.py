@@ -26,7 +26,6 @@ class Circle:
 
 
 def parse_circle(text: str) -> Circle | None:
-    """Parse "45.7,4.9 2.5"; return None if there is no radius."""
     point, _space, radius = text.partition(" ")
     if not radius:
         return None

@@ -32,8 +32,6 @@ class Area:
 
 @dataclass(frozen=True)
 class Info:
-    """A CAP `info` block, in one language."""
-
     language: str
     event: str
     headline: str
@@ -78,7 +76,6 @@ def serialize_cap(alert: CapAlert) -> bytes:
 
 
 def _add_info(root: Xml.Element, alert: CapAlert, info: Info) -> None:
-    """Add an `info` block, with its elements in schema order."""
     element = Xml.SubElement(root, "info")
     add_text_element(element, "language", info.language)
     add_text_element(element, "category", alert.category)
@@ -113,7 +110,6 @@ def _add_area(info: Xml.Element, area: Area) -> None:
 
 
 def add_text_element(parent: Xml.Element, name: str, text: str) -> None:
-    """Add a child element, unless the text is empty."""
     if text:
         Xml.SubElement(parent, name).text = INVALID_XML_CHARS.sub("", text)
 

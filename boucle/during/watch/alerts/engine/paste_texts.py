@@ -31,7 +31,6 @@ class Paste:
 
     @property
     def seconds(self) -> int:
-        """Time needed to read the text aloud."""
         return round(len(self.text.split()) * 60 / WORDS_PER_MINUTE)
 
 

@@ -23,7 +23,6 @@ def load_phrases() -> dict[str, Any]:
 
 
 def list_languages(country: str) -> list[tuple[str, str]]:
-    """Return (code, name) pairs, the country's languages first."""
     names: dict[str, str] = load_phrases()["languages"]
     first = COUNTRY_LANGUAGES.get(country, DEFAULT_LANGUAGES)
     return [(code, names[code]) for code in (*first, *(code for code in names if code not in first))]
@@ -34,7 +33,6 @@ def get_language_name(code: str) -> str:
 
 
 def list_presets(group: str, language: str) -> list[tuple[str, str]]:
-    """Return (code, label) pairs for the preset `events` or `steps` in a language."""
     return [(code, each.get(language) or each["en"]) for code, each in load_phrases()[group].items()]
 
 
@@ -44,7 +42,6 @@ def get_event_label(code: str, language: str) -> str:
 
 
 def find_event_code(wording: str) -> str:
-    """Return the code of an event, given its label in any language."""
     return next((code for code, each in load_phrases()["events"].items() if wording in each.values()), OTHER_EVENT)
 
 
@@ -53,7 +50,6 @@ def get_cap_category(code: str) -> str:
 
 
 def find_step_codes(wording: Iterable[str]) -> list[str]:
-    """Return the codes of the preset steps among sentences in any language."""
     known = set(wording)
     return [code for code, each in load_phrases()["steps"].items() if known & set(each.values())]
 
@@ -64,7 +60,6 @@ def get_step_labels(codes: Sequence[str], language: str) -> list[str]:
 
 
 def list_response_types(codes: Iterable[str]) -> list[str]:
-    """Return the distinct CAP response types of these steps."""
     steps = load_phrases()["steps"]
     return list(dict.fromkeys(steps[code]["response"] for code in codes))
 

@@ -61,7 +61,6 @@ def _parse_row(row: Mapping[str, str]) -> Sample:
 
 
 def _parse_native_row(row: Mapping[str, str]) -> Sample:
-    """Parse a row labelled with Boucle's own classes; several topics are separated by `|`."""
     labels = {reading: reading == row["reading"] for reading in READINGS}
     if row.get("topic"):
         labels |= {topic: topic in row["topic"].split("|") for topic in TOPICS}

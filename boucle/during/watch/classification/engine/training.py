@@ -45,7 +45,6 @@ def _build_feature_matrix(messages: Sequence[str]) -> sparse.csr_matrix:
 
 
 def _compute_features(message: str) -> dict[int, float]:
-    """Return the feature values that `LinearModel.score_message` sums."""
     language, found = vectorizer.tokenize(message)
     unique_words = list(dict.fromkeys(found))
     share = 1 / np.sqrt(max(len(unique_words), 1))

@@ -35,8 +35,6 @@ MAX_CHARACTERS = 2000  # the rest of a message is ignored
 
 @dataclass(frozen=True)
 class Lexicon:
-    """One language's concepts, by word or prefix, and its abbreviations."""
-
     exact: dict[str, list[str]] = field(default_factory=dict)
     prefixes: dict[str, list[str]] = field(default_factory=dict)
     abbreviations: dict[str, list[str]] = field(default_factory=dict)
@@ -90,7 +88,6 @@ def _hash_feature(feature: str) -> int:
 
 
 def hash_word(language: str, word: str) -> list[int]:
-    """Hash a word and its character n-grams."""
     padded = f" {word} "
     ngrams = {padded[start : start + size] for size in NGRAM_SIZES for start in range(len(padded) - size + 1)}
     return [_hash_feature(f"{language}:{word}"), *(_hash_feature(f"{language}~{group}") for group in sorted(ngrams))]

@@ -24,8 +24,6 @@ MAX_CLOCK_SKEW = timedelta(hours=2)  # further ahead, the previous day was meant
 
 @dataclass(frozen=True)
 class EntryDraft:
-    """A log entry's input, possibly written offline."""
-
     text: str
     uid: UUID = field(default_factory=ids.uuid7)  # idempotency key
     happened_at: datetime | None = None  # None: now

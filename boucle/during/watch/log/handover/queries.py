@@ -19,16 +19,12 @@ URGENT_WINDOW = timedelta(hours=6)  # older urgent entries are already known, or
 
 @dataclass(frozen=True)
 class PendingTick:
-    """A log entry and the roles that have yet to tick it."""
-
     line: LogEntry
     roles: list[str]
 
 
 @dataclass(frozen=True)
 class RoleSeats:
-    """A role and its current seats. If it is vacant, `last_seat` is the most recent one."""
-
     role: str
     seats: list[Seat]
     left: Seat | None
@@ -51,7 +47,6 @@ class Handover:
 
     @property
     def tally(self) -> list[tuple[int, str]]:
-        """(count, label) for each kind that has open items."""
         ticks = len(self.asked)
         counts = [
             (len(self.decisions), ngettext("%(count)s decision", "%(count)s decisions", len(self.decisions))),
@@ -64,7 +59,6 @@ class Handover:
 
     @property
     def summary(self) -> str:
-        """For example `2 decisions, 1 question`."""
         return ", ".join(label for _count, label in self.tally) or _("nothing")
 
 
@@ -102,13 +96,11 @@ def _list_pending_ticks(room: Room) -> list[PendingTick]:
 
 
 def _list_recent_urgent(room: Room, now: datetime, *, exclude: Iterable[LogEntry] = ()) -> list[LogEntry]:
-    """Return recent urgent entries, newest first, except those in `exclude`."""
     lines = room.entries.filter(priority=Priority.URGENT, happened_at__gte=now - URGENT_WINDOW, strike=None)
     return list(lines.exclude(pk__in=[entry.pk for entry in exclude]).order_by("-happened_at", "-number"))
 
 
 def list_role_seats(room: Room) -> list[RoleSeats]:
-    """Return the seats by role, vacant roles last."""
     seats: defaultdict[str, list[Seat]] = defaultdict(list)
     for seat in room.seats.select_related("user").order_by("since", "id"):
         seats[seat.role].append(seat)

@@ -45,8 +45,6 @@ CHOICES: dict[str, Any] = {"kind": EntryKind, "direction": Direction, "channel":
 
 @dataclass(frozen=True)
 class RowResult:
-    """The outcome of importing one row."""
-
     place: int
     text: str
     number: int | None = None
@@ -83,7 +81,6 @@ def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: s
 
 
 def _parse_rows(file: BinaryIO, name: str) -> Iterator[tuple[int, dict[str, Any]]]:
-    """Yield each row's number and its values keyed by form field."""
     fields = {name: field for field, names in COLUMN_ALIASES.items() for name in names}
     table = files.read_table(file, name=name, known=list(fields))
     columns = {column: fields.get(files.normalize_header(column), "") for column in table.columns}
@@ -110,7 +107,6 @@ def _parse_datetimes(data: Mapping[str, Any], order: str) -> dict[str, Any]:
 
 
 def _parse_cell(field: str, raw: str) -> Any:
-    """Resolve a choice by its value or label."""
     if field == "asked_roles":
         return raw.split(", ")
     for choice in CHOICES.get(field, ()):

@@ -79,7 +79,6 @@ def _import_upload(request: HttpRequest, inside: RoomContext) -> list[RowResult]
 
 
 def _format_import_summary(results: list[RowResult]) -> str:
-    """For example `10 lines written; 2 were there already`."""
     new = sum(result.number is not None and not result.is_duplicate for result in results)
     duplicates = sum(result.is_duplicate for result in results)
     parts = [ngettext("%(count)d line written", "%(count)d lines written", new) % {"count": new}]

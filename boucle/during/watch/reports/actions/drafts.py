@@ -151,7 +151,6 @@ def save_draft(report: SituationReport) -> None:
 
 
 def _broadcast_report(report: SituationReport) -> None:
-    """Broadcast the report's state and version to open pages."""
     state = "signed" if report.signed_at else "ready" if report.ready_at else "writing"
     live_actions.broadcast(
         report.room.channel,

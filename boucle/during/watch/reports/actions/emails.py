@@ -30,7 +30,6 @@ class Delivery:
 
 
 def list_deliveries(report: SituationReport) -> list[Delivery]:
-    """The readers to whom the report was emailed, each with that email."""
     by_key = {
         _build_dedupe_key(report, reader): reader for reader in readers.select_readers(report.room.situation.territory)
     }
@@ -39,7 +38,6 @@ def list_deliveries(report: SituationReport) -> list[Delivery]:
 
 
 def count_delivery_states(reports: Sequence[SituationReport]) -> list[dict[str, int]]:
-    """For each report, how many of its emails are in each delivery state; one query."""
     counts: dict[str, Counter[str]] = {str(report.uid): Counter() for report in reports}
     keys = Q(*(Q(dedupe__startswith=f"report:{uid}:") for uid in counts), Q(pk__in=[]), _connector=Q.OR)
     for email in OutgoingEmail.objects.filter(keys).defer("once", "context"):
@@ -52,7 +50,6 @@ def _build_dedupe_key(report: SituationReport, reader: Reader) -> str:
 
 
 def list_unsent_readers(report: SituationReport) -> list[Reader]:
-    """Return the readers not yet emailed, such as those added after the report was sent."""
     found = readers.select_recipients(report.room, is_exercise=queries.is_exercise(report.room))
     by_key = {_build_dedupe_key(report, reader): reader for reader in found}
     known = set(OutgoingEmail.objects.filter(dedupe__in=list(by_key)).values_list("dedupe", flat=True))
@@ -110,7 +107,6 @@ def _build_email_context(report: SituationReport) -> dict[str, object]:
 
 
 def markdown_to_text(text: str) -> str:
-    """Convert to plain text, keeping line breaks and list markers."""
     lines = (documents_engine.to_plain_text(line) for line in text.split("\n"))
     marked = zip(text.split("\n"), lines, strict=True)
     return "\n".join(f"- {line}" if raw.lstrip().startswith(("- ", "* ")) else line for raw, line in marked)

@@ -25,8 +25,6 @@ SIGNER = tokens.TokenSigner("boucle.watch.reader")
 
 @dataclass(frozen=True)
 class ReaderLink:
-    """The reader and report that a signed link refers to."""
-
     reader: Reader
     report: SituationReport
 
@@ -100,12 +98,10 @@ def sign_token(reader: Reader, report: SituationReport) -> str:
 
 
 def build_report_url(reader: Reader, report: SituationReport) -> str:
-    """Return the path at which a reader opens a report without an account."""
     return reverse("watch:read_report", args=[sign_token(reader, report)])
 
 
 def resolve_token(token: str) -> ReaderLink | None:
-    """Return None for a forged token or a removed reader."""
     reader, _sign, report = SIGNER.unsign(token).partition("-")
     if not reader:
         return None

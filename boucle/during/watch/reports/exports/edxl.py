@@ -177,7 +177,6 @@ def export_xml(report: SituationReport) -> bytes:
 
 
 def _add_sitrep_elements(sitrep: Element, data: SitRep) -> None:
-    """Add the elements in schema order."""
     for name, value in data.fields.items():
         if name in ("preparedBy", "authorizedBy"):
             pair = SubElement(sitrep, f"{{{SITREP}}}{name}")
@@ -212,7 +211,6 @@ def _add_location_element(parent: Element, name: str, place: dict[str, str]) -> 
 
 
 def _format_plain_text(data: SitRep) -> str:
-    """Return all sections and figures as plain text."""
     section_texts = [f"{each['title']}\n{emails.markdown_to_text(each['text'])}" for each in data.sections]
     figure_texts = [f"{each['label']} : {figures.format_number(each['value'])} {each['unit']}" for each in data.figures]
     return "\n\n".join([_format_exercise_warning(data.status), *section_texts, "\n".join(figure_texts)]).strip()

@@ -19,7 +19,6 @@ TEMPLATE = Path(__file__).parents[2] / "templates" / "watch" / "reports" / "repo
 
 
 def export_pdf(report: SituationReport) -> bytes:
-    """A draft is marked as unsigned."""
     room, last = report.room, reports_queries.find_last_signed(report.room, report)
     rows = figures.compare_figures(report, last)
     section_texts = sections.load_texts(report)
@@ -54,7 +53,6 @@ def export_pdf(report: SituationReport) -> bytes:
 
 
 def _build_header_lines(report: SituationReport) -> list[str]:
-    """Return the time of the figures, the writer and signer, and when the next report is due."""
     room = report.room
     lines = [_("Figures of %(moment)s") % {"moment": messages_queries.format_datetime(report.to_at)}]
     writer = reports_queries.format_member(room, report.written_by, report.written_at)

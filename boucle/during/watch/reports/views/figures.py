@@ -73,7 +73,6 @@ def fiche_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _get_fiche_url(row: Contribution) -> str:
-    """Return the public or moderation URL; empty for a kind without a page."""
     if row.state != State.PUBLISHED:
         return reverse("moderation:item", args=[row.reference])
     name = registry.get_kind(row.kind).url_name

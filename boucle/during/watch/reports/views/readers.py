@@ -96,7 +96,6 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _handle_list_action(request: HttpRequest, territory: Territory, user: User, form: ReaderForm) -> bool:
-    """Return whether to redirect afterwards."""
     action = request.POST.get("do", "")
     if action == "add":
         return form_actions.run_form_action(

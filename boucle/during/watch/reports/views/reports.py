@@ -95,7 +95,6 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
 
 
 def build_report_context(report: SituationReport) -> dict[str, Any]:
-    """Return the template context shared by the staff and reader pages."""
     last = queries.find_last_signed(report.room, report)
     before = sections.load_texts(last) if last else {}
     section_texts = sections.load_texts(report)
@@ -131,7 +130,6 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
 
 
 def _diff_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
-    """Empty if the text is unchanged or entirely new."""
     return moderation_engine.diff_texts(before, after) if before and before != after else []
 
 

@@ -8,7 +8,6 @@ from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 
 
 def index_signals(room: Room, all_features: Iterable[tuple[Signal, TextFeatures]]) -> None:
-    """Add the signals' token keys; existing ones are left as they are."""
     pairs = {(tokenizer.hash_token(word), signal.pk) for signal, features in all_features for word in features.tokens}
     SimilarityKey.objects.bulk_create(
         [SimilarityKey(room=room, value=value, signal_id=signal) for value, signal in sorted(pairs)],

@@ -48,8 +48,6 @@ class MessageDraft:
 
 @dataclass(frozen=True)
 class AnalysedDraft:
-    """A draft with its classification, features and place, computed before any write."""
-
     draft: MessageDraft
     text: str
     classification: classifier.Classification
@@ -161,7 +159,6 @@ def _assign_signal(candidates: SignalIndex, number: int, item: AnalysedDraft) ->
 
 
 def _save_signals(room: Room, items: list[AnalysedDraft], placements: list[Placement]) -> dict[int, Signal]:
-    """Create or update the signals, keyed by `Placement.signal`."""
     signals: dict[int, Signal] = Signal.objects.in_bulk({place.signal for place in placements if place.signal > 0})
     existing = list(signals.values())
     for place, item in zip(placements, items, strict=True):
@@ -200,7 +197,6 @@ def _fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
 
 
 def _build_message(room: Room, item: AnalysedDraft, signal: Signal, place: Placement) -> Message:
-    """Return an unsaved Message."""
     draft, duplicate_of, now = item.draft, place.duplicate_of, clock.now()
     return Message(
         room=room,

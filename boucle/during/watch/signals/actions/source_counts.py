@@ -25,7 +25,6 @@ def mark_duplicates(messages: QuerySet[Message]) -> None:
 
 
 def recount_sources(signals: dict[int, Signal]) -> None:
-    """Update the message and independent source counts of these signals, keyed by id."""
     by_signal = defaultdict(list)
     for signal_id, message in iter_message_refs(Message.objects.filter(signal__in=signals)):
         by_signal[signal_id].append(message)

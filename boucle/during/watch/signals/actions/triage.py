@@ -106,7 +106,6 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
 
 @transaction.atomic
 def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "") -> Signal:
-    """Remove the signal from the queue and log its outcome."""
     locked = lock_signal(signal, user)
     if locked.ended_at is not None:
         return locked

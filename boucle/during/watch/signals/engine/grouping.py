@@ -40,7 +40,6 @@ class SignalIndex:
         self.members: dict[int, list[Member]] = defaultdict(list)
 
     def list_candidates(self, features: TextFeatures) -> list[int]:
-        """Return the signals that share the most token weight with a message."""
         shared: dict[int, float] = defaultdict(float)
         for word in features.tokens:
             signals = self.postings.get(word, ())
@@ -51,12 +50,10 @@ class SignalIndex:
         return sorted(shared, key=lambda signal: (-shared[signal], signal))[:MAX_CANDIDATES]
 
     def find_match(self, features: TextFeatures) -> SignalMatch | None:
-        """Return the signal a message belongs to, or None if it is new."""
         found = self.rank_matches(features, MERGE_THRESHOLD)
         return found[0] if found else None
 
     def rank_matches(self, features: TextFeatures, least: float) -> list[SignalMatch]:
-        """Return the signals that score at least `threshold`, best first."""
         ranked = []
         for signal in self.list_candidates(features):
             members = self.members[signal]

@@ -74,6 +74,5 @@ def _compute_distance(first: tuple[float, float], second: tuple[float, float]) -
 
 
 def is_duplicate(first: TextFeatures, second: TextFeatures) -> bool:
-    """Return whether two messages share enough shingles for one to repeat the other, or both a third."""
     shared, fewest = len(first.shingles & second.shingles), min(len(first.shingles), len(second.shingles))
     return fewest > 0 and shared >= max(min(MIN_SHARED_SHINGLES, fewest), DUPLICATE_SHARE * fewest)

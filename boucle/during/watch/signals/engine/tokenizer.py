@@ -84,7 +84,6 @@ def _stem_word(word: str) -> str:
 
 
 def _parse_number(word: str) -> str:
-    """Return the digits, with any road prefix; empty if the word is not a number."""
     found = CODE.match(word)
     return found.group() if found else NUMBER_WORDS.get(word, "")
 

@@ -130,7 +130,6 @@ def _ingest_observation(
 
 
 def _format_place(contribution: Contribution, situation: Situation) -> str:
-    """Append the commune when the room covers several."""
     commune = contribution.territory.name
     is_known = contribution.territory_id == situation.territory_id or commune in contribution.address
     return ", ".join(filter(None, [contribution.address, "" if is_known else commune]))
@@ -146,7 +145,6 @@ def correct_observation(
     seen: int | None,
     is_urgent: bool = False,
 ) -> None:
-    """Revise the report and its messages in the room."""
     revised = lifecycle_actions.revise(contribution=contribution, content=content, by=by, seen=seen)
     if photo is not None:
         Observation.objects.filter(pk=contribution.pk).update(photo=photo.image)

@@ -61,7 +61,6 @@ def parse_page_number(query: QueryDict) -> int:
 
 
 def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tuple[Any, Any]], str]]:
-    """Return (name, label, choices, selected value) for each field of the filter form."""
     return [
         ("urgency", _("Urgency"), list(Urgency.choices)[::-1], filters.urgency),
         ("topic", _("About"), list(Topic.choices), filters.topic),
@@ -156,7 +155,6 @@ def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _format_call_feedback(signal: Signal) -> str:
-    """Return what the agent can tell the caller straight away."""
     if signal.urgency == Urgency.HIGH:
         return _("Saved as an emergency, at the top of the queue. If a life is in danger, call 112 now.")
     if signal.messages_count < 2:

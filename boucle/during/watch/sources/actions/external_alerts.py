@@ -26,7 +26,6 @@ SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(reversed(CapSev
 
 
 def list_known_urls(sources: Sequence[Source]) -> set[str]:
-    """Return the alert URLs that all of these sources have already fetched."""
     known = [set(source.alerts.exclude(address="").values_list("address", flat=True)) for source in sources]
     return set.intersection(*known) if known else set()
 
@@ -117,7 +116,6 @@ def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[st
 
 
 def _merge_texts(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str, str]]:
-    """Merge the info blocks into one text per language."""
     texts: dict[str, dict[str, str]] = {}
     for info in infos:
         content = {
@@ -139,7 +137,6 @@ def _merge_texts(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str,
 
 
 def _log_alert(source: Source, alert: ExternalAlert) -> None:
-    """Write the alert to the log of the current situation, if it is recent and severe enough."""
     room = rooms.open_current_room(source.territory)
     is_news = room is not None and alert.sent_at >= room.situation.activated_at and bool(alert.texts)
     if room is None or not is_news or alert.severity not in LOGGED_SEVERITIES:
@@ -162,7 +159,6 @@ def _log_alert(source: Source, alert: ExternalAlert) -> None:
 
 
 def expire_alerts() -> int:
-    """End expired alerts, invalidate the pages that show them, and return the count."""
     ended = ExternalAlert.objects.filter(is_over=False, expires_at__lte=clock.now())
     territory_ids = set(ended.filter(is_here=True).values_list("source__territory", flat=True))
     with transaction.atomic():

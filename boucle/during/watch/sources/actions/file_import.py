@@ -40,8 +40,6 @@ COLUMN_ALIASES: Mapping[str, str] = {  # normalised names, likeliest first
 
 @dataclass
 class ParsedFile:
-    """A file's message drafts, its skipped rows with reasons, and notes on how it was interpreted."""
-
     drafts: list[MessageDraft] = field(default_factory=list)
     skipped: list[tuple[int, str]] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)
@@ -73,7 +71,6 @@ def parse_file(file: BinaryIO, name: str) -> ParsedFile:
 
 
 def _map_columns(columns: Sequence[str]) -> dict[str, str]:
-    """Map each field to the likeliest of its aliases in the file."""
     folded = {files.normalize_header(column): column for column in reversed(columns)}
     found: dict[str, str] = {}
     for field_name, names in COLUMN_ALIASES.items():
@@ -96,7 +93,6 @@ def _guess_text_column(rows: Sequence[files.Row], taken: set[str]) -> str:
 
 
 def _parse_row(parsed: ParsedFile, row: files.Row, columns: Mapping[str, str], order: str) -> bool:
-    """Add the row to `parsed`. Returns False if its date is unreadable."""
     said = {field_name: clean_line(row.cells.get(column, "")) for field_name, column in columns.items()}
     text = "\n".join(dict.fromkeys(filter(None, [said.get("title", ""), row.cells.get(columns["text"], "").strip()])))
     if row.problem or not text:
@@ -135,7 +131,6 @@ def _format_row_error(problem: str) -> str:
 
 
 def _parse_coordinates(lat: str, lon: str) -> tuple[float | None, float | None]:
-    """Return both coordinates or neither."""
     found = numbers.parse_number(lat).value, numbers.parse_number(lon).value
     if found[0] is None or found[1] is None or not any(found):
         return None, None
@@ -148,7 +143,6 @@ def _format_row_numbers(numbers: Iterable[int]) -> str:
 
 
 def import_messages(*, room: Room, user: User, role: str, name: str, drafts: Sequence[MessageDraft]) -> int:
-    """Ingest the drafts that the room does not have yet, log the import and return their number."""
     new = {draft.external_id: draft for draft in drafts}
     known = room.messages.filter(origin=Origin.FILE, external_id__in=list(new)).values_list("external_id", flat=True)
     for key in list(known):

@@ -30,7 +30,6 @@ MAX_CURSOR_AGE = timedelta(days=1)  # after this, restart from the latest page
 
 
 def _select_polled_sources() -> QuerySet[Source]:
-    """Return the sources that the worker polls, whether due or not."""
     has_situation = Exists(rooms.list_open_situations().filter(territory=OuterRef("territory")))
     return Source.objects.filter(Q(variety=SourceType.ALERTS) | has_situation, is_on=True)
 
@@ -41,7 +40,6 @@ def seconds_until_next_poll() -> float:
 
 
 def poll_due_sources() -> int:
-    """Return the number of URLs polled."""
     count = 0
     while seconds_until_next_poll() <= 0 and (sources := _claim_sources()):  # read-only check: blocks no writer
         _poll_sources(sources)
@@ -65,7 +63,6 @@ def _claim_sources() -> list[Source]:
 
 
 def _poll_sources(sources: Sequence[Source]) -> None:
-    """Poll sources that share a URL. Any failure is recorded and retried later."""
     try:
         result = _fetch_updates(sources)
         for source in sources:
@@ -100,7 +97,6 @@ def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
 
 
 def _find_oldest_cursor(sources: Sequence[Source]) -> str:
-    """Empty if any of the sources is new or its cursor is stale."""
     since = clock.now() - MAX_CURSOR_AGE
     if any(not each.cursor or each.read_at is None or each.read_at < since for each in sources):
         return ""
@@ -134,7 +130,6 @@ def _save_fetch_result(source: Source, result: FetchResult) -> None:
 
 
 def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
-    """Schedule a retry, or disable the source after a 410."""
     now = clock.now()
     for source in sources:
         # The server says when to retry.
@@ -154,7 +149,6 @@ def _refresh_public_pages(source: Source, *, is_current: bool) -> None:
 
 
 def _ingest_entries(source: Source, entries: Sequence[Entry]) -> int:
-    """Ingest the entries that are new and recent enough for the situation; return their number."""
     room = rooms.open_current_room(source.territory)
     if room is None:
         return 0

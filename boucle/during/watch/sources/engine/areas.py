@@ -79,14 +79,12 @@ def _has_significant_overlap(zone: base.BaseGeometry, footprint: base.BaseGeomet
 
 
 def _build_area_geometry(area: Area) -> base.BaseGeometry | None:
-    """Return the union of the area's own polygons and circles."""
     shapes = [*map(_parse_polygon, area.polygons), *map(_parse_circle, area.circles)]
     valid = [shape for shape in shapes if shape is not None and not shape.is_empty]
     return shapely.union_all(valid) if valid else None
 
 
 def _parse_polygon(said: str) -> base.BaseGeometry | None:
-    """Parse `lat,lon lat,lon …`; two points give a line, and one a point."""
     points = list(dict.fromkeys(_parse_points(said)))
     if len(points) > 2:
         return shapely.make_valid(shapely.Polygon(points))
@@ -94,7 +92,6 @@ def _parse_polygon(said: str) -> base.BaseGeometry | None:
 
 
 def _parse_circle(said: str) -> base.BaseGeometry | None:
-    """Parse `lat,lon km` into a shape that is circular on the ground."""
     points = list(_parse_points(said))
     radius = said.split()[-1] if len(said.split()) > 1 else "0"
     if not points or not re.fullmatch(r"\d+(?:\.\d+)?", radius):
@@ -135,7 +132,6 @@ def _find_zone(system: str, code: str) -> base.BaseGeometry | None:
 
 
 def build_geojson(infos: Iterable[Info]) -> dict[str, Any] | None:
-    """Return the covered area as simplified GeoJSON; None if it is only described in text."""
     shapes = []
     for area in {area for info in infos for area in info.areas}:
         geometry = _build_area_geometry(area)

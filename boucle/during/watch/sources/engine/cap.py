@@ -48,8 +48,6 @@ class Info:
 
 @dataclass(frozen=True)
 class Reference:
-    """An earlier alert that this one updates or cancels."""
-
     sender: str
     identifier: str
     sent_at: datetime | None
@@ -68,7 +66,6 @@ class Alert:
 
 
 def parse_alerts(content: bytes, content_type: str = "") -> list[Alert]:
-    """Return every alert in a document, at any depth."""
     text = charsets.strip_declaration(charsets.decode_body(content, content_type))
     if "alert" not in text[:100_000] or not text.startswith("<"):
         return []
@@ -145,7 +142,6 @@ def _find_child(element: Any, name: str) -> Any:
 
 
 def _get_child_text(element: Any, name: str) -> str:
-    """Return the text of the first child with that name, on one line."""
     found = _find_child(element, name)
     return core_text.clean_line(markup.strip_tags("".join(found.itertext()))) if found is not None else ""
 

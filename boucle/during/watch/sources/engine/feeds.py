@@ -47,22 +47,18 @@ class Entry:
 
     @property
     def full_text(self) -> str:
-        """The title and text, without the title if the text starts with it."""
         repeats_title = core_text.clean_line(self.text).startswith(self.title.rstrip(" .…"))
         return self.text if repeats_title else "\n".join(filter(None, [self.title, self.text]))
 
 
 @dataclass(frozen=True)
 class Feed:
-    """`ttl_minutes` is the feed's requested polling interval."""
-
     title: str
     entries: tuple[Entry, ...]
     ttl_minutes: int = 0
 
 
 def parse_feed(content: bytes, url: str, content_type: str = "") -> Feed | None:
-    """Return None if this is not a feed. Entries keep their order, usually newest first."""
     text = charsets.decode_body(content, content_type).lstrip()
     if text.startswith("{"):
         return _parse_json_feed(text, url)
@@ -125,7 +121,6 @@ def clean_http_url(url: str) -> str:
 
 
 def _parse_json_feed(text: str, url: str) -> Feed | None:
-    """Parse JSON Feed 1.1, or BE-Alert's list, whose items link to alerts."""
     try:
         content = orjson.loads(text)
     except ValueError:
@@ -166,8 +161,6 @@ def _parse_polygons(areas: Any) -> Iterator[str]:
 
 
 class FeedLinkParser(HTMLParser):
-    """Collect the feeds that a page declares in its head, and links that look like feeds."""
-
     def __init__(self) -> None:
         super().__init__()
         self.named: dict[str, str] = {}
@@ -184,7 +177,6 @@ class FeedLinkParser(HTMLParser):
 
 
 def discover_feeds(content: bytes, url: str, content_type: str = "") -> list[tuple[str, str]]:
-    """Return the URL and title of each feed of a page; comment feeds come last."""
     parser = FeedLinkParser()
     parser.feed(charsets.decode_body(content, content_type))
     found = [

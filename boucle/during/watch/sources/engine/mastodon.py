@@ -67,7 +67,6 @@ def build_posts_url(timeline: Timeline, account: str, after: str) -> str:
 
 
 def parse_account_id(content: bytes) -> str:
-    """Empty if the response is not Mastodon's."""
     try:
         found = orjson.loads(content)
     except ValueError:
@@ -103,6 +102,5 @@ def _parse_post(post: dict[str, Any], server: str) -> Entry:
 
 
 def parse_next_page_url(link: str, server: str) -> str:
-    """Return the URL of newer posts on the same server, or an empty string."""
     found = NEWER_PAGE_LINK.search(link)
     return found[1] if found and urlsplit(found[1]).netloc == urlsplit(server).netloc else ""

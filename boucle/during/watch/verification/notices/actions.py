@@ -147,7 +147,6 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
 
 
 def archive_expired_notices() -> int:
-    """Archive the notices past their end; return how many."""
     expired = Contribution.objects.filter(kind="notice", state=State.PUBLISHED, notice__until__lte=clock.now())
     rows = list(expired.select_related("territory", "situation").order_by("pk")[:200])
     for row in rows:
@@ -162,7 +161,6 @@ def archive_denials(*, situation: Situation) -> None:
 
 
 def _log_and_broadcast(room: Room, signal: Signal, text: str, user: User, role: str) -> None:
-    """Log the text as outgoing (internal in an exercise) and broadcast it to open pages."""
     direction = Direction.INSIDE if queries.is_exercise(room) else Direction.OUT
     draft = EntryDraft(text, signal=signal, direction=direction, channel=Channel.WEB, recipient=_("everybody"))
     entries.create_entry(room=room, draft=draft, user=user, role=role)

@@ -74,12 +74,10 @@ def check_verb(contribution: Contribution, verb: str) -> None:
 
 
 def _filter_by_truth(rows: QuerySet[Any], value: str) -> QuerySet[Any]:
-    """`dit=faux`: denials; `dit=vrai`: the others."""
     return rows.filter(notice__is_denial=value == "faux") if value in ("faux", "vrai") else rows
 
 
 def _filter_by_topic(rows: QuerySet[Any], value: str) -> QuerySet[Any]:
-    """`sujet=road`."""
     return rows.filter(notice__topic=value) if value in Topic.values else rows
 
 

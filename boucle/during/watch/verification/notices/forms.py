@@ -117,7 +117,6 @@ def _format_datetime(value: datetime | None) -> str:
 
 
 def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
-    """Prefill from the notice to correct, else from the signal's topic, time and location only."""
     if notice is None:
         named = Territory.objects.filter(level=Level.COMMUNE, lat__isnull=False, lat=signal.lat, lon=signal.lon).first()
         # If only a commune was named, its centre is not a point for the public map.

@@ -37,7 +37,6 @@ def find_personal_data(text: str) -> list[str]:
 
 
 def _extract_address(text: str, match: re.Match[str]) -> str:
-    """`12 rue des Lilas`: the number and the three words that follow."""
     return " ".join([match.group().strip(" ,"), *text[match.end() :].split()[:3]]).rstrip(",.;:")
 
 

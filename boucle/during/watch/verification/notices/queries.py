@@ -35,7 +35,6 @@ MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 
 def list_latest(territory: Territory, limit: int) -> list[Notice]:
-    """Return the latest published notices, excluding exercises, in one query."""
     here = Notice.objects.published().filter(
         territories_queries.match_within([territory.pk], "contribution__territory"),
         contribution__kind="notice",
@@ -108,7 +107,6 @@ class Correction:
 
 
 def list_corrections(notice: Notice) -> list[Correction]:
-    """Return the earlier versions of the title or the rumour, latest first."""
     versions = list(notice.contribution.revisions.order_by("number").values_list("created_at", "content"))
     found = [
         Correction(at, before["title"], before.get("said", ""))
@@ -119,7 +117,6 @@ def list_corrections(notice: Notice) -> list[Correction]:
 
 
 def find_replacement(notice: Notice) -> Notice | None:
-    """Return the published notice of the same signal that replaces this one."""
     if notice.signal_id is None:
         return None
     later = Notice.objects.published().filter(signal=notice.signal_id).exclude(pk=notice.pk)

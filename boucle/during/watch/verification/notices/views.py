@@ -66,7 +66,6 @@ def notice_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _list_filter_tabs(search_filter: filters.Filter) -> list[tuple[Any, str, bool]]:
-    """Return (label, query string, is current) for each tab."""
     offered = (
         (_("Everything"), "", ""),
         (_("True"), "vrai", ""),
@@ -87,7 +86,6 @@ def map_clusters(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 def _get_notice_or_404(reference: str) -> Notice:
-    """Return a notice that is or was public."""
     row = lifecycle_queries.find_by_reference(reference)
     if row is None or row.kind != KIND or row.erased_at is not None or row.published_at is None:
         raise Http404

@@ -78,7 +78,6 @@ def _parse_right(word: str) -> Right:
 
 
 def _get_or_create_member(options: dict[str, Any], password: str | None) -> User:
-    """Return the user with that email, created if needed; a given password replaces the old one."""
     user = User.objects.filter(email=options["email"].lower()).first()
     if password is not None:
         password_validation.validate_password(password, user or User(email=options["email"], name=options["name"]))

@@ -83,7 +83,6 @@ def _render_reasons() -> Iterator[str]:
 
 
 def _format_english_label(member: Any) -> str:
-    """Return a choice's English label with a lower-case initial."""
     with translation.override("en"):
         label = str(member.label)
     return label[0].lower() + label[1:]

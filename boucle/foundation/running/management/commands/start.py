@@ -70,7 +70,6 @@ class Command(BaseCommand):
         call_command("serve", host=options["host"], port=options["port"])
 
     def check_flags(self, options: dict[str, Any]) -> None:
-        """Validate the options before the slow setup."""
         if options["email"]:
             options["email"] = _clean_email(options["email"])
         if (options["email"] and options["territory"]) or sys.stdin.isatty():
@@ -87,7 +86,6 @@ class Command(BaseCommand):
                 self.stdout.write(str(error))
 
     def resolve_territory(self, query: str) -> Territory:
-        """Resolve a name or code; if it is ambiguous, raise with the candidates and their codes."""
         named = territories_queries.find_by_code(query.strip()) or territories_queries.find_by_slug(query.strip())
         if named:
             return named
@@ -152,7 +150,6 @@ def _is_listening(host: str, port: int) -> bool:
 
 
 def _get_origin(host: str, port: int) -> str:
-    """Return the configured origin or, by default, this server's local URL."""
     display_host = WILDCARD_TO_LOOPBACK.get(host, host)
     return (
         f"http://{f'[{display_host}]' if ':' in display_host else display_host}:{port}"

@@ -50,7 +50,6 @@ class Command(BaseCommand):
         )
 
     def print_progress(self, step: str, done: int, whole: int) -> None:
-        """Print at most one line every few seconds."""
         if time.monotonic() - self.printed_at < PROGRESS_INTERVAL_SECONDS:
             return
         self.printed_at = time.monotonic()

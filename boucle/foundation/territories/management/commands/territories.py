@@ -93,7 +93,6 @@ class Command(BaseCommand):
 
 
 def _read_features(path: Path) -> list[dict[str, Any]]:
-    """Return a GeoJSON file's features; raise CommandError."""
     try:
         content = json.loads(path.read_text(encoding="utf-8-sig"))
     except OSError as error:

@@ -217,7 +217,6 @@ def _validate_ballot(consultation: Consultation, ballot: Ballot) -> None:
 
 
 def seal_ballot(ballot: Ballot) -> None:
-    """Mark the ballot as submitted and recompute its receipt."""
     ballot.is_sent = True
     ballot.salt = ballot.salt or secrets.token_hex(16)
     ballot.receipt = compute_receipt(

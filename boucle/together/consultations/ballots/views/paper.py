@@ -104,7 +104,6 @@ class PaperBallotForm(forms.Form):
             self.fields[f"item_{item.number}"] = _build_answer_field(item)
 
     def answers(self) -> list[dict[str, Any]]:
-        """Return each bound field with its item's options."""
         return [
             {"bound": self[f"item_{item.number}"], "options": item.settings.get("options", [])} for item in self.items
         ]

@@ -48,7 +48,6 @@ def participant_required(view: View) -> View:
 
 
 def render_already_answered(request: HttpRequest, code: str, *, message: str = "", status: int = 200) -> HttpResponse:
-    """Explain that the person submitted the open round with another code, and how to change their answers."""
     panellist = lookups.find_panellist_by_code(code)
     assert panellist is not None, "only somebody of the panel has answered by another code"
     consultation = layout.set_page_context(request, panellist.consultation)
@@ -57,7 +56,6 @@ def render_already_answered(request: HttpRequest, code: str, *, message: str = "
 
 
 def render_invalid_code(request: HttpRequest, code: str, message: str) -> HttpResponse:
-    """Explain why the code does not work, linking to the results if there are any."""
     panellist = lookups.find_panellist_by_code(code)
     consultation = panellist.consultation if panellist is not None else None
     if consultation is not None:

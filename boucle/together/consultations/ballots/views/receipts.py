@@ -33,7 +33,6 @@ def render_receipt(consultation: Consultation, ballot: Ballot) -> str:
 
 
 def _escape_shell(text: str) -> str:
-    """Escape text for use inside POSIX shell single quotes."""
     return text.replace("'", "'\\''")
 
 

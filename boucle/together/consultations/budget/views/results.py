@@ -22,7 +22,6 @@ TEMPLATE = "consultations/results/budget.html"
 
 
 def render_budget_results(request: HttpRequest, consultation: Consultation) -> HttpResponse:
-    """Render the results, marked provisional while voting is open."""
     return render(request, TEMPLATE, _build_context(consultation))
 
 
@@ -104,7 +103,6 @@ TYPES_WITH_POINTS = ("cumulative", "ordinal")
 
 
 def _serialize_pabulib(consultation: Consultation, budget_results: results.BudgetResults) -> Iterator[str]:
-    """Yield the three sections of a .pb file."""
     kind = PABULIB_VOTE_TYPES[consultation.rule["ballot"]]
     yield _format_section("META", [("key", "value"), *_list_meta(consultation, budget_results, kind)])
     yield _format_section(
@@ -154,7 +152,6 @@ def _list_projects(budget_results: results.BudgetResults) -> Iterator[Sequence[o
 
 
 def _format_vote_cells(ballot: queries.CastBallot, kind: str) -> list[str]:
-    """List options by decreasing points, which is rank order for a ranking."""
     names = sorted(ballot.points, key=lambda number: (-ballot.points[number], int(number)))
     points = [",".join(str(ballot.points[number]) for number in names)] if kind in TYPES_WITH_POINTS else []
     return [",".join(names), *points]
@@ -166,7 +163,6 @@ def _get_voting_method_column(consultation: Consultation, box: queries.BallotBox
 
 
 def _serialize_ballots_csv(consultation: Consultation, box: queries.BallotBox) -> Iterator[str]:
-    """Yield one row per ballot and one column per option, empty for no points."""
     numbers = [str(item.number) for item in box.options]
     method = _get_voting_method_column(consultation, box)
     yield csv_writer.format_rows([["ballot", *method, *numbers]])

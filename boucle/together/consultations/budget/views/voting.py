@@ -34,8 +34,6 @@ class BallotRow(NamedTuple):
 
 
 class BallotForm(forms.Form):
-    """After validation, `get_values()` returns the points by item, ready to save."""
-
     def __init__(self, data: Any, *, filled: ballots_queries.BallotProgress, consultation: Consultation) -> None:
         super().__init__(data)
         self.filled, self.rule = filled, consultation.rule
@@ -95,7 +93,6 @@ class BallotForm(forms.Form):
         return {line.item: int(self.cleaned_data.get(_get_field_name(line.item)) or 0) for line in self.filled.options}
 
     def rows(self) -> Iterator[BallotRow]:
-        """Yield each option with its bound field."""
         chosen = str(self["one"].value() or "") if self.kind == SINGLE_CHOICE else ""
         for line in self.filled.options:
             bound = None if self.kind == SINGLE_CHOICE else self[_get_field_name(line.item)]
@@ -136,7 +133,6 @@ class BallotForm(forms.Form):
 
 
 def _format_money(amount: int | None) -> str:
-    """Format as `12 500 €` in the active locale."""
     return "" if amount is None else f"{formats.number_format(amount, 0, force_grouping=True)}\u00a0€"
 
 

@@ -61,7 +61,6 @@ def run(options: dict[str, Any]) -> dict[str, Any]:
 
 
 def _read_text(path: str) -> str:
-    """Read a file, detecting its encoding."""
     try:
         with Path(path).open("rb") as file:
             return "".join(encodings.decode_lines(file, encodings.detect(file).name))

@@ -91,7 +91,6 @@ def _read_rule(path: Path) -> Rule:
 
 
 def _read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
-    """Yield the validated rows of the file."""
     seen: dict[tuple[str, int, str], int] = {}
     for line, row in _iter_rows(path):
         answer = Answer(
@@ -109,7 +108,6 @@ def _read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
 
 
 def _iter_rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield (line number, row by column name) for each non-blank line."""
     text = _read_text(path)
     first = text.split("\n", 1)[0]
     lines = csv.reader(StringIO(text, newline=""), delimiter=max(DELIMITERS, key=first.count), strict=True)
@@ -167,7 +165,6 @@ def _parse_round(path: Path, line: int, row: Mapping[str, str]) -> int:
 
 
 def _parse_value(path: Path, line: int, row: Mapping[str, str], rule: Rule) -> float | None:
-    """Return a number on the scale, or None for an empty cell ("no opinion")."""
     text = row["value"]
     if not text:
         return None

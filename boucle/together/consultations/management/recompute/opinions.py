@@ -115,7 +115,6 @@ def _import_grouping(votes: Votes, groups: dict[Id, Id]) -> Grouping:
 
 
 def _count_by_group(votes: Votes, grouping: Grouping) -> Counts:
-    """Without groups, treat everybody as one group."""
     if not grouping.names:
         return representative.tally(votes.matrix, np.zeros(len(votes.matrix), np.int64), 1)
     return representative.tally(votes.matrix, grouping.labels, len(grouping.names))
@@ -166,5 +165,4 @@ def _serialize_shared(statements: Sequence[Id], everybody: Counts) -> dict[str, 
 
 
 def _serialize_with_statement_id(result: Any, statements: Sequence[Id]) -> dict[str, Any]:
-    """Serialize a dataclass, replacing its column index with the statement's id."""
     return {**asdict(result), "statement": str(statements[result.statement])}

@@ -41,7 +41,6 @@ def read_votes(path: Path) -> VoteColumns:
 
 
 def read_groups(path: Path) -> dict[Id, Id]:
-    """Return the group of each participant who has one."""
     group_by_participant: dict[Id, Id] = {}
     lines: dict[Id, int] = {}
     for line, (name, group) in _iter_rows(path, GROUP_COLUMNS):
@@ -97,7 +96,6 @@ def _read_votes_by_row(path: Path) -> VoteColumns:
 
 
 def _iter_rows(path: Path, required: tuple[str, ...]) -> Iterator[tuple[int, list[str]]]:
-    """Yield (line number, cells of the required columns) for each non-blank line."""
     text = _read_text(path)
     names, delimiter = _parse_header(text.split("\n", 1)[0])
     for name in required:

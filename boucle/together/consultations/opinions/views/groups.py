@@ -20,8 +20,6 @@ from boucle.together.consultations.views.facilitate import layout
 
 @dataclass(frozen=True)
 class NamedGroup:
-    """A group with its naming form."""
-
     portrait: charts.GroupProfile
     size: str
     given: GroupName | None

@@ -154,7 +154,6 @@ CHUNK_ROWS = 5_000
 
 
 def render_last_votes(lines: queries.VoteLog) -> Iterator[str]:
-    """Yield CSV with one row per participant and statement."""
     ranks = lines.ranks()
     order = np.lexsort((-ranks, lines.statements, lines.participants))
     who, what = lines.participants[order], lines.statements[order]
@@ -164,7 +163,6 @@ def render_last_votes(lines: queries.VoteLog) -> Iterator[str]:
 
 
 def render_all_votes(lines: queries.VoteLog) -> Iterator[str]:
-    """Yield CSV with every vote, superseded ones included."""
     ranks = lines.ranks()
     return _render_vote_rows(lines, ranks, np.lexsort((ranks, lines.statements, lines.participants)))
 
@@ -200,7 +198,6 @@ def _get_counts(counts: votes.Counts, column: int | None) -> tuple[int, int, int
 
 
 def _serialize_map(consultation: Consultation, items: Sequence[Item], opinion_map: maps.OpinionMap) -> dict[str, Any]:
-    """Serialize with the keys of `boucle recompute opinions`, plus group names and statement texts."""
     columns = {number: column for column, number in enumerate(opinion_map.statements)}
     labels = opinion_map.labels.tolist()
     return {

@@ -39,7 +39,6 @@ def vote_on_statement(request: HttpRequest, voice: Participant, code: str) -> Ht
 
 
 def _try_vote(voice: Participant, item: Item | None, value: str) -> str:
-    """Cast the vote and return "", or the error message."""
     if item is None:
         return str(participant.NOT_ASKED_ERROR)
     try:

@@ -66,7 +66,6 @@ def create_consultation(
 
 
 def _apply_defaults(consultation: Consultation, facilitator: User, settings: dict[str, Any]) -> None:
-    """Set the facilitator, the method's default rule and the given settings."""
     consultation.facilitator = facilitator
     consultation.rule = dict(decision_rule.DEFAULT_RULES[Method(consultation.method)])
     consultation.step = ConsentStep.CLARIFY if consultation.method == Method.CONSENT else ""
@@ -155,7 +154,6 @@ def check_never_asked(item: Item) -> None:
 
 
 def lock_consultation(consultation: Consultation) -> Consultation:
-    """Reload the consultation and lock its row for this transaction."""
     return (
         Consultation.objects.select_for_update(of=("self",))
         .select_related("contribution__territory")

@@ -18,8 +18,6 @@ from boucle.together.consultations.setup.actions.consultation import check_never
 
 @dataclass(frozen=True)
 class ImportResult:
-    """Created items, and the lines skipped as duplicates."""
-
     created: list[Item]
     duplicates: list[str]
 

@@ -204,7 +204,6 @@ class CreateConsultationForm(SettingsForm):
         return data
 
     def explained(self) -> list[tuple[Any, Any]]:
-        """Return each method's radio button with its description."""
         return [(button, METHOD_DESCRIPTIONS[Method(str(button.data["value"]))]) for button in self["method"]]
 
 
@@ -262,7 +261,6 @@ def create_consultation(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_initial_from_query(request: HttpRequest) -> dict[str, str]:
-    """Read `?method=` and `?about=` (the reference of what the consultation may change)."""
     params = {"method": request.GET.get("method", ""), "about": request.GET.get("about", "")[:MAX_REFERENCE_LENGTH]}
     return {name: value for name, value in params.items() if value}
 

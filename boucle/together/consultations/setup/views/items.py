@@ -52,8 +52,6 @@ def _split_lines(value: str) -> list[str]:
 
 
 class ItemForm(forms.Form):
-    """Item form, with only the fields of its type."""
-
     text = forms.CharField(
         label=gettext_lazy("What is asked"),
         help_text=gettext_lazy(
@@ -164,8 +162,6 @@ def _build_initial(item: Item) -> dict[str, Any]:
 
 
 class ImportItemsForm(forms.Form):
-    """A list of items, one per line."""
-
     lines = forms.CharField(
         label=gettext_lazy("One per line"),
         help_text=gettext_lazy("What is there already, in the same words, is not added again."),
@@ -186,7 +182,6 @@ MAX_LISTED = 500
 
 
 def _list_items(consultation: Consultation) -> QuerySet[Item]:
-    """Return the items, annotated with `is_asked` if an opened round includes them."""
     asked_items = RoundItem.objects.filter(item=OuterRef("pk"), round__opened_at__isnull=False)
     return consultation.items.annotate(is_asked=Exists(asked_items)).order_by("number")
 

@@ -50,7 +50,6 @@ CODER_ROUTES = frozenset({"coding", "reasons"})  # open to coders who are not fa
 
 
 def private_login_required(view: View) -> View:
-    """Require login and disable caching; permissions are checked by `get_facilitated`."""
     return never_cache(login_required(view))
 
 
@@ -77,7 +76,6 @@ def build_layout_context(request: HttpRequest, consultation: Consultation) -> di
 
 
 def _list_tabs(request: HttpRequest, consultation: Consultation) -> list[Tab]:
-    """Return the tabs for the consultation's method and access, and the user's role."""
     tabs = []
     is_coder = not rules.can_facilitate(consultation, request.user)
     for route, label, methods in TABS:

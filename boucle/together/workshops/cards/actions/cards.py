@@ -72,7 +72,6 @@ def clean_card_text(text: str) -> str:
 
 
 def _normalize_lane(step: Step, lane: int) -> int:
-    """Return the column index, or 0 if the step has no such column."""
     return lane if 0 <= lane < len(step.lanes) else 0
 
 

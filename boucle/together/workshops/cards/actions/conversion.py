@@ -47,13 +47,11 @@ TARGETS = {
 
 
 def list_targets() -> list[tuple[str, Any]]:
-    """Return the targets whose kind is registered."""
     return [(code, target.label) for code, target in TARGETS.items() if target.kind in registry.KINDS]
 
 
 @transaction.atomic
 def convert_card(*, card: Card, user: User, target: str) -> Contribution:
-    """Propose a card as a contribution, or return the existing one of that kind."""
     rules.check_facilitate(card.step.workshop, user)
     if target not in TARGETS:
         raise NotAllowedError(_("Choose what the card becomes."))

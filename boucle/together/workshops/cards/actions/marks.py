@@ -48,7 +48,6 @@ def record_hands(*, step: Step, user: User, card: Card, number: int) -> None:
 def answer_proposal(
     *, step: Step, participant: Participant, card: Card, answer: ConsentAnswer, reason: str = ""
 ) -> None:
-    """Record yes, no objection, or an objection, which needs a reason."""
     rules.check_accepts_input(step)
     cleaned = text.clean_line(reason)[:500]
     if answer == ConsentAnswer.OBJECTION and not cleaned:

@@ -79,6 +79,5 @@ def _sync_task(card: Card, step: Step, project: Project) -> Task:
 
 
 def _format_task_detail(card: Card) -> str:
-    """Format the sheet's fields as Markdown."""
     lines = [f"**{line.label}** {card.project[line.name]}" for line in PROJECT_FIELDS if line.name in card.project]
     return "\n\n".join(lines)[:2000]

@@ -93,7 +93,6 @@ def _create_format_steps(workshop: Workshop, chain: str) -> None:
 
 
 def _create_step(workshop: Workshop, kind: StepKind, number: int, source: Step | None, title: str = "") -> Step:
-    """Create a step from a preset, in the active language."""
     return Step.objects.create(
         workshop=workshop,
         number=number,
@@ -110,7 +109,6 @@ def _create_step(workshop: Workshop, kind: StepKind, number: int, source: Step |
 
 @transaction.atomic
 def add_step(*, workshop: Workshop, user: User, kind: str) -> Step:
-    """Append a step that takes the previous one's cards."""
     locked = lock_workshop(workshop, user)
     steps = list(locked.steps.all())
     if len(steps) >= MAX_STEPS:
@@ -177,7 +175,6 @@ def _open_workshop(workshop: Workshop) -> None:
 
 @transaction.atomic
 def update_timer(*, workshop: Workshop, user: User, minutes: int = 0, is_paused: bool | None = None) -> Step:
-    """Extend, pause or resume the current step's timer."""
     locked = lock_workshop(workshop, user)
     step = locked.steps.filter(number=locked.step).first()
     if step is None:
@@ -222,7 +219,6 @@ def set_report_public(*, workshop: Workshop, user: User, is_public: bool) -> Wor
 
 @transaction.atomic
 def reopen_workshop(*, workshop: Workshop, user: User) -> Workshop:
-    """Reopen an ended workshop with its cards and projects."""
     rules.check_facilitate(workshop, user)
     locked = Workshop.objects.select_for_update(of=("self",)).get(pk=workshop.pk)
     if locked.stage != Stage.ENDED:
@@ -235,7 +231,6 @@ def reopen_workshop(*, workshop: Workshop, user: User) -> Workshop:
 
 @transaction.atomic
 def hand_over(*, workshop: Workshop, user: User, to: User) -> Workshop:
-    """Make another user the facilitator, and email them."""
     locked = lock_workshop(workshop, user)
     locked.facilitator = to
     locked.save(update_fields=["facilitator"])
@@ -268,6 +263,5 @@ def _broadcast_step(workshop: Workshop) -> None:
 
 
 def apply_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Create the Workshop row if it is missing."""
     if not Workshop.objects.filter(pk=contribution.pk).exists():
         Workshop.objects.create(contribution=contribution, code=generate_unique_code())
