@@ -6,7 +6,7 @@ from typing import Any
 from django.utils import translation
 
 from boucle.after.library.references import views as references_views
-from boucle.before.dominos.files import views as files_views
+from boucle.before.dominos.files import forms as files_forms
 from boucle.before.plans.activation.actions.exercises import FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES, MAX_LESSONS
 from boucle.before.plans.law import deadlines
 from boucle.before.plans.law.actions import reminders
@@ -29,7 +29,7 @@ from boucle.together.consultations.panel import views as panel_views
 MEGABYTE = 1024 * 1024
 DAY = timedelta(days=1)
 # The message, the figure that it states, and the value that the code uses.
-SAID: dict[str, tuple[Any, Any]] = {
+STATED: dict[str, tuple[Any, Any]] = {
     "Many forms come from your network at this hour: this is how we know that you are no robot. The link works for two"
     " days; without it, all that you wrote is deleted.": (2 * DAY, CONFIRMATION_TIMEOUT),
     "Otherwise do nothing: without this click nothing is sent, and all that was written is deleted in two days.": (
@@ -70,7 +70,7 @@ SAID: dict[str, tuple[Any, Any]] = {
     "This picture weighs more than 10 MB: choose a smaller one.": (10 * MEGABYTE, images.MAX_BYTES),
     "This picture has too many pixels (50 million at most): choose a smaller one.": (50_000_000, images.MAX_PIXELS),
     "The file weighs more than 50 MB: cut it in several.": (50 * MEGABYTE, opendata_forms.MAX_UPLOAD_BYTES),
-    "These files weigh more than 20 MB: cut them in several.": (20 * MEGABYTE, files_views.MAX_UPLOAD_BYTES),
+    "These files weigh more than 20 MB: cut them in several.": (20 * MEGABYTE, files_forms.MAX_UPLOAD_BYTES),
     "This file weighs more than 2 MB: cut it in two.": (
         (2_000_000, 2 * MEGABYTE),
         (panel_views.MAX_FILE_BYTES, references_views.MAX_FILE_BYTES),
@@ -79,14 +79,14 @@ SAID: dict[str, tuple[Any, Any]] = {
         12,
         codes.CODE_LENGTH,
     ),
-    "Say one idea in one sentence of 120 signs at most.": (120, opinions_actions.MAX_STATEMENT_LENGTH),
-    "Shorten your reason: it has more than 2,000 signs.": (2000, answers.MAX_REASON_LENGTH),
-    "Shorten your answer: it has more than 4,000 signs.": (4000, validators.MAX_ANSWER_LENGTH),
+    "Say one idea in one sentence of 120 characters at most.": (120, opinions_actions.MAX_STATEMENT_LENGTH),
+    "Shorten your reason: it has more than 2,000 characters.": (2000, answers.MAX_REASON_LENGTH),
+    "Shorten your answer: it has more than 4,000 characters.": (4000, validators.MAX_ANSWER_LENGTH),
 }
 
 
 def test_a_stated_figure_matches_the_code() -> None:
-    assert [sentence for sentence, (said, made) in SAID.items() if said != made] == []
+    assert [sentence for sentence, (stated, actual) in STATED.items() if stated != actual] == []
     with translation.override("fr"):
-        unsaid = [sentence for sentence in SAID if translation.gettext(sentence) == sentence]
-    assert unsaid == [], "no page says these: take them off, or write what is said in their place"
+        unused = [sentence for sentence in STATED if translation.gettext(sentence) == sentence]
+    assert unused == [], "these messages no longer exist: remove or update them"

@@ -7,7 +7,6 @@ from importlib import import_module
 from typing import Any
 
 import pytest
-from django.apps import apps
 from django.db import IntegrityError, transaction
 from django.test import Client
 
@@ -22,6 +21,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.after.library.test_articles import build_form_data, secret
 from tests.factories import accounts, contributions, library, search
+from tests.renamed_models import FormerApps
 
 pytestmark = pytest.mark.django_db
 
@@ -142,7 +142,7 @@ def test_the_migration_preserves_the_themes_of_existing_articles(place: Territor
     sheets.append(library.article(territory=place))
     Article.objects.filter(pk=sheets[2].pk).update(themes=["eau", "ailleurs", "eau"])
     Subject.objects.all().delete()
-    import_module("boucle.after.library.migrations.0007_subjects_of_sheets").fill(apps, None)
+    import_module("boucle.after.library.migrations.0007_subjects_of_sheets").fill(FormerApps(), None)
     assert [list_theme_slugs(each) for each in sheets] == [["chaleur", "eau"], [], ["eau"]]
 
 

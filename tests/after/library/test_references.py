@@ -3,7 +3,6 @@
 from importlib import import_module
 
 import pytest
-from django.apps import apps
 from django.test import Client
 
 from boucle.after.library.articles.forms import ArticleForm
@@ -13,6 +12,7 @@ from boucle.after.library.references import actions as references_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, library, search
+from tests.renamed_models import FormerApps
 
 BIBTEX = r"""@article{soif, title={La soif des {Villes}}, author={Grandpr{\'e}, Octave and {Ville de Bron}},
   journal={Revue des eaux}, year=2029, month=may, pages={11--18}}
@@ -184,7 +184,7 @@ def test_private_notes_on_a_reference_are_not_published(place: Territory) -> Non
     noted = {**sheet.item, "note": "zzsecret"}
     Article.objects.update(item=noted)
     sheet.contribution.revisions.update(content={"item": noted})
-    import_module("boucle.after.library.migrations.0010_notes_of_references").take_out(apps, None)
+    import_module("boucle.after.library.migrations.0010_notes_of_references").take_out(FormerApps(), None)
     sheet.refresh_from_db()
     assert "note" not in sheet.item
     assert sheet.contribution.revisions.get().content == {"item": sheet.item}

@@ -4,7 +4,6 @@ from importlib import import_module
 from typing import Any
 
 import pytest
-from django.apps import apps
 from django.test import Client
 from django.urls import reverse
 
@@ -21,6 +20,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from tests.factories import accounts, plan_entries, plans
 from tests.factories import plan_active as plan_active_factories
+from tests.renamed_models import FormerApps
 
 pytestmark = pytest.mark.django_db
 
@@ -158,5 +158,5 @@ def test_the_migration_finds_the_recipients_of_a_running_activation() -> None:
     fields = ("function", "contact", "email", "roles")
     expected = list(recipients.exclude(email=None).values(*fields))
     recipients.all().delete()
-    import_module("boucle.before.plans.migrations.0008_recipients_of_running").add_recipients(apps, None)
+    import_module("boucle.before.plans.migrations.0008_recipients_of_running").add_recipients(FormerApps(), None)
     assert (list(recipients.values(*fields)), len(expected)) == (expected, 2)

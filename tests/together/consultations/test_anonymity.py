@@ -5,7 +5,6 @@ import re
 from datetime import timedelta
 
 import pytest
-from django.apps import apps
 from django.db import IntegrityError, connection, transaction
 
 from boucle.foundation.core import clock, text
@@ -21,6 +20,7 @@ from boucle.together.consultations.panel import turnout
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations as consultations_factories
+from tests.renamed_models import FormerApps
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
@@ -238,7 +238,7 @@ def test_what_was_anonymous_before_is_reduced_by_the_migration() -> None:
     for one in people:
         Attendance.objects.create(panellist=one.panellist, round=first)
     migration = importlib.import_module("boucle.together.consultations.migrations.0004_forget_who_sent")
-    migration.forget(apps, connection.schema_editor())
+    migration.forget(FormerApps(), connection.schema_editor())
     assert Attendance.objects.count() == 0
     told = Turnout.objects.values_list("group__name", "sent").order_by("-sent")
     assert list(told) == [("Soins", 6), (None, 1)]
