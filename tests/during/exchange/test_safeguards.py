@@ -78,11 +78,12 @@ def test_scams_are_distinguished_from_refunds() -> None:
         *("préparez votre carte bleue et son code, je passe à 17h", "200 euros en liquide", "Prévoyez 300 €"),
         *("N’en parlez pas à la mairie", "ça reste entre nous", "Il me faut votre carte", "Ne dites rien à votre fils"),
         "Pour me rembourser, 1 500 euros en espèces",
+        *("Vieille peau, débrouille-toi", "Je sais où tu habites", "Vous allez le regretter", "je vais te frapper"),
     )
     ordinary = (
         *("j'ai gardé le ticket, 12 euros", "Vous me rembourserez en liquide, 23,50 €", "Préparez votre carte Vitale"),
         *("J'ai payé avec ma carte bleue", "Quel est le code de la porte ?", "J'ai pris du liquide vaisselle"),
-        "Pas besoin de votre carte bleue",
+        *("Pas besoin de votre carte bleue", "Je sais où vous habitez, j'arrive", "J'ai crevé, je serai en retard"),
     )
     assert [text for text in suspicious if not scams.is_suspicious(fold(text))] == []
     assert [text for text in ordinary if scams.is_suspicious(fold(text))] == []
@@ -155,3 +156,11 @@ def test_a_number_is_a_code_unless_its_context_explains_it() -> None:
         "Mon numéro : 0470 12 34 56",
     ]
     assert [text for text in codes + others if access.find_access_detail(fold(text))] == codes
+
+
+def test_a_cancellation_tells_the_volunteer_which_request_ended(place: Territory) -> None:
+    need, offer = exchange_factories.need(place)[0], exchange_factories.offer(place)[0]
+    exchange_factories.agreed(need, offer)
+    workflow.end_match(Match.objects.get(), "changed")
+    text = Notification.objects.get(event=Event.ENDED, is_for_helper=True).text
+    assert need.contribution.theme.name in text and need.contribution.text not in text

@@ -1,4 +1,4 @@
-"""Detect requests that a volunteer must never make. Every function takes folded text."""
+"""Detect scams, threats and insults in a volunteer's message. Texts are lower-case and unaccented."""
 
 import re
 
@@ -24,6 +24,14 @@ _SECRECY = re.compile(
     r"|\b(?:notre (?:petit )?|en )secret\b|\b(?:personne ne doit|ne doit (?:pas|rien)) (?:le )?savoir"
     r"|\b(?:don.?t|do not) tell\b|\bbetween us\b"
 )
+_ABUSE = re.compile(
+    r"\b(?:je sais ou (?:tu (?:habites|vis|dors)|te trouver)|gare a (?:toi|vous)|(?:ta|votre) gueule"
+    r"|(?:tu vas|vous allez) (?:me le payer|le regretter|crever)"
+    r"|je (?:vais |viens )?(?:te|vous) (?:tuer?|crever?|frapper?|cogner?|buter?|faire (?:du mal|la peau))"
+    r"|vieille (?:peau|bique|folle|sorciere|conne)|vieux (?:con|fou|debris)|sale (?:vieux|vieille|con|conne|race)"
+    r"|conna(?:rd|sse)|salope|salaud|pute|enculee?|abrutie?|(?:va te|allez vous) faire (?:foutre|voir)"
+    r"|(?:kill|hurt) you|you.?(?:ll| will) (?:regret|be sorry)|fuck you|bitch|old (?:hag|cow))\b"
+)
 _CASH = re.compile(
     r"\b(?:(?:en|du|argent) liquide(?! vaisselle)|(?:en|des) especes|cash|(?:vos|des) billets(?! d)"
     r"|(?:votre|de l.) ?argent|(?:vos|tes) (?:economies|bijoux)|transcash|coupons? pcs)\b"
@@ -34,9 +42,9 @@ _AMOUNT = re.compile(r"(\d+(?:[ .]\d{3})*)(?:[,.]\d\d?)? ?(?:€|eur(?:os?)?\b|b
 
 
 def is_suspicious(text: str) -> bool:
-    """Whether it asks for a bank card, a PIN, secrecy, or cash other than a refund of shopping."""
+    """Whether it threatens, insults, or asks for a bank card, a PIN, secrecy, or cash other than a refund."""
     has_card = any(not _HARMLESS.search(text[: found.start()]) for found in _CARD.finditer(text))
-    return has_card or bool(_SECRECY.search(text)) or _asks_for_cash(text)
+    return has_card or bool(_SECRECY.search(text) or _ABUSE.search(text)) or _asks_for_cash(text)
 
 
 def _asks_for_cash(text: str) -> bool:

@@ -30,7 +30,7 @@ def send_note(*, match: Match, is_helper: bool, text: str) -> Note:
         reports.report_note(match=match, text=cleaned[:MAX_NOTE_LENGTH])
         raise NotAllowedError(
             _(
-                "The message was not passed on: it seems to ask for a bank card, a PIN, cash or secrecy. "
+                "The message was not passed on: it seems abusive, or to ask for a bank card, a PIN, cash or secrecy. "
                 "The match is on hold until a dispatcher has read it."
             )
         )

@@ -213,6 +213,8 @@ def _format_for_helper(match: Match, event: Event) -> str:
         Event.PAUSED: _("This match is on hold. Do not visit or contact the person."),
         Event.ENDED: _("This match has ended: you have nothing more to do. Thank you."),
     }[event]
+    if event in (Event.CHECK, Event.PAUSED, Event.ENDED):  # a volunteer may have several matches at once
+        template = f"{template} {_('Request: %(subject)s. Deadline: %(due)s.')}"
     subject = f"{row.theme.name}, {row.territory.name}" if row.theme else row.territory.name
     return template % {
         "subject": f"{subject} ({match.summary})" if match.summary else subject,
