@@ -35,7 +35,7 @@ def full_plan(of: Plan | None = None) -> Plan:
     """One section per content type under three titles, a legal checklist, a staff text and a draft."""
     plan = of or plans.plan(introduction="Pour les soirs d’hiver où le courant est coupé par zones.")
     plan_law.plan_with_checklist(plan)
-    make = plans.section if plan.is_open else plans.draft
+    make = plans.section if plan.is_public else plans.draft
     first = make(plan, title="Alerter et décider", text=TEXT, phase="before", hazard="shedding")
     measured(first)
     for content in Content:

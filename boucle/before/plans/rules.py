@@ -54,12 +54,12 @@ def check_staff(plan: Plan, user: accounts_queries.AnyUser) -> None:
 
 
 def can_read(plan: Plan, user: accounts_queries.AnyUser) -> bool:
-    return plan.is_open or is_staff(plan, user)
+    return plan.is_public or is_staff(plan, user)
 
 
 def can_see(section: Section, user: accounts_queries.AnyUser) -> bool:
     """Published sections of an open plan are public; the rest is for crisis staff."""
-    return (section.plan.is_open and section.contribution.is_public) or is_staff(section.plan, user)
+    return (section.plan.is_public and section.contribution.is_public) or is_staff(section.plan, user)
 
 
 def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:

@@ -60,12 +60,12 @@ def get_readable_section(request: HttpRequest, reference: str) -> Section:
 
 def _is_gone(section: Section) -> bool:
     contribution = section.contribution
-    return section.plan.is_open and contribution.state == State.ARCHIVED and contribution.published_at is not None
+    return section.plan.is_public and contribution.state == State.ARCHIVED and contribution.published_at is not None
 
 
 def get_public_note_or_404(reference: str) -> Note:
     note = queries.find_note(reference)
-    if note is None or not note.contribution.is_public or not note.section.plan.is_open:
+    if note is None or not note.contribution.is_public or not note.section.plan.is_public:
         raise Http404
     return note
 

@@ -19,13 +19,7 @@ from boucle.foundation.territories.models import Territory
 
 SEED_MODULES = (sections, approaches, notes, exercise)
 
-__all__ = [
-    "DemoLink",
-    "find_demo_plan",
-    "is_seeded",
-    "list_demo_links",
-    "seed_demo",
-]
+__all__ = ["find_demo_plan", "is_seeded", "list_demo_links", "seed_demo"]
 
 
 def find_demo_plan(territory: Territory) -> Plan | None:

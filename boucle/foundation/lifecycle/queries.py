@@ -20,7 +20,6 @@ from boucle.foundation.lifecycle import engine, registry
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 
-SHARED_FIELDS = ("title", "text", "theme", "territory", "address", "lat", "lon", "language")
 PLACEHOLDER_REFERENCE = "0000000"
 VERB_LABELS = {
     Verb.PROPOSE: _("Proposed"),

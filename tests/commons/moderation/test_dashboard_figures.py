@@ -155,7 +155,7 @@ def test_stuck_items_have_a_reason(place: Territory) -> None:
     late = proposed(60, place=place)
     climbed = proposed(59, place=place)
     with clock.freeze(NOW - timedelta(hours=5)):
-        lifecycle_actions.escalate(climbed)
+        lifecycle_actions.set_next_assignee(climbed)
         climbed.save()
     returned = decided(58, after=1, verb="return", place=place)
     proposed(3, place=place)

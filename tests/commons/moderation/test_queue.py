@@ -55,7 +55,7 @@ def test_the_scope_tab_shows_what_awaits_colleagues(bron: Territory, db: None) -
 def test_an_escalated_item_awaits_the_level_above(bron: Territory, db: None) -> None:
     referent, coordinator = accounts.referent(bron, contributions.theme()), accounts.coordinator(bron)
     row = contributions.contribution(territory=bron)
-    lifecycle_actions.escalate(row)
+    lifecycle_actions.set_next_assignee(row)
     row.save()
     assert (waiting_for(referent), waiting_for(coordinator)) == ([], [row.reference])
 

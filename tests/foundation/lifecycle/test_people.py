@@ -162,7 +162,7 @@ def test_an_item_escalates_from_the_closest_scope_to_the_widest_and_stays_there(
     row = contributions.contribution(territory=bron)
     ladder = [get_assignment(row)]
     for _ in range(4):
-        lifecycle_actions.escalate(row)
+        lifecycle_actions.set_next_assignee(row)
         ladder.append(get_assignment(row))
     top = (metropole.pk, None)
     assert ladder == [(bron.pk, food.pk), (bron.pk, None), top, top, top]
@@ -171,7 +171,7 @@ def test_an_item_escalates_from_the_closest_scope_to_the_widest_and_stays_there(
 def test_an_item_without_a_referent_is_unassigned_but_still_has_a_deadline(row: Contribution, db: None) -> None:
     assert get_assignment(row) == (None, None)
     assert row.due_at is not None
-    lifecycle_actions.escalate(row)
+    lifecycle_actions.set_next_assignee(row)
     assert get_assignment(row) == (None, None)
 
 

@@ -1,7 +1,6 @@
 """Gather the data for an article's page."""
 
 import re
-from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -13,7 +12,6 @@ from django.utils.translation import gettext_lazy
 
 from boucle.after.library.articles import images as articles_images
 from boucle.after.library.engine import booklet, citations
-from boucle.after.library.engine.items import Item
 from boucle.after.library.enums import ArticleType, LinkState
 from boucle.after.library.models import Article, Check
 from boucle.after.library.queries import fields, lookups
@@ -166,10 +164,6 @@ def _list_linked_contributions(contribution: Contribution) -> list[LinkedContrib
 def _build_linked_contribution(contribution: Contribution) -> LinkedContribution:
     kind = registry.get_kind(contribution.kind)
     return LinkedContribution(kind.label, contribution.title, reverse(kind.url_name, args=[contribution.reference]))
-
-
-def list_items(articles: Sequence[Article]) -> list[Item]:
-    return [build_item(article) for article in articles]
 
 
 def list_session_references(session: Article) -> list[Article]:

@@ -26,7 +26,6 @@ NAME_FIELDS = frozenset("author editor translator interviewer contributor".split
 DATE_FIELDS = frozenset("issued accessed event-date".split())
 MAX_FIELD_LENGTH, MAX_ABSTRACT_LENGTH, MAX_RAW_LENGTH = 1000, 5000, 20_000
 YEAR_PATTERN = re.compile(r"\b(1[5-9]\d\d|20\d\d)\b")
-MONTHS = {name: number for number, name in enumerate("jan feb mar apr may jun jul aug sep oct nov dec".split(), 1)}
 
 
 @dataclass(frozen=True)

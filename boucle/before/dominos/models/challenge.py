@@ -17,8 +17,9 @@ class Fate(models.TextChoices):
 
 
 class Challenge(models.Model):
-    """The argument is its contribution's text. `value` has Provenance's format; empty means a doubt only.
+    """An objection to a figure of a service or dependency. The reason is in `contribution.text`.
 
+    `value` is the proposed replacement, if any, in the format of Provenance.
     A challenge survives the deletion of its dependency.
     """
 

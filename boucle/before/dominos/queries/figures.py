@@ -11,8 +11,6 @@ from boucle.before.dominos.models import Dependency, Provenance, Service
 from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES, SERVICE_FIGURES, Figure
 from boucle.before.dominos.queries import formatting
 
-MAX_MINUTES = 366 * 24 * 60
-
 
 @dataclass(frozen=True)
 class FigureSource:

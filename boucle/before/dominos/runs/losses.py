@@ -16,7 +16,6 @@ from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.timeline import Line, TimelineChart
 
 MAX_CHART_ROWS, MAX_TABLE_ROWS = 10, 60
-CLOSE_TICKS, FAR_TICKS, MANY_HOURS = 60, 240, 12
 MAX_TICKS = 6
 MAX_LOSSES = 2
 

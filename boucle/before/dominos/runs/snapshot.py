@@ -24,7 +24,6 @@ MIN_SPAN_DEGREES = 0.01
 MAX_BORDERS, MAX_OUTLINE_SIZE = 40, 8_000
 MAX_NUMBERED_MARKS = 30  # numbered marks are also listed beside the map
 MAX_DOTS = 400
-GRID = 1000
 MARK_RADIUS = 14
 
 

@@ -36,6 +36,6 @@ def list_rehearsals(lessons: Collection[int], user: accounts_queries.AnyUser) ->
     rehearsals = [
         Rehearsal(exercise.title, exercise.on, get_exercise_url(exercise) if exercise.plan_id in staff_plan_ids else "")
         for exercise in exercises
-        if exercise.plan_id in staff_plan_ids or (exercise.is_open and exercise.plan.is_open)
+        if exercise.plan_id in staff_plan_ids or (exercise.is_open and exercise.plan.is_public)
     ]
     return sorted(rehearsals, key=lambda rehearsal: (rehearsal.on, rehearsal.title))

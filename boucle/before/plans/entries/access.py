@@ -25,7 +25,7 @@ def can_read_section(section: Section, user: accounts_queries.AnyUser) -> bool:
 
 
 def _is_public(section: Section) -> bool:
-    return section.plan.is_open and section.contribution.state == State.PUBLISHED
+    return section.plan.is_public and section.contribution.state == State.PUBLISHED
 
 
 def can_export(plan: Plan, user: accounts_queries.AnyUser) -> bool:

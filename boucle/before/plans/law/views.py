@@ -90,7 +90,7 @@ def download_calendar(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _set_cache_headers(response: HttpResponse, plan: Plan, *, is_staff: bool) -> HttpResponse:
-    if plan.is_open and not is_staff:
+    if plan.is_public and not is_staff:
         return page_cache.mark_public(response, plan.territory)
     return page_cache.mark_private(response)
 

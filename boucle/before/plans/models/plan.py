@@ -30,7 +30,7 @@ class Plan(models.Model):
         return self.name
 
     @property
-    def is_open(self) -> bool:
+    def is_public(self) -> bool:
         return self.opened_at is not None
 
     @cached_property
@@ -55,6 +55,8 @@ class Regime(models.Model):
 
 
 class Milestone(models.Model):
+    """A dated event from which a legal deadline is counted."""
+
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="milestones")
     type = models.CharField(max_length=9, choices=MilestoneType.choices)
     on = models.DateField()
@@ -82,7 +84,7 @@ class Milestone(models.Model):
 
 
 class Reminder(models.Model):
-    """Records a sent reminder for a clock, section review or exercise, so that each stage is sent once."""
+    """A reminder already sent for a legal deadline, section review or exercise, stored to avoid sending it twice."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="reminders")
     regime = models.CharField(max_length=12, blank=True)  # of the clock; empty for a section or an exercise

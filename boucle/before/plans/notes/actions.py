@@ -54,7 +54,7 @@ def submit_note(
     The note awaits moderation, and a receipt is emailed if an address was given. Idempotent on `form_key`. Raises if
     the section is not public or the proposed text is unchanged.
     """
-    if not (section.plan.is_open and section.contribution.is_public):
+    if not (section.plan.is_public and section.contribution.is_public):
         raise NotAllowedError(
             _("This section is no longer in the plan that everybody reads: nothing can be said of it.")
         )

@@ -84,7 +84,7 @@ class PlanContent:
 def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
     """Load in three queries plus one per entry type. The public gets published sections and public entries only."""
     sections = _list_sections(plan)
-    visible = [section for section in sections if is_staff or (plan.is_open and section.contribution.is_public)]
+    visible = [section for section in sections if is_staff or (plan.is_public and section.contribution.is_public)]
     lists = _load_entry_lists(plan, visible, is_staff=is_staff)
     measures = _group_measures_by_section(visible)
     texts = _get_latest_staff_texts(visible) if is_staff else {}
@@ -166,7 +166,7 @@ def list_roles(plan: Plan, section: Section | None = None, *, is_staff: bool) ->
         if is_staff
         else Q(section__contribution__state=State.PUBLISHED)
     )
-    if not is_staff and not plan.is_open:
+    if not is_staff and not plan.is_public:
         return []
     measures = Measure.objects.filter(scope & shown, is_retired=False)
     cards = Card.objects.filter(scope & shown if is_staff else scope & shown & Q(is_open=True))

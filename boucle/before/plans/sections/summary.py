@@ -114,7 +114,7 @@ def _spell_number(number: int) -> str:
     return names[number] if number < len(names) else number_format(number, 0, use_l10n=True, force_grouping=True)
 
 
-def list_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSection]:
+def list_recently_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSection]:
     nodes = {node.section.pk: node for node in tree.nodes}
     publications = Transition.objects.filter(
         contribution__in=nodes, verb=Verb.PUBLISH, source=State.PUBLISHED, contribution__state=State.PUBLISHED

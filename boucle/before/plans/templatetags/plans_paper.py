@@ -28,7 +28,7 @@ class DocumentLink:
 def documents_of(plan: Plan, section: Section | str | None, is_staff: bool | str) -> list[DocumentLink]:
     """Return the short list for a plan or section page, in two queries. Empty for the public until the plan is open."""
     current = section if isinstance(section, Section) else None
-    return list(_list_short_documents(plan, current, is_staff=bool(is_staff))) if is_staff or plan.is_open else []
+    return list(_list_short_documents(plan, current, is_staff=bool(is_staff))) if is_staff or plan.is_public else []
 
 
 def _list_short_documents(plan: Plan, section: Section | None, *, is_staff: bool) -> Iterator[DocumentLink]:

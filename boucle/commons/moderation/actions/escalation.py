@@ -36,7 +36,7 @@ def _escalate(id_: int) -> bool:
     if contribution is None:
         return False
     before = (contribution.asked_territory_id, contribution.asked_theme_id)
-    lifecycle_actions.escalate(contribution)
+    lifecycle_actions.set_next_assignee(contribution)
     _save_assignment(contribution, before)
     return True
 
@@ -86,6 +86,6 @@ def _reassign(id_: int, staffed: set[ScopeKey]) -> bool:
     if contribution is None or (contribution.asked_territory_id, contribution.asked_theme_id) in staffed:
         return False
     before = (contribution.asked_territory_id, contribution.asked_theme_id)
-    lifecycle_actions.assign(contribution)
+    lifecycle_actions.set_assignee_and_deadline(contribution)
     _save_assignment(contribution, before)
     return True

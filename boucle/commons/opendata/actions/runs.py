@@ -116,7 +116,7 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     """Save the choices and guess the rest. Raises ImportRefusedError for an unknown column or target."""
     targets = queries.get_targets(run.kind)
     _check_columns(run, choices, targets)
-    columns, sample = mapping.guess_columns(run.columns, frozenset(targets)), queries.list_sample_cells(run)
+    columns, sample = mapping.guess_columns(run.columns, frozenset(targets)), queries.list_privacy_sample_rows(run)
     run.lists_people = privacy.is_list_of_people(columns, run.columns, sample)
     run.mapping = choices.columns or (
         privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
@@ -125,7 +125,7 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     run.licence = choices.licence or run.licence
     run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
     theme_names = queries.list_theme_names(run.situation)
-    categories, run.namesakes = queries.scan_rows(run)
+    categories, run.namesakes = queries.find_categories_and_duplicates(run)
     run.source = text.clean_line(choices.source)[:200] or _guess_source(run) or run.source
     guessed = {raw: mapping.guess_theme(raw, theme_names) for raw in categories}
     if "theme" not in run.mapping.values():

@@ -8,9 +8,6 @@ from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
 
-MIN_DESCRIPTION_LENGTH = 60  # characters; a column of longer texts is a description
-NUMBERED = 0.9
-
 
 @dataclass(frozen=True)
 class ThemeNames:

@@ -3,7 +3,6 @@
 ID, KEYWORDS, POSTAL_CODE, SOURCE = "id", "keywords", "postal_code", "source"
 DETAILS = "details"  # replaces a missing description, with its column name
 CONTACTS = ("contact_name", "contact_email", "contact_phone", "contact_street")
-SKIPPED = ""
 
 # Target → folded headers; the first one present in the file wins.
 HEADERS: dict[str, str] = {

@@ -3,7 +3,8 @@
 from boucle.commons.opendata.queries.imports import (
     EXCLUDED_FIELDS,
     count_outcomes,
-    format_notes,
+    find_categories_and_duplicates,
+    format_run_notes,
     get_choice_labels,
     get_form_class,
     get_targets,
@@ -11,10 +12,9 @@ from boucle.commons.opendata.queries.imports import (
     iter_report_rows,
     list_importable_kinds,
     list_pending_run_ids,
-    list_sample_cells,
+    list_privacy_sample_rows,
     list_sample_rows,
     list_theme_names,
-    scan_rows,
 )
 from boucle.commons.opendata.queries.keys import find_api_key, find_by_secret
 
@@ -23,7 +23,8 @@ __all__ = [
     "count_outcomes",
     "find_api_key",
     "find_by_secret",
-    "format_notes",
+    "find_categories_and_duplicates",
+    "format_run_notes",
     "get_choice_labels",
     "get_form_class",
     "get_targets",
@@ -31,8 +32,7 @@ __all__ = [
     "iter_report_rows",
     "list_importable_kinds",
     "list_pending_run_ids",
-    "list_sample_cells",
+    "list_privacy_sample_rows",
     "list_sample_rows",
     "list_theme_names",
-    "scan_rows",
 ]

@@ -84,11 +84,11 @@ def list_sample_rows(run: ImportRun) -> list[ImportRow]:
     return list(run.rows.filter(problem="")[:SAMPLE_SIZE])
 
 
-def list_sample_cells(run: ImportRun) -> list[dict[str, str]]:
+def list_privacy_sample_rows(run: ImportRun) -> list[dict[str, str]]:
     return list(run.rows.filter(problem="").values_list("cells", flat=True)[:PRIVACY_SAMPLE_SIZE])
 
 
-def format_notes(run: ImportRun) -> list[str]:
+def format_run_notes(run: ImportRun) -> list[str]:
     notes = [gettext(message) % values for message, values in run.notes]
     if run.lists_people:
         notes.append(gettext("This looks like a list of people: their contact details are private by default."))
@@ -101,8 +101,8 @@ def format_notes(run: ImportRun) -> list[str]:
     return notes
 
 
-def scan_rows(run: ImportRun) -> tuple[list[str], list[str]]:
-    """Return the file's categories (up to MAX_CATEGORIES, in order) and its ambiguous titles and identifiers."""
+def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]]:
+    """Return the file's categories, then its repeated titles and the ids shared by different titles."""
     categories: dict[str, None] = {}
     titles: Counter[str] = Counter()
     named: dict[str, int] = {}  # identifier → hash of its first title, to save memory

@@ -113,7 +113,7 @@ def _build_report_context(run: ImportRun) -> dict[str, Any]:
         "is_tried": run.stage == Stage.DRY_RUN_DONE,
         "rows": [(row.number, row.title, row.get_outcome_display(), row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
         "row_count": rows.count(),
-        "notes": queries.format_notes(run),
+        "notes": queries.format_run_notes(run),
     }
 
 

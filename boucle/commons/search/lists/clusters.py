@@ -15,7 +15,6 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MAX_CELLS = 256
-CELL_PIXELS = 64  # web map tiles are 256 pixels wide
 CELL_COUNT_LIMIT = 1000
 MAX_MEASURED_ROWS = 20_000  # in a circle, tested one by one
 MARGIN_DEGREES = 0.03  # around the outermost commune centres

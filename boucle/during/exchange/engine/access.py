@@ -1,4 +1,4 @@
-"""Detect door codes and keys in folded text, for the required verification level and the summary check."""
+"""Find door codes and key locations in lower-case, unaccented text, to flag requests that give access to a home."""
 
 import re
 

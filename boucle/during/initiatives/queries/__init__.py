@@ -1,12 +1,6 @@
 """Reads of initiatives: content, formatted hours, filters and page data."""
 
 from boucle.during.initiatives.queries.fields import get_search_text
-from boucle.during.initiatives.queries.hours import OpenBadge, build_week_table, get_open_badge, get_open_state
+from boucle.during.initiatives.queries.hours import build_week_table, get_open_badge
 
-__all__ = [
-    "OpenBadge",
-    "build_week_table",
-    "get_open_badge",
-    "get_open_state",
-    "get_search_text",
-]
+__all__ = ["build_week_table", "get_open_badge", "get_search_text"]

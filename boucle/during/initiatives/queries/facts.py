@@ -13,12 +13,13 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import Branch
 
+# `side` describes the reader: a fiche for readers in need offers help.
 SEEKS_HELPERS = Q(side__in=[Side.GIVE, Side.BOTH])
 OFFERS_HELP = Q(side__in=[Side.NEED, Side.BOTH])
 
 
 def list_unmet_need_facts(situation: Situation) -> list[Fact]:
-    """Return the facts registered with the lifecycle, in at most four queries; empty if no fiche was published."""
+    """Count initiatives short of helpers and themes without help. Empty if no fiche was published."""
     initiatives = _select_ever_published(situation)
     counts = initiatives.aggregate(
         all=Count("pk"),

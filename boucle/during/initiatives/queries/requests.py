@@ -24,10 +24,6 @@ def _build_scope_filter(user: User) -> object:
     return accounts_queries.build_permission_filter(user, Right.DECIDE, **paths, of_few=True)
 
 
-def count_pending_requests(user: User) -> int:
-    return select_pending_reports(user).count() + select_pending_claims(user).count()
-
-
 def list_pending_for_fiche(contribution: Contribution) -> tuple[list[Report], list[Claim]]:
     return (
         list(

@@ -62,7 +62,7 @@ def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
 def _list_signals(room: Room) -> list[Place]:
     closed = Q(topic=Topic.ROAD, rung=VerificationLevel.CONFIRMED)
     is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
-    # A closed road stays on the map while its notice is public, even if its signal has ended.
+    # A confirmed road signal stays on the map while its notice is public, even if its signal has ended.
     waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
     shown = waiting.exclude(Q(rung=VerificationLevel.DENIED) | Q(reading=MessageCategory.NOISE, is_sorted=True))
     shown = shown.order_by(Case(When(closed, then=0), default=1), *queue.ORDER)
@@ -101,7 +101,7 @@ def _list_needs(room: Room, shortages: list[board_queries.Shortage]) -> list[Pla
     return places
 
 
-def list_help_points(room: Room) -> list[Point]:
+def list_published_coordinates(room: Room) -> list[Point]:
     rows = Contribution.objects.filter(situation=room.situation, state=State.PUBLISHED, lat__isnull=False)
     open_rows = rows.exclude(registry.match_hidden()).exclude(kind="notice").order_by(F("verified_at").desc(), "-pk")
     points = open_rows.values_list("lat", "lon")[:MAX_HELP_POINTS]

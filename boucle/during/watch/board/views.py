@@ -55,6 +55,6 @@ def _build_context(room: Room, needs: list[Shortage]) -> dict[str, Any]:
         "lines": list(overview.list_latest_entries(room)),
         "next_report": overview.get_next_report_time(room),
         "places": shown,
-        "map": places.build_map(territory, shown, places.list_help_points(room)),
+        "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
         "outline": reverse("maps:outline", args=[territory.slug]),
     }

@@ -18,18 +18,16 @@ from boucle.foundation.lifecycle.actions.erase import erase
 from boucle.foundation.lifecycle.actions.link import create_link
 from boucle.foundation.lifecycle.actions.propose import ProposalResult, propose
 from boucle.foundation.lifecycle.actions.revise import revise
-from boucle.foundation.lifecycle.actions.route import assign, escalate, route
+from boucle.foundation.lifecycle.actions.routing import set_assignee_and_deadline, set_first_assignee, set_next_assignee
 
 __all__ = [
     "ContactDetails",
     "ProposalResult",
     "access_contacts",
     "archive",
-    "assign",
     "claim",
     "create_link",
     "erase",
-    "escalate",
     "log_contact_access",
     "merge",
     "propose",
@@ -41,8 +39,10 @@ __all__ = [
     "restore",
     "return_to_author",
     "revise",
-    "route",
     "save_contact",
+    "set_assignee_and_deadline",
+    "set_first_assignee",
+    "set_next_assignee",
     "undo_archive",
     "verify",
     "withdraw",

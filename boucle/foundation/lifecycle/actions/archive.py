@@ -6,7 +6,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.lifecycle import registry, rules
-from boucle.foundation.lifecycle.actions import decide, record, route
+from boucle.foundation.lifecycle.actions import decide, record, routing
 from boucle.foundation.lifecycle.actions.link import create_link
 from boucle.foundation.lifecycle.enums import LinkType, Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -59,7 +59,7 @@ def restore(
             raise rules.NotAllowedError(_("This fiche was never published: ask its author to propose it again."))
         decide.mark_verified(locked)
     else:
-        route.route(locked)
+        routing.set_first_assignee(locked)
     record.record_transition(locked, verb=Verb.RESTORE, target=move.target, role=role, by=by, note=note)
     return locked
 
@@ -84,7 +84,7 @@ def undo_archive(*, contribution: Contribution, since: datetime, note: str) -> b
         if earlier[0].verb == Verb.REVISE and earlier[0].changed:
             _restore_waiting_revision(locked)
     if target == State.PROPOSED or locked.has_waiting_revision:
-        route.route(locked)
+        routing.set_first_assignee(locked)
     record.record_transition(locked, verb=Verb.RESTORE, target=target, role=Role.SYSTEM, by=rules.SYSTEM, note=note)
     return True
 

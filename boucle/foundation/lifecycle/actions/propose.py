@@ -12,7 +12,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.actions import contact as lifecycle_contact
 from boucle.foundation.lifecycle.actions import content as lifecycle_content
-from boucle.foundation.lifecycle.actions import record, route
+from boucle.foundation.lifecycle.actions import record, routing
 from boucle.foundation.lifecycle.actions.contact import ContactDetails
 from boucle.foundation.lifecycle.enums import Origin, Purpose, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -104,7 +104,7 @@ def _insert_contribution(
 ) -> Contribution:
     """Insert all the rows of a new contribution without reading any back."""
     lifecycle_content.set_shared_fields(contribution, content)
-    route.route(contribution)
+    routing.set_first_assignee(contribution)
     # Fills the reverse one-to-one cache, saving a query.
     registry.get_kind(contribution.kind).model(contribution=contribution)
     lifecycle_content.save_with_kind(contribution, content)

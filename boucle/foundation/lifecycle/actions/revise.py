@@ -6,7 +6,7 @@ from django.db import transaction
 
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import content as lifecycle_content
-from boucle.foundation.lifecycle.actions import decide, record, route
+from boucle.foundation.lifecycle.actions import decide, record, routing
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution
 
@@ -38,7 +38,7 @@ def revise(
         locked.number = lifecycle_content.append_revision(
             locked, queries.get_content(locked), role, is_waiting=False
         ).number
-        route.route(locked)
+        routing.set_first_assignee(locked)
     record.record_transition(locked, verb=Verb.REVISE, target=move.target, role=role, by=by, note=note, changed=changed)
     return locked
 
@@ -54,6 +54,6 @@ def _replace_pending_revision(
     lifecycle_content.append_revision(contribution, content, role, is_waiting=is_waiting)
     contribution.has_waiting_revision = is_waiting
     if is_waiting:
-        route.route(contribution)
+        routing.set_first_assignee(contribution)
     else:
         record.clear_assignment(contribution)

@@ -19,7 +19,7 @@ def _get_database_path() -> Path:
 
 
 def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
-    """Copy a snapshot in one step, without blocking others: a stepwise backup restarts at every write."""
+    """Back up the database in one step, because an incremental backup restarts at every write."""
     try:
         with (
             closing(sqlite3.connect(_get_database_path(), timeout=BUSY_TIMEOUT_SECONDS)) as live,

@@ -7,13 +7,11 @@ from boucle.foundation.territories.actions.administration import (
     open_territory,
     save_basin,
 )
-from boucle.foundation.territories.actions.borders import OutlineReport, import_outlines
-from boucle.foundation.territories.actions.loader import LoadReport, UnknownPlaceError, load_territories
+from boucle.foundation.territories.actions.borders import import_outlines
+from boucle.foundation.territories.actions.loader import UnknownPlaceError, load_territories
 
 __all__ = [
     "InvalidBasinError",
-    "LoadReport",
-    "OutlineReport",
     "UnknownPlaceError",
     "bump_revision",
     "bump_revisions",

@@ -4,7 +4,6 @@ from boucle.foundation.territories.queries.borders import (
     build_outline_paths,
     get_communes_box,
     get_outlines_box,
-    has_outline,
 )
 from boucle.foundation.territories.queries.hierarchy import (
     find_by_code,
@@ -38,7 +37,6 @@ __all__ = [
     "get_communes_box",
     "get_outlines_box",
     "get_postal_codes",
-    "has_outline",
     "is_within",
     "list_ancestor_ids",
     "list_children",

@@ -49,7 +49,3 @@ def get_communes_box(territory: Territory, margin: float) -> tiles.Box | None:
         return tiles.Box(**drawn)  # every commune has a border
     most = {side: (min if side in ("south", "west") else max) for side in margins}
     return tiles.Box(**{side: most[side](drawn[side], getattr(around, side)) for side in margins})
-
-
-def has_outline(territory: Territory) -> bool:
-    return Outline.objects.filter(territory=territory).exists()

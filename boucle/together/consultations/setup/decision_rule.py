@@ -25,7 +25,7 @@ DEFAULT_RULES: dict[Method, dict[str, Any]] = {
     Method.BUDGET: {"ballot": "dots", "points": 2, "per_item": 2, "allocation": "most-votes", "winners": 4},
     Method.CONSENT: {"review_months": 12, "quorum_share": 50},
     Method.VOTE: {"majority": "simple"},
-}  # to be reviewed before the first round
+}
 
 
 def validate_rule(method: Method, rule: Any) -> dict[str, Any]:

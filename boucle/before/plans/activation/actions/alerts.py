@@ -26,7 +26,7 @@ MeasureTasks = Sequence[tuple[Measure, Task]]
 
 
 def _build_public_path(plan: Plan) -> str:
-    return reverse("plans:plan", args=[plan.slug]) if plan.is_open else "/"
+    return reverse("plans:plan", args=[plan.slug]) if plan.is_public else "/"
 
 
 @transaction.atomic

@@ -40,7 +40,7 @@ def download_means(request: HttpRequest, slug: str) -> HttpResponse:
 
 def _build_public_geojson_response(slug: str, model: type[Entry]) -> HttpResponse:
     plan = _get_plan_or_404(slug)
-    if not plan.is_open:
+    if not plan.is_public:
         raise Http404
     response = HttpResponse(
         _serialize_geojson(queries.list_public_entries(model, plan)), content_type=GEOJSON_CONTENT_TYPE

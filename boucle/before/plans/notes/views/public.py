@@ -123,7 +123,7 @@ def _handle_note_form(
 def _get_public_section(request: HttpRequest, reference: str) -> Section:
     """Return a public section or raise Http404: not even staff can annotate drafts."""
     section = views.get_readable_section(request, reference)
-    if not (section.plan.is_open and section.contribution.is_public):
+    if not (section.plan.is_public and section.contribution.is_public):
         raise Http404
     return section
 

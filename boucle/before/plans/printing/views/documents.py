@@ -174,7 +174,7 @@ def get_plan_or_404(slug: str) -> Plan:
 
 def _load_public_plan(plan: Plan) -> PlanContent:
     """Raises Http404 if the plan is not public yet."""
-    if not plan.is_open:
+    if not plan.is_public:
         raise Http404
     return content.load_plan_content(plan, is_staff=False)
 

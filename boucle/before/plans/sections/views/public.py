@@ -42,7 +42,7 @@ def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     plan_tree = tree.build_tree(plan, is_staff=is_staff)
-    changed = summary.list_changed_sections(plan, plan_tree)
+    changed = summary.list_recently_changed_sections(plan, plan_tree)
     return {
         "plan": plan,
         "tree": plan_tree,
@@ -83,7 +83,7 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "taken": notes_queries.list_notes_accepted_into(section),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
         "linked": summary.list_linked_contributions(section, besides={past_lesson.address for past_lesson in learnt}),
-        "is_public": section.plan.is_open and section.contribution.is_public,
+        "is_public": section.plan.is_public and section.contribution.is_public,
         "entries": access.get_visible_entries(section=section, reader=request.user),
         "panels": registry.list_panels(section),
     }

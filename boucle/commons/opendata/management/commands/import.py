@@ -71,7 +71,7 @@ class Command(BaseCommand):
             "total": run.total,
             "counts": _count_processed(run),
             "columns": run.mapping,
-            "notes": queries.format_notes(run),
+            "notes": queries.format_run_notes(run),
         }
         self.stdout.write(json.dumps(head, ensure_ascii=False)[:-1] + ', "rows": [', ending="")
         for index, row in enumerate(queries.iter_report_rows(run)):
@@ -86,7 +86,7 @@ class Command(BaseCommand):
         self.stdout.write("\n]}")
 
     def print_lines(self, run: ImportRun) -> None:
-        for note in queries.format_notes(run):
+        for note in queries.format_run_notes(run):
             self.stdout.write(note)
         for row in queries.iter_report_rows(run):
             if row.outcome == Outcome.SKIPPED or (row.has_personal_data and row.sentence):

@@ -7,7 +7,7 @@ from uuid import uuid5
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.recipients import find_role_contacts
-from boucle.during.watch import actions as watch_actions
+from boucle.during.watch import actions
 from boucle.during.watch.enums import Origin, Priority, Urgency
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Signal
@@ -63,4 +63,4 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
         place=task.signals.values_list("place", flat=True).first() or "",
         is_urgent=True,
     )
-    ingest.ingest_messages(room=watch_actions.get_or_create_room(task.situation), drafts=[draft])
+    ingest.ingest_messages(room=actions.get_or_create_room(task.situation), drafts=[draft])

@@ -146,11 +146,11 @@ def _parse_json_item(item: dict[str, Any], url: str) -> Entry:
         author=urlsplit(url).netloc,
         said_at=datetimes.parse_datetime(get_first("date_published", "pubDate", "date_modified"), UTC).value,
         alert_url=clean_http_url(link if "/alert/" in link else urljoin(url, f"alert/{key}")) if is_alert else "",
-        zone=Zone(polygons=tuple(_parse_polygons(item.get("area")))),
+        zone=Zone(polygons=tuple(_convert_to_cap_polygons(item.get("area")))),
     )
 
 
-def _parse_polygons(areas: Any) -> Iterator[str]:
+def _convert_to_cap_polygons(areas: Any) -> Iterator[str]:
     """Convert nested {x, y} points to CAP polygons, latitude first."""
     for area in areas if isinstance(areas, list) else []:
         for line in area.get("coordinates", ()) if isinstance(area, dict) else ():

@@ -100,7 +100,7 @@ def _render_step(
         "form": form or FORMS[consultation.step](initial=_get_final_vote_initial(consultation, participant)),
         "liftable": [remark for remark in history.open_objections if remark.is_mine],
         "refusal": error,
-        "typed": _list_submitted_texts(request.POST) if status == STEP_CHANGED_STATUS else [],
+        "typed": _list_unsaved_texts(request.POST) if status == STEP_CHANGED_STATUS else [],
         "is_harmless": quorum.has_declared_no_objection(participant),
         "was_said": request.GET.get("said") == consultation.step,
         "sent": ballots_queries.list_submitted_ballots(participant),
@@ -116,7 +116,7 @@ def _get_final_vote_initial(consultation: Consultation, participant: Participant
     return {"value": answer.value} if answer is not None else {}
 
 
-def _list_submitted_texts(post_data: QueryDict) -> list[str]:
+def _list_unsaved_texts(post_data: QueryDict) -> list[str]:
     return [str(post_data[name]) for name in ("text", "reason", "amendment", "resolution") if post_data.get(name)]
 
 

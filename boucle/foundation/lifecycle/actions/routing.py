@@ -1,4 +1,4 @@
-"""Route an item to the most specific scope, and escalate it when its deadline passes."""
+"""Choose who moderates a contribution, and by when. These functions set fields; the caller saves."""
 
 from datetime import timedelta
 
@@ -18,22 +18,22 @@ def _get_decision_delay(contribution: Contribution) -> timedelta:
     return timedelta(hours=situation.decision_hours if situation else DEFAULT_DECISION_HOURS)
 
 
-def route(contribution: Contribution) -> None:
-    """Assign to the closest scope, without saving; with no scope, it is unassigned but still has a deadline."""
+def set_first_assignee(contribution: Contribution) -> None:
+    """Set the closest moderation scope and a deadline, if the kind is moderated."""
     contribution.climbs = 0
     if registry.get_kind(contribution.kind).is_moderated:
-        assign(contribution)
+        set_assignee_and_deadline(contribution)
 
 
-def escalate(contribution: Contribution) -> None:
-    """Assign one level higher, without saving; at the top, only the deadline is renewed."""
+def set_next_assignee(contribution: Contribution) -> None:
+    """Move up one escalation level. At the top level, only the deadline is renewed."""
     contribution.climbs += 1
     contribution.held_by = contribution.held_until = None
-    assign(contribution)
+    set_assignee_and_deadline(contribution)
 
 
-def assign(contribution: Contribution) -> None:
-    """Assign to the current escalation level, among scopes with somebody present, without saving."""
+def set_assignee_and_deadline(contribution: Contribution) -> None:
+    """Use the current escalation level, skipping scopes whose members are all absent."""
     chain = accounts_queries.list_escalation_chain(contribution.territory_id, contribution.theme_id)
     now = clock.now()
     assignment = chain[min(contribution.climbs, len(chain) - 1)] if chain else None
