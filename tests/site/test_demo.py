@@ -19,12 +19,12 @@ from boucle.foundation.territories.models import Territory
 from tests.factories import demo as demo_factories
 
 
-class Interrupted(Exception):
+class InterruptedSeedError(Exception):
     """Somebody pressed Ctrl+C."""
 
 
 def interrupt(sentence: str) -> None:
-    raise Interrupted
+    raise InterruptedSeedError
 
 
 def test_the_demo_has_at_least_one_hundred_and_fifty_distinct_fiches() -> None:
@@ -48,7 +48,7 @@ def test_the_full_demo_covers_every_theme(db: None) -> None:
 
 def test_the_demo_is_seeded_atomically_and_once(db: None) -> None:
     demo_factories.load_reference_data()
-    with pytest.raises(Interrupted):
+    with pytest.raises(InterruptedSeedError):
         seed.seed_fiches(progress=interrupt)
     assert not seed.is_seeded()
     assert not Situation.objects.exists()
@@ -61,10 +61,10 @@ def test_the_demo_is_seeded_atomically_and_once(db: None) -> None:
 def test_the_plan_demo_is_seeded_atomically(db: None) -> None:
     def break_off(sentence: str) -> None:
         if sentence != plan.get_plan_name():
-            raise Interrupted
+            raise InterruptedSeedError
 
     demo_factories.load_belgian_reference_data()
-    with pytest.raises(Interrupted):
+    with pytest.raises(InterruptedSeedError):
         preparedness.seed_plan(progress=break_off)
     assert (Plan.objects.count(), User.objects.count()) == (0, 0)
 
