@@ -133,11 +133,11 @@ def _django_db_helper(
     counter = statements.Counter()
     with connection.execute_wrapper(counter):
         yield
-    refusal = statements.get_limit_error(request.node.nodeid, counter.count)
+    error = statements.get_limit_error(request.node.nodeid, counter.count)
     is_of_real_files = request.node.get_closest_marker("shared") is not None  # of any size; never in CI
     is_whole_story = os.environ.get("BOUCLE_SCREENSHOTS") == "1"  # seeded again for screenshots
-    if refusal and not is_of_real_files and not is_whole_story:
-        pytest.fail(refusal, pytrace=False)
+    if error and not is_of_real_files and not is_whole_story:
+        pytest.fail(error, pytrace=False)
 
 
 @pytest.fixture(scope="module")

@@ -71,12 +71,12 @@ class Reader:
     def open_letter(self, address: str) -> str:
         """The last letter that reached an address; its first link is opened."""
         jobs.send_due()
-        letters = [letter for letter in mail.outbox if letter.to == [address]]
-        assert letters, f"nothing was written to {address}: {[letter.to for letter in mail.outbox]}"
-        body = str(letters[-1].body)
+        emails = [email for email in mail.outbox if email.to == [address]]
+        assert emails, f"nothing was written to {address}: {[email.to for email in mail.outbox]}"
+        body = str(emails[-1].body)
         found = urlsplit(ADDRESS.findall(body)[0])
         self.open(found.path + (f"?{found.query}" if found.query else ""))
-        return f"{letters[-1].subject}\n{body}"
+        return f"{emails[-1].subject}\n{body}"
 
 
 def contains_text(found: Any, words: str) -> bool:

@@ -98,8 +98,8 @@ def test_the_demo_has_three_referents_and_one_coordinator(db: None) -> None:
 
 
 def test_the_demo_refuses_a_database_that_is_not_its_own_in_one_line(db: None) -> None:
-    with pytest.raises(CommandError) as refusal:
+    with pytest.raises(CommandError) as error:
         call_command("demo", only_make=True)
-    assert "BOUCLE_DEMO=1" in str(refusal.value)
-    assert "\n" not in str(refusal.value)
+    assert "BOUCLE_DEMO=1" in str(error.value)
+    assert "\n" not in str(error.value)
     assert not Territory.objects.exists()

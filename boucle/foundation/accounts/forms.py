@@ -165,8 +165,8 @@ class InviteForm(PhoneForm, RightsForm):
         if not self.errors:
             try:
                 rules.check_offer(self.user, self.offer())
-            except PermissionDenied as refusal:
-                self.add_error("rights", str(refusal))
+            except PermissionDenied as error:
+                self.add_error("rights", str(error))
         return data
 
     def offer(self) -> rules.ScopeOffer:
@@ -187,5 +187,5 @@ class DeleteAccountForm(forms.Form):
     )
 
 
-def list_error_messages(refusal: PermissionDenied | ValidationError) -> list[str]:
-    return refusal.messages if isinstance(refusal, ValidationError) else [str(refusal)]
+def list_error_messages(error: PermissionDenied | ValidationError) -> list[str]:
+    return error.messages if isinstance(error, ValidationError) else [str(error)]

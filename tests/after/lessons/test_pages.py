@@ -41,8 +41,8 @@ def path(row: Lesson, part: str = "") -> str:
     return f"/l/{row.contribution.reference}/{part}{'/' if part else ''}"
 
 
-def post(client: Client, address: str, status: int = 302, **typed: Any) -> str:
-    answer = client.post(address, typed)
+def post(client: Client, address: str, status: int = 302, **data: Any) -> str:
+    answer = client.post(address, data)
     html = answer.content.decode().replace("\xa0", " ").replace("\u202f", " ")
     assert answer.status_code == status, re.findall(r'class="why[^>]*>(.*?)<', html)
     return html
@@ -318,8 +318,8 @@ def test_a_lesson_that_is_open_becomes_an_inject_of_the_next_exercise(first: Any
 def test_a_theme_is_stored_with_the_lesson(place: Territory) -> None:
     row = lessons.lesson(Stage.OBSERVED, place)
     slug = contributions.theme().slug
-    typed = {**lessons.ANALYSIS, "title": "Le réservoir", "theme": slug}
-    post(lesson_pages.client_for(lessons.manager(row)), path(row, "analyse"), **typed)
+    data = {**lessons.ANALYSIS, "title": "Le réservoir", "theme": slug}
+    post(lesson_pages.client_for(lessons.manager(row)), path(row, "analyse"), **data)
     theme = lessons.fresh(row).contribution.theme
     assert theme is not None
     assert theme.slug == slug

@@ -22,9 +22,9 @@ def test_a_decision_without_an_action_triggers_weekly_reminders_after_a_month() 
         assert [one.lesson.pk for one in reminders.list_stalled_lessons()] == [row.pk]
         assert reminders.send_reminders() == 1
         assert reminders.send_reminders() == 0
-    letter = OutgoingEmail.objects.get(template="lessons_waiting")
-    assert letter.user == lessons.manager(row)
-    assert [line["title"] for line in letter.context["fiches"]] == [row.contribution.title]
+    email = OutgoingEmail.objects.get(template="lessons_waiting")
+    assert email.user == lessons.manager(row)
+    assert [line["title"] for line in email.context["fiches"]] == [row.contribution.title]
     with clock.freeze(clock.now() + timedelta(days=38)):
         assert reminders.send_reminders() == 1
 

@@ -30,10 +30,10 @@ def test_a_witness_is_notified_when_an_unpublished_lesson_is_rejected(client: Cl
     row = lessons.begun(place, title="Titre de travail de l’équipe", testimonies=[seen])
     lessons.decide(row, Verdict.REFUSED, reason="Le bus ne changera pas d’horaire.")
     jobs.send_due()
-    letter = next(mail for mail in mailoutbox if "témoignage" in mail.subject)
-    assert letter.to == [WITNESS] and "Le bus ne changera pas d’horaire." in letter.body
-    assert "Titre de travail" not in letter.subject + letter.body
-    path = next(word for word in letter.body.split() if "testimony-became" in word)
+    email = next(mail for mail in mailoutbox if "témoignage" in mail.subject)
+    assert email.to == [WITNESS] and "Le bus ne changera pas d’horaire." in email.body
+    assert "Titre de travail" not in email.subject + email.body
+    path = next(word for word in email.body.split() if "testimony-became" in word)
     page = client.get(path[path.index("/testimony-became") :]).content.decode()
     assert "Le bus ne changera pas d’horaire." in page and "Titre de travail" not in page
 
@@ -77,9 +77,9 @@ def test_editing_a_closed_lesson_shows_the_previous_text(client: Client) -> None
     page = client.get(reverse("lessons:lesson", args=[row.contribution.reference])).content.decode()
     assert "La mesure était fausse." in page and "<del>" in page and "70" in page
     client.force_login(user)
-    typed = {"title": "Une heure d’eau", "happened": "En une heure.", "novelty": 0, "severity": 0}
+    data = {"title": "Une heure d’eau", "happened": "En une heure.", "novelty": 0, "severity": 0}
     known = [
-        client.post(reverse("lessons:analyse", args=[row.contribution.reference]), typed | more).status_code
+        client.post(reverse("lessons:analyse", args=[row.contribution.reference]), data | more).status_code
         for more in ({}, {"reason": "Dite en mots."})
     ]
     assert known == [422, 302]
@@ -90,11 +90,11 @@ def test_a_service_is_emailed_its_action_and_can_respond_by_the_link(client: Cli
     row = lessons.lesson(Stage.DECIDED)
     task = lessons.act(row, role="Service des eaux", email="eaux@example.org")
     jobs.send_due()
-    letter = next(mail for mail in mailoutbox if mail.to == ["eaux@example.org"])
-    assert task.title in letter.subject
+    email = next(mail for mail in mailoutbox if mail.to == ["eaux@example.org"])
+    assert task.title in email.subject
     (entrusted,) = task.entrusted.all()
     path = tasks_queries.build_contact_path(entrusted.contact)
-    assert path in letter.body and task.title in client.get(path).content.decode()
+    assert path in email.body and task.title in client.get(path).content.decode()
     client.post(path, {"task": task.pk, "do": "finish", "evidence": "Posée."})
     task.refresh_from_db()
     assert (task.standing, task.evidence, task.ended_by) == (TaskStatus.DONE, "Posée.", None)

@@ -88,13 +88,13 @@ def test_each_distinct_outcome_is_notified_once(place: Territory) -> None:
     row = steps_lessons.reopen_lesson(lesson=row, user=keeper, why="Un don de la province.")
     lessons.decide(row, Verdict.REFUSED, reason="Le don n’est pas venu.")
     assert emails.notify_witnesses(lesson=lessons.fresh(row)) == 1
-    assert [letter.context["why"] for letter in list_queued_emails()] == ["Deux groupes de plus coûtent 31 000 €."]
+    assert [email.context["why"] for email in list_queued_emails()] == ["Deux groupes de plus coûtent 31 000 €."]
     row = steps_lessons.reopen_lesson(lesson=lessons.fresh(row), user=keeper, why="Il est venu.")
     lessons.decide(row)
     lessons.act(row)
     lessons.done(row)
     lessons.check(row)
-    assert [letter.context["end"] for letter in list_queued_emails()] == ["refused", "verified"]
+    assert [email.context["end"] for email in list_queued_emails()] == ["refused", "verified"]
 
 
 def test_no_email_is_sent_before_the_outcome_or_for_a_staff_only_lesson(place: Territory) -> None:
@@ -103,7 +103,7 @@ def test_no_email_is_sent_before_the_outcome_or_for_a_staff_only_lesson(place: T
     lessons.check(row)
     assert list_queued_emails() == []
     steps_lessons.publish_lesson(lesson=row, user=lessons.manager(row))
-    assert [letter.context["end"] for letter in list_queued_emails()] == ["verified"]
+    assert [email.context["end"] for email in list_queued_emails()] == ["verified"]
 
 
 def test_a_witness_who_withdrew_is_not_notified(place: Territory) -> None:
@@ -236,8 +236,8 @@ def test_nobody_else_corrects_it_and_an_empty_one_is_refused(place: Territory) -
 
 def test_third_party_names_are_flagged_in_an_edit_too(place: Territory) -> None:
     _row, secret = submit_testimony(place)
-    typed = {"words": "Madame Jeanne Lambert a tout perdu.", "speaker": "resident"}
-    answer = Client().post(f"/my-testimony/{secret}/revise/", typed)
+    data = {"words": "Madame Jeanne Lambert a tout perdu.", "speaker": "resident"}
+    answer = Client().post(f"/my-testimony/{secret}/revise/", data)
     assert answer.status_code == 422
     assert "Jeanne Lambert" in answer.content.decode()
 

@@ -66,9 +66,9 @@ def read(sheet: Article, part: str = "", status: int = 200) -> str:
 
 def test_anybody_proposes_an_article_without_an_account(place: Territory) -> None:
     html = propose(place, email="lea@bron.example")
-    sheet = Article.objects.get()
-    row = sheet.contribution
-    assert (row.title, row.state, sheet.variety, sheet.phase, sheet.hazard) == (
+    article = Article.objects.get()
+    row = article.contribution
+    assert (row.title, row.state, article.variety, article.phase, article.hazard) == (
         "Une fontaine par quartier",
         "proposed",
         "method",
@@ -77,7 +77,7 @@ def test_anybody_proposes_an_article_without_an_account(place: Territory) -> Non
     )
     assert row.reference in html
     messages_jobs.send_due()
-    assert [letter.to for letter in mail.outbox] == [["lea@bron.example"]]
+    assert [email.to for email in mail.outbox] == [["lea@bron.example"]]
 
 
 def test_an_article_without_consent_is_rejected_and_the_input_preserved(place: Territory) -> None:
@@ -100,22 +100,22 @@ def test_a_link_without_scheme_gets_one(place: Territory) -> None:
 
 
 def test_a_proposed_article_is_visible_to_its_referents_only(place: Territory) -> None:
-    sheet = library.article(State.PROPOSED, territory=place)
-    read(sheet, status=404)
+    article = library.article(State.PROPOSED, territory=place)
+    read(article, status=404)
     client = Client()
     client.force_login(accounts.coordinator(place))
-    assert client.get(f"/b/{sheet.contribution.reference}/").status_code == 200
+    assert client.get(f"/b/{article.contribution.reference}/").status_code == 200
 
 
 def test_an_article_page_shows_footnotes_sources_and_a_citation(place: Territory) -> None:
-    sheet = library.article(
+    article = library.article(
         territory=place,
         title="Une fontaine par quartier",
         text="Une clé[^1].\n\n[^1]: Chez deux voisins.",
         sources="Régie des eaux.",
         authors=[{"family": "Pré", "given": "Léa"}, {"literal": "Atelier du Pré"}],
     )
-    page = read(sheet)
+    page = read(article)
     assert 'href="#fn-texte-1"' in page
     assert "Régie des eaux." in page
     assert "PRÉ, Léa et ATELIER DU PRÉ" in page
@@ -127,11 +127,11 @@ def test_an_article_page_shows_footnotes_sources_and_a_citation(place: Territory
 def test_article_page_query_count_does_not_grow_with_related_rows(
     place: Territory, django_assert_max_num_queries: Any
 ) -> None:
-    sheet = library.article(territory=place)
+    article = library.article(territory=place)
     for _time in range(3):
-        library.article(territory=place, reuse_of=sheet.contribution.reference, variety="fieldwork")
+        library.article(territory=place, reuse_of=article.contribution.reference, variety="fieldwork")
     with django_assert_max_num_queries(30):
-        read(sheet)
+        read(article)
 
 
 def test_a_reuse_describes_its_changes_and_is_shown_beside_the_original(place: Territory) -> None:
@@ -172,9 +172,9 @@ def test_an_article_that_is_not_public_cannot_be_reused(place: Territory) -> Non
 def test_an_edit_awaits_review_then_shows_its_diff(place: Territory) -> None:
     html = propose(place, email="")
     key = secret(html)
-    sheet = Article.objects.get()
+    article = Article.objects.get()
     by = rules.Principal(user=accounts.coordinator(place))
-    lifecycle_actions.publish(contribution=sheet.contribution, by=by)
+    lifecycle_actions.publish(contribution=article.contribution, by=by)
     page = Client().get(f"/sheet/{key}/revise/").content.decode()
     seen = re.search(r'name="seen" value="(\d+)"', page)
     assert seen is not None
@@ -182,10 +182,10 @@ def test_an_edit_awaits_review_then_shows_its_diff(place: Territory) -> None:
         f"/sheet/{key}/revise/", build_form_data(redo="Trois personnes, une heure.", seen=seen[1], note="Une de plus.")
     )
     assert answer.status_code == 302
-    assert "Deux personnes" in read(sheet)
-    sheet.contribution.refresh_from_db()
-    lifecycle_actions.publish(contribution=sheet.contribution, by=by)
-    versions = read(sheet, "versions/")
+    assert "Deux personnes" in read(article)
+    article.contribution.refresh_from_db()
+    lifecycle_actions.publish(contribution=article.contribution, by=by)
+    versions = read(article, "versions/")
     assert re.search(r"<del>.*?Deux.*?</del>", versions)
     assert re.search(r"<ins>.*?Trois.*?</ins>", versions)
     assert "Une de plus." in versions
@@ -193,8 +193,8 @@ def test_an_edit_awaits_review_then_shows_its_diff(place: Territory) -> None:
 
 def test_a_stale_edit_shows_an_error_and_preserves_the_input(place: Territory) -> None:
     key = secret(propose(place))
-    sheet = Article.objects.get()
-    lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=accounts.coordinator(place)))
+    article = Article.objects.get()
+    lifecycle_actions.publish(contribution=article.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     answer = Client().post(f"/sheet/{key}/revise/", build_form_data(redo="Trop tard.", seen="1"))
     assert answer.status_code == 409
     assert "Trop tard." in answer.content.decode()
@@ -237,20 +237,20 @@ def test_list_query_count_does_not_grow_with_articles(
 
 
 def test_the_list_gives_the_same_rows_as_data(place: Territory) -> None:
-    sheet = library.article(territory=place, title="Une fontaine", variety="method")
+    article = library.article(territory=place, title="Une fontaine", variety="method")
     search.work()
     rows = Client().get(f"/t/{place.slug}/library/?format=json").json()
-    assert sheet.contribution.reference in str(rows)
+    assert article.contribution.reference in str(rows)
     csv = Client().get(f"/t/{place.slug}/library/?format=csv").getvalue().decode()
     assert "Une fontaine" in csv
 
 
 def test_a_dead_link_is_flagged(place: Territory) -> None:
-    sheet = library.article(
+    article = library.article(
         territory=place, link="https://perdu.example.org/a", archived_link="https://archive.example.org/a"
     )
-    Check.objects.create(address=sheet.link, state="gone", at=timezone.now())
-    page = read(sheet)
+    Check.objects.create(address=article.link, state="gone", at=timezone.now())
+    page = read(article)
     assert "ne répond plus" in page
     assert 'href="https://archive.example.org/a"' in page
 
@@ -263,16 +263,16 @@ def test_a_dead_link_is_flagged(place: Territory) -> None:
     [{"variety": "novel"}, {"phase": "never"}, {"hazard": "boredom"}, {"licence": "mine"}, {"review_months": 0}],
 )
 def test_the_database_rejects_an_invalid_article(place: Territory, fields: dict[str, Any]) -> None:
-    sheet = library.article(territory=place)
+    article = library.article(territory=place)
     with pytest.raises(IntegrityError), transaction.atomic():
-        Article.objects.filter(pk=sheet.pk).update(**fields)
+        Article.objects.filter(pk=article.pk).update(**fields)
 
 
 @pytest.mark.parametrize("field", ["session", "reuse_of"])
 def test_an_article_is_neither_its_own_part_nor_its_own_reuse(place: Territory, field: str) -> None:
-    sheet = library.article(territory=place)
+    article = library.article(territory=place)
     with pytest.raises(IntegrityError), transaction.atomic():
-        Article.objects.filter(pk=sheet.pk).update(**{field: sheet.pk})
+        Article.objects.filter(pk=article.pk).update(**{field: article.pk})
 
 
 def test_a_check_has_a_known_state() -> None:
@@ -291,6 +291,6 @@ def test_an_image_is_stored_once_and_has_a_description(place: Territory) -> None
 
 
 def test_an_article_stores_its_date_and_its_licence(place: Territory) -> None:
-    sheet = library.article(territory=place, held_on="2031-02-04", licence="CC-BY-4.0")
-    assert (sheet.held_on, sheet.contribution.licence) == (date(2031, 2, 4), "CC-BY-4.0")
+    article = library.article(territory=place, held_on="2031-02-04", licence="CC-BY-4.0")
+    assert (article.held_on, article.contribution.licence) == (date(2031, 2, 4), "CC-BY-4.0")
     assert contributions.kinds().count("sheet") == 1

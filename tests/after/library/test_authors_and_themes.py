@@ -63,9 +63,9 @@ def read(address: str) -> str:
 
 def test_authors_appear_in_order_on_the_page_in_meta_tags_and_in_the_citation(place: Territory) -> None:
     propose(place, authors=AUTHORS)
-    sheet = Article.objects.get()
-    assert sheet.authors == NAMES
-    page = read(publish(sheet))
+    article = Article.objects.get()
+    assert article.authors == NAMES
+    page = read(publish(article))
     assert "Léa Pré, Jan Van der Berg, Atelier du Pré" in page
     assert re.findall(r'<meta name="citation_author" content="(.+?)">', page) == [
         "Pré, Léa",
@@ -93,9 +93,9 @@ def test_an_invalid_author_list_shows_an_error_and_preserves_the_input(
 
 def test_an_article_is_found_under_each_of_its_themes_and_their_parents(place: Territory, offered: None) -> None:
     propose(place, theme="chaleur", themes=["eau-potable", "chaleur"])
-    sheet = Article.objects.get()
-    assert (sheet.contribution.theme_id is not None, sheet.themes) == (True, ["eau-potable"])
-    page = read(publish(sheet))
+    article = Article.objects.get()
+    assert (article.contribution.theme_id is not None, article.themes) == (True, ["eau-potable"])
+    page = read(publish(article))
     for slug in ("chaleur", "eau-potable"):
         assert f"?sujet={slug}" in page
     search.work()
@@ -114,36 +114,36 @@ def list_theme_slugs(sheet: Article) -> list[str]:
 
 
 def test_article_themes_follow_edits_and_ignore_unknown_slugs(place: Territory, offered: None) -> None:
-    sheet = library.article(territory=place, theme="chaleur", themes=["eau", "eau-potable"])
-    assert list_theme_slugs(sheet) == ["eau", "eau-potable"]
-    content.apply_article(sheet.contribution, {"themes": ["eau-potable", "ailleurs"]})
-    assert list_theme_slugs(sheet) == ["eau-potable"]
-    content.apply_article(sheet.contribution, {"title": "Autre"})
-    assert list_theme_slugs(sheet) == ["eau-potable"]
-    content.apply_article(sheet.contribution, {"themes": []})
-    assert list_theme_slugs(sheet) == []
+    article = library.article(territory=place, theme="chaleur", themes=["eau", "eau-potable"])
+    assert list_theme_slugs(article) == ["eau", "eau-potable"]
+    content.apply_article(article.contribution, {"themes": ["eau-potable", "ailleurs"]})
+    assert list_theme_slugs(article) == ["eau-potable"]
+    content.apply_article(article.contribution, {"title": "Autre"})
+    assert list_theme_slugs(article) == ["eau-potable"]
+    content.apply_article(article.contribution, {"themes": []})
+    assert list_theme_slugs(article) == []
 
 
 def test_a_theme_is_looked_up_once_however_many_children_it_has(place: Territory, offered: None) -> None:
-    sheet = library.article(territory=place, theme="chaleur", themes=["eau-potable"])
+    article = library.article(territory=place, theme="chaleur", themes=["eau-potable"])
     kept = articles_queries.filter_by_subject(Contribution.objects.all(), "eau")
-    assert list(kept) == [sheet.contribution]
+    assert list(kept) == [article.contribution]
     assert (str(kept.query).count("EXISTS"), str(kept.query).count("LIKE")) == (1, 0)
 
 
 def test_an_article_cannot_have_the_same_theme_twice(place: Territory, offered: None) -> None:
-    sheet = library.article(territory=place, themes=["eau"])
+    article = library.article(territory=place, themes=["eau"])
     with pytest.raises(IntegrityError), transaction.atomic():
-        Subject.objects.create(sheet=sheet, theme=sheet.subjects.get().theme)
+        Subject.objects.create(sheet=article, theme=article.subjects.get().theme)
 
 
 def test_the_migration_preserves_the_themes_of_existing_articles(place: Territory, offered: None) -> None:
-    sheets = [library.article(territory=place, themes=each) for each in (["eau", "chaleur"], [])]
-    sheets.append(library.article(territory=place))
-    Article.objects.filter(pk=sheets[2].pk).update(themes=["eau", "ailleurs", "eau"])
+    articles = [library.article(territory=place, themes=each) for each in (["eau", "chaleur"], [])]
+    articles.append(library.article(territory=place))
+    Article.objects.filter(pk=articles[2].pk).update(themes=["eau", "ailleurs", "eau"])
     Subject.objects.all().delete()
     import_module("boucle.after.library.migrations.0007_subjects_of_sheets").fill(FormerApps(), None)
-    assert [list_theme_slugs(each) for each in sheets] == [["chaleur", "eau"], [], ["eau"]]
+    assert [list_theme_slugs(each) for each in articles] == [["chaleur", "eau"], [], ["eau"]]
 
 
 def test_unavailable_themes_and_too_many_themes_are_rejected(place: Territory, offered: None) -> None:
@@ -155,8 +155,8 @@ def test_unavailable_themes_and_too_many_themes_are_rejected(place: Territory, o
 
 def test_a_correction_of_authors_and_themes_shows_what_changes(place: Territory, offered: None) -> None:
     key = secret(propose(place, authors="Pré, Léa", themes=["eau"]))
-    sheet = Article.objects.get()
-    address = publish(sheet)
+    article = Article.objects.get()
+    address = publish(article)
     form = read(f"/sheet/{key}/revise/")
     assert ">\nPré, Léa</textarea>" in form
     assert re.search(r'name="themes" value="eau"[^>]* checked', form)
@@ -164,7 +164,7 @@ def test_a_correction_of_authors_and_themes_shows_what_changes(place: Territory,
     assert seen is not None
     sent = build_form_data(authors=AUTHORS, themes=["eau", "chaleur"], seen=seen[1], note="Nous étions trois.")
     assert Client().post(f"/sheet/{key}/revise/", sent).status_code == 302
-    publish(sheet)
+    publish(article)
     versions = read(f"{address}versions/")
     assert "Auteurs" in versions
     assert "Autres thèmes" in versions
@@ -172,7 +172,7 @@ def test_a_correction_of_authors_and_themes_shows_what_changes(place: Territory,
 
 
 def test_authors_and_themes_are_exported_as_columns(place: Territory, offered: None) -> None:
-    sheet = library.article(territory=place, theme="chaleur", themes=["eau"], authors=NAMES)
+    article = library.article(territory=place, theme="chaleur", themes=["eau"], authors=NAMES)
     search.work()
     row = Client().get(f"/t/{place.slug}/library/?format=json").json()["items"][0]
     assert (row["themes"], row["authors"]) == (["chaleur", "eau"], ["Pré, Léa", "Van der Berg, Jan", "Atelier du Pré"])
@@ -180,15 +180,15 @@ def test_authors_and_themes_are_exported_as_columns(place: Territory, offered: N
     written = answer.getvalue().decode()
     line = next(csv.DictReader(io.StringIO(written)))
     assert (line["reference"], line["themes"], line["authors"]) == (
-        sheet.contribution.reference,
+        article.contribution.reference,
         "chaleur|eau",
         "Pré, Léa|Van der Berg, Jan|Atelier du Pré",
     )
 
 
 def test_a_pending_revision_with_authors_on_one_line_preserves_them(place: Territory) -> None:
-    sheet = library.article(territory=place)
-    content.apply_article(sheet.contribution, {"byline": "Léa Pré, Atelier du Pré"})
+    article = library.article(territory=place)
+    content.apply_article(article.contribution, {"byline": "Léa Pré, Atelier du Pré"})
     assert Article.objects.get().authors == [{"literal": "Léa Pré"}, {"literal": "Atelier du Pré"}]
 
 

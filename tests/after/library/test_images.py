@@ -55,10 +55,10 @@ def publish(sheet: Article) -> None:
 
 def test_an_image_is_displayed_where_the_text_references_it(place: Territory) -> None:
     propose(place, text="Avant ![Une clé](image:1) après.")
-    sheet = Article.objects.get()
-    publish(sheet)
-    page = read(sheet)
-    address = f"/b/{sheet.contribution.reference}/images/{sheet.pictures[0]}.webp"
+    article = Article.objects.get()
+    publish(article)
+    page = read(article)
+    address = f"/b/{article.contribution.reference}/images/{article.pictures[0]}.webp"
     assert f'<img src="{address}" alt="Une clé" width="40" height="30" loading="lazy">' in page
     assert page.count(address) == 1
     answer = Client().get(address)
@@ -67,9 +67,9 @@ def test_an_image_is_displayed_where_the_text_references_it(place: Territory) ->
 
 def test_an_unreferenced_image_is_displayed_below_with_its_description(place: Territory) -> None:
     propose(place)
-    sheet = Article.objects.get()
-    publish(sheet)
-    assert 'alt="Une clé au crochet"' in read(sheet)
+    article = Article.objects.get()
+    publish(article)
+    assert 'alt="Une clé au crochet"' in read(article)
 
 
 def test_an_image_without_a_description_is_rejected(place: Territory) -> None:
@@ -90,25 +90,25 @@ def test_a_file_that_is_not_an_image_is_rejected_with_a_message(place: Territory
 
 def test_a_new_image_is_pending_with_its_revision_and_visible_to_referents(place: Territory) -> None:
     key = secret(propose(place))
-    sheet = Article.objects.get()
-    publish(sheet)
+    article = Article.objects.get()
+    publish(article)
     page = Client().get(f"/sheet/{key}/revise/").content.decode()
     seen = re.search(r'name="seen" value="(\d+)"', page)
     assert seen is not None
     sent = build_form_data(picture=photo("red"), picture_description="Une porte rouge", seen=seen[1])
     assert Client().post(f"/sheet/{key}/revise/", sent).status_code == 302
     new = Picture.objects.get(description="Une porte rouge")
-    address = f"/b/{sheet.contribution.reference}/images/{new.key}.webp"
-    assert "Une porte rouge" not in read(sheet)
+    address = f"/b/{article.contribution.reference}/images/{new.key}.webp"
+    assert "Une porte rouge" not in read(article)
     assert Client().get(address).status_code == 404
     referent = Client()
     referent.force_login(accounts.coordinator(place))
     assert referent.get(address).status_code == 200
-    assert "Une porte rouge" in referent.get(f"/moderation/{sheet.contribution.reference}/").content.decode()
-    publish(sheet)
-    assert "Une porte rouge" in read(sheet)
-    sheet.refresh_from_db()
-    assert len(sheet.pictures) == 2
+    assert "Une porte rouge" in referent.get(f"/moderation/{article.contribution.reference}/").content.decode()
+    publish(article)
+    assert "Une porte rouge" in read(article)
+    article.refresh_from_db()
+    assert len(article.pictures) == 2
 
 
 def test_gps_metadata_is_stripped_from_images(place: Territory) -> None:
@@ -127,9 +127,9 @@ def test_gps_metadata_is_stripped_from_images(place: Territory) -> None:
 
 def test_an_inline_image_without_alt_text_uses_its_description(place: Territory) -> None:
     propose(place, text="Avant ![](image:1) après.")
-    sheet = Article.objects.get()
-    publish(sheet)
-    assert 'alt="Une clé au crochet"' in read(sheet)
+    article = Article.objects.get()
+    publish(article)
+    assert 'alt="Une clé au crochet"' in read(article)
 
 
 @pytest.fixture
@@ -143,9 +143,9 @@ def gathered(place: Territory) -> Notebook:
             picture=file, picture_description=f"Une clé {number}", text=text, title=f"Fiche {number}"
         )
         assert Client().post(f"/t/{place.slug}/library/propose/", sent).status_code == 200
-        sheet = Article.objects.get(contribution__title=f"Fiche {number}")
-        publish(sheet)
-        notebooks_actions.add_entry(notebook=made, user=keeper, reference=sheet.contribution.reference)
+        article = Article.objects.get(contribution__title=f"Fiche {number}")
+        publish(article)
+        notebooks_actions.add_entry(notebook=made, user=keeper, reference=article.contribution.reference)
     return notebooks_actions.update_notebook(notebook=made, user=keeper, title="L’eau", introduction="", is_open=True)
 
 

@@ -44,11 +44,11 @@ def share(page: Page, title: str) -> None:
 
 
 def publish(title: str) -> Article:
-    sheet = Article.objects.select_related("contribution__territory").get(contribution__title=title)
-    keeper = accounts.coordinator(sheet.contribution.territory)
-    lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=keeper))
+    article = Article.objects.select_related("contribution__territory").get(contribution__title=title)
+    keeper = accounts.coordinator(article.contribution.territory)
+    lifecycle_actions.publish(contribution=article.contribution, by=rules.Principal(user=keeper))
     search.work()
-    return sheet
+    return article
 
 
 def share_and_reuse(page: Page, place: Territory) -> None:

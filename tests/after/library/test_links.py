@@ -108,7 +108,7 @@ def test_links_are_visited_one_per_host_then_left_alone_for_a_month(server: str)
 
 @pytest.mark.django_db
 def test_a_link_is_dead_after_three_failures_and_alive_after_one_response(server: str) -> None:
-    sheet = library.article(link=f"{server}/nothing")
+    article = library.article(link=f"{server}/nothing")
     states = []
     for _time in range(3):
         references_actions.check_links(limit=20, visit=check_local_url)
@@ -116,7 +116,7 @@ def test_a_link_is_dead_after_three_failures_and_alive_after_one_response(server
         Check.objects.update(at=clock.now() - timedelta(days=3))
     assert states == ["answers", "answers", "gone"]
     Check.objects.update(address=f"{server}/a")
-    type(sheet).objects.update(link=f"{server}/a")
+    type(article).objects.update(link=f"{server}/a")
     references_actions.check_links(limit=20, visit=check_local_url)
     assert (Check.objects.get().state, Check.objects.get().failures) == ("answers", 0)
 

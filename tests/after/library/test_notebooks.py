@@ -74,12 +74,14 @@ def test_an_entry_that_is_no_longer_public_disappears_from_the_notebook(place: T
 
 def test_editors_see_what_is_outdated(place: Territory, keeper: User) -> None:
     made = notebook(place, keeper)
-    sheet = library.article(territory=place, title="Remplir les citernes")
-    notebooks_actions.add_entry(notebook=made, user=keeper, reference=sheet.contribution.reference)
+    article = library.article(territory=place, title="Remplir les citernes")
+    notebooks_actions.add_entry(notebook=made, user=keeper, reference=article.contribution.reference)
     editor = Client()
     editor.force_login(keeper)
     assert "Périmé" not in editor.get(f"/notebooks/{made.slug}/edit/").content.decode()
-    lifecycle_actions.archive(contribution=sheet.contribution, by=rules.Principal(user=keeper), reason=Reason.OUTDATED)
+    lifecycle_actions.archive(
+        contribution=article.contribution, by=rules.Principal(user=keeper), reason=Reason.OUTDATED
+    )
     page = editor.get(f"/notebooks/{made.slug}/edit/").content.decode()
     assert page.index("Périmé") < page.index("Remplir les citernes")
 
@@ -229,14 +231,14 @@ def login_client(keeper: User) -> Client:
 def test_a_reader_proposes_an_article_and_the_editors_add_it_to_the_notebook(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
     assert f'href="/notebooks/{made.slug}/propose/"' in Client().get(f"/notebooks/{made.slug}/").content.decode()
-    sheet = proposed(made)
+    article = proposed(made)
     client, address = login_client(keeper), f"/notebooks/{made.slug}/edit/"
     assert "1 fiche proposée par un lecteur" in client.get(f"/notebooks/{made.slug}/").content.decode()
     assert "Un référent la lit d’abord." in client.get(address).content.decode()
-    lifecycle_actions.publish(contribution=sheet.contribution, by=rules.Principal(user=keeper))
+    lifecycle_actions.publish(contribution=article.contribution, by=rules.Principal(user=keeper))
     assert "Une fontaine par quartier" not in Client().get(f"/notebooks/{made.slug}/").content.decode()
-    assert f'name="reference" value="{sheet.contribution.reference}"' in client.get(address).content.decode()
-    sent = {"reference": sheet.contribution.reference, "chapter": "Voisins", "why": "Écrite pour nous."}
+    assert f'name="reference" value="{article.contribution.reference}"' in client.get(address).content.decode()
+    sent = {"reference": article.contribution.reference, "chapter": "Voisins", "why": "Écrite pour nous."}
     assert client.post(f"/notebooks/{made.slug}/add/", sent).status_code == 302
     page = Client().get(f"/notebooks/{made.slug}/").content.decode()
     for said in ("Voisins", "Une fontaine par quartier", "Écrite pour nous."):
@@ -262,10 +264,10 @@ def test_editors_see_one_page_of_proposals_public_first_and_the_remaining_count(
 
 def test_what_is_left_out_of_a_notebook_stays_in_the_library(place: Territory, keeper: User) -> None:
     made = filled(place, keeper)
-    sheet = proposed(made)
+    article = proposed(made)
     entry = made.entries.get(is_kept=False)
     assert login_client(keeper).post(f"/notebooks/{made.slug}/entries/{entry.pk}/", {"remove": "1"}).status_code == 302
-    assert (made.entries.count(), Article.objects.filter(pk=sheet.pk).exists()) == (2, True)
+    assert (made.entries.count(), Article.objects.filter(pk=article.pk).exists()) == (2, True)
 
 
 def test_a_draft_notebook_accepts_no_proposals(place: Territory, keeper: User) -> None:

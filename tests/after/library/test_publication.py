@@ -61,7 +61,8 @@ def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, keeper: 
     made.save()
     publish.publish_draft(draft=made, user=keeper)
     found = {
-        (sheet.variety == "reference", sheet.licence, sheet.contribution.licence) for sheet in Article.objects.all()
+        (article.variety == "reference", article.licence, article.contribution.licence)
+        for article in Article.objects.all()
     }
     own = given or "NOASSERTION"
     assert found == {(True, "NOASSERTION", "NOASSERTION"), (False, own, own)}
@@ -89,10 +90,10 @@ def test_the_worker_publishes_every_pending_report(place: Territory, keeper: Use
 
 def test_the_worker_publishes_one_session_per_run_so_others_can_write(place: Territory, keeper: User) -> None:
     made = request_publication(place, keeper)
-    for stage, sessions, sheets in (("waiting", 1, 8), ("done", 2, SHEETS)):
+    for stage, sessions, articles in (("waiting", 1, 8), ("done", 2, SHEETS)):
         scheduler.run_task(registry.PERIODIC_TASKS["library reports"])
         made.refresh_from_db()
-        assert (made.stage, made.sessions_done, Article.objects.count()) == (stage, sessions, sheets)
+        assert (made.stage, made.sessions_done, Article.objects.count()) == (stage, sessions, articles)
 
 
 def test_an_interrupted_session_is_rolled_back_and_published_on_the_next_run(

@@ -178,16 +178,16 @@ def test_private_notes_on_a_reference_are_not_published(place: Territory) -> Non
     """Both in a new import and, through the migration, in earlier ones."""
     text = "TY  - BOOK\nTI  - La soif\nN1  - zzsecret : son auteur se trompe\nER  -\n"
     keeper(place).post(f"/t/{place.slug}/library/references/", {"text": text})
-    sheet = Article.objects.select_related("contribution").get()
-    answer = Client().get(f"/b/{sheet.contribution.reference}/cite/csl/")
+    article = Article.objects.select_related("contribution").get()
+    answer = Client().get(f"/b/{article.contribution.reference}/cite/csl/")
     assert (answer.status_code, b"zzsecret" in answer.content) == (200, False)
-    noted = {**sheet.item, "note": "zzsecret"}
+    noted = {**article.item, "note": "zzsecret"}
     Article.objects.update(item=noted)
-    sheet.contribution.revisions.update(content={"item": noted})
+    article.contribution.revisions.update(content={"item": noted})
     import_module("boucle.after.library.migrations.0010_notes_of_references").take_out(FormerApps(), None)
-    sheet.refresh_from_db()
-    assert "note" not in sheet.item
-    assert sheet.contribution.revisions.get().content == {"item": sheet.item}
+    article.refresh_from_db()
+    assert "note" not in article.item
+    assert article.contribution.revisions.get().content == {"item": article.item}
 
 
 def test_an_empty_form_shows_an_error(place: Territory) -> None:

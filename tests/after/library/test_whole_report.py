@@ -116,8 +116,8 @@ def check_links(brought: ImportedReport) -> None:
     said = " ".join(Contribution.objects.order_by("pk").values_list("text", flat=True))
     expected = sorted(each.url for each in links.find_links(brought.words))
     assert sorted(each.url for each in links.find_links(said)) == expected
-    for sheet in Article.objects.exclude(link="").select_related("contribution"):
-        assert sheet.link in {each.url for each in links.find_links(sheet.contribution.text)}
+    for article in Article.objects.exclude(link="").select_related("contribution"):
+        assert article.link in {each.url for each in links.find_links(article.contribution.text)}
 
 
 def check_joined(brought: ImportedReport) -> None:
@@ -131,10 +131,10 @@ def check_joined(brought: ImportedReport) -> None:
 
 def check_pages(brought: ImportedReport) -> None:
     """Each session page shows all its parts to anybody."""
-    for sheet in Article.objects.filter(variety="session").select_related("contribution"):
-        page = Client().get(f"/b/{sheet.contribution.reference}/").content.decode()
-        assert page.count('href="/b/') >= sheet.parts.count()
-        assert text.tokenize(sheet.contribution.title)[0] in text.fold(page)
+    for article in Article.objects.filter(variety="session").select_related("contribution"):
+        page = Client().get(f"/b/{article.contribution.reference}/").content.decode()
+        assert page.count('href="/b/') >= article.parts.count()
+        assert text.tokenize(article.contribution.title)[0] in text.fold(page)
 
 
 def check_references(brought: ImportedReport) -> None:

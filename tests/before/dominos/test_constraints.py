@@ -33,9 +33,9 @@ def services() -> tuple[Service, Service]:
 
 def assert_rejected(name: str, write: Callable[[], Any]) -> None:
     """SQLite reports the columns of a unique constraint, PostgreSQL its name."""
-    with pytest.raises(IntegrityError) as refusal, transaction.atomic():
+    with pytest.raises(IntegrityError) as error, transaction.atomic():
         write()
-    assert name in str(refusal.value) or "UNIQUE constraint failed" in str(refusal.value)
+    assert name in str(error.value) or "UNIQUE constraint failed" in str(error.value)
 
 
 def test_an_inventory_has_a_name() -> None:

@@ -48,12 +48,12 @@ def test_an_activation_notifies_everybody_in_the_plan_at_once(mailoutbox: list[A
     assert "3 lettres partent aussitôt" in asked
     row = plan_active_factories.activation(scenario, nature=Nature.REAL, name="Coupure du 19 janvier")
     jobs.send_due()
-    letters = {mail.to[0]: mail for mail in mailoutbox}
-    assert set(letters) == {member.email, "travaux@example.org", "garde@example.org"}
+    emails = {mail.to[0]: mail for mail in mailoutbox}
+    assert set(emails) == {member.email, "travaux@example.org", "garde@example.org"}
     assert all("Coupure du 19 janvier" in mail.subject for mail in mailoutbox)
-    assert "Amener et essayer le groupe n° 2" in letters["travaux@example.org"].body
-    assert "Tenir le standard" not in letters["travaux@example.org"].body
-    assert reverse("plans:board", args=[row.pk]) in letters[member.email].body
+    assert "Amener et essayer le groupe n° 2" in emails["travaux@example.org"].body
+    assert "Tenir le standard" not in emails["travaux@example.org"].body
+    assert reverse("plans:board", args=[row.pk]) in emails[member.email].body
     client.force_login(member)
     page = client.get(reverse("plans:board", args=[row.pk]))
     assert ("À appeler" in page.text, page.context["unreached"]) == (True, {"Mairie", "Réserve citoyenne"})

@@ -72,8 +72,8 @@ def test_a_scenario_is_written_by_page_with_the_measures_that_were_ticked() -> N
     page = client.get(plan_url("scenario_new", plan.slug))
     assert all(measure.title in text(page) for measure in measures)
     key = page.context["form"]["form_key"].value()
-    typed = {"name": "Coupure", "hazard": "shedding", "measures": [measures[0].pk, measures[2].pk], "form_key": key}
-    first, second = (client.post(plan_url("scenario_new", plan.slug), typed) for _ in range(2))
+    data = {"name": "Coupure", "hazard": "shedding", "measures": [measures[0].pk, measures[2].pk], "form_key": key}
+    first, second = (client.post(plan_url("scenario_new", plan.slug), data) for _ in range(2))
     row = Scenario.objects.get()
     assert (first.status_code, second.url) == (302, scenario_url("scenario", row))  # type: ignore[attr-defined]  # a redirection
     assert set(row.measures.all()) == {measures[0], measures[2]}
@@ -143,10 +143,10 @@ def test_unknown_objects_return_404(activation: Activation) -> None:
     assert client.post(plan_url("play", row.pk, plan_active_factories.inject(other).pk)).status_code == 404
 
 
-def activate(client: Client, row: Scenario, **typed: Any) -> Any:
+def activate(client: Client, row: Scenario, **data: Any) -> Any:
     page = client.get(scenario_url("activate", row))
     known = {name: page.context["form"][name].value() for name in ("name", "end_review_on", "form_key")}
-    return client.post(scenario_url("activate", row), known | {"nature": "exercise"} | typed)
+    return client.post(scenario_url("activate", row), known | {"nature": "exercise"} | data)
 
 
 def test_activating_by_page_leads_to_the_board(row: Scenario) -> None:
@@ -288,13 +288,13 @@ def test_the_board_of_four_tasks_is_light(activation: Activation) -> None:
 
 def test_an_inject_is_written_changed_and_removed_by_page(row: Scenario) -> None:
     client = manager_client(row)
-    typed = {"minutes": 20, "title": "Un ascenseur est bloqué", "role": "Secours", "expected": "Appeler."}
-    assert client.post(scenario_url("inject_new", row), typed).status_code == 302
+    data = {"minutes": 20, "title": "Un ascenseur est bloqué", "role": "Secours", "expected": "Appeler."}
+    assert client.post(scenario_url("inject_new", row), data).status_code == 302
     one = Inject.objects.get()
-    assert client.post(scenario_url("inject", row, one.pk), typed | {"minutes": 25}).status_code == 302
+    assert client.post(scenario_url("inject", row, one.pk), data | {"minutes": 25}).status_code == 302
     one.refresh_from_db()
     assert (one.minutes, one.title) == (25, "Un ascenseur est bloqué")
-    refused = client.post(scenario_url("inject", row, one.pk), typed | {"minutes": -1})
+    refused = client.post(scenario_url("inject", row, one.pk), data | {"minutes": -1})
     assert (refused.status_code, list(refused.context["form"].errors)) == (422, ["minutes"])
     client.post(scenario_url("inject_remove", row, one.pk))
     assert not Inject.objects.exists()

@@ -74,8 +74,8 @@ def test_an_exercise_is_planned_by_a_form_beside_the_deadline_that_requires_it(p
     scenario = plan_active.scenario(plan)
     client = manager_client(plan)
     assert "S’exercer, chaque année" in page("exercise_new", plan, client)
-    typed = {"title": "Un soir de froid", "on": "2027-03-18", "scenario": scenario.pk, "is_open": "on"}
-    answer = client.post(reverse("plans:exercise_new", args=[plan.slug]), typed)
+    data = {"title": "Un soir de froid", "on": "2027-03-18", "scenario": scenario.pk, "is_open": "on"}
+    answer = client.post(reverse("plans:exercise_new", args=[plan.slug]), data)
     assert answer["Location"] == reverse("plans:scenarios", args=[plan.slug])
     row = Exercise.objects.get()
     assert (row.title, row.on, row.scenario, row.is_open) == ("Un soir de froid", SPRING, scenario, True)

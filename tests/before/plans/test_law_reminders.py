@@ -153,8 +153,8 @@ def test_coordinators_are_notified_about_a_section_without_an_owner(moment: date
     past(plans_factories.section(section.plan, keeper=gone))
     accounts_actions.erase_account(user=gone)
     assert reminders.send_reminders() == 1
-    letter = OutgoingEmail.objects.get()
-    assert letter.user == plans_factories.manager(section.plan) and len(letter.context["fiches"]) == 2
+    email = OutgoingEmail.objects.get()
+    assert email.user == plans_factories.manager(section.plan) and len(email.context["fiches"]) == 2
 
 
 @pytest.mark.django_db
@@ -195,14 +195,14 @@ def test_posting_periods_and_unknown_deadlines_trigger_no_reminder(moment: datet
 def test_emails_are_deleted_with_the_plan_and_with_the_person(moment: datetime) -> None:
     plan = plan_due()
     reminders.send_reminders()
-    letter = OutgoingEmail.objects.get()
-    assert plans_factories.manager(plan).email not in str(letter.context) and plans_factories.manager(
+    email = OutgoingEmail.objects.get()
+    assert plans_factories.manager(plan).email not in str(email.context) and plans_factories.manager(
         plan
-    ).name not in str(letter.context)
+    ).name not in str(email.context)
     accounts_actions.erase_account(user=plans_factories.manager(plan))
     jobs.send_due()
-    letter.refresh_from_db()
-    assert (letter.sent_at, letter.error) == (None, "no address")
+    email.refresh_from_db()
+    assert (email.sent_at, email.error) == (None, "no address")
 
 
 @pytest.mark.django_db
@@ -212,7 +212,7 @@ def test_a_run_is_bounded_and_the_next_one_continues(moment: datetime, monkeypat
         past(plans_factories.section(plan))
     monkeypatch.setattr(reminders, "BATCH_SIZE", 2)
     assert [reminders.send_reminders(), reminders.send_reminders(), reminders.send_reminders()] == [1, 1, 0]
-    assert [len(letter.context["fiches"]) for letter in OutgoingEmail.objects.order_by("id")] == [2, 1]
+    assert [len(email.context["fiches"]) for email in OutgoingEmail.objects.order_by("id")] == [2, 1]
 
 
 @pytest.mark.django_db(transaction=True)
@@ -237,7 +237,7 @@ def test_two_concurrent_workers_queue_one_email() -> None:
     for worker in workers:
         worker.join()
     assert len(written) == 2
-    lines = [line["title"] for letter in OutgoingEmail.objects.all() for line in letter.context["fiches"]]
+    lines = [line["title"] for email in OutgoingEmail.objects.all() for line in email.context["fiches"]]
     assert len(lines) == len(set(lines)) == 2 == Reminder.objects.count()
 
 

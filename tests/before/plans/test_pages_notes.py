@@ -200,7 +200,7 @@ def test_the_receipt_and_the_answer_are_mailed_to_whoever_left_an_address(sectio
         note=note, user=plans.manager(section.plan), fate=NoteFate.DECLINED, words="Le 14 a sa propre citerne."
     )
     jobs.send_due()
-    assert [letter.to for letter in mail.outbox] == [["moi@bron.example"]] * 2
+    assert [email.to for email in mail.outbox] == [["moi@bron.example"]] * 2
     last = mail.outbox[-1]
     assert last.subject.replace("\xa0", " ") == "Non retenue : votre note sur « Eau potable »"
     assert "Le 14 a sa propre citerne." in last.body

@@ -171,7 +171,7 @@ def test_a_coordinator_assigns_a_stuck_fiche(place: Territory, signed_in: Signed
     assert row.held_by == referent
     assert row.held_until is not None
     assert row.held_until > clock.now() + timedelta(hours=23)
-    assert [letter.to for letter in send_emails()] == [["rose@bron.example"]]
+    assert [email.to for email in send_emails()] == [["rose@bron.example"]]
 
 
 def test_a_fiche_cannot_be_assigned_to_an_outsider_or_to_nobody(place: Territory, signed_in: SignedIn) -> None:
@@ -199,7 +199,7 @@ def test_the_author_is_asked_again_once_a_day(place: Territory, signed_in: Signe
     client.post(page)
     client.post(page)
     sent = send_emails()
-    assert [letter.to for letter in sent] == [["ines@bron.example"]]
+    assert [email.to for email in sent] == [["ines@bron.example"]]
     assert "À quelle heure ?" in str(sent[0].body)
 
 
@@ -207,7 +207,7 @@ def test_the_assigned_referents_are_reminded(place: Territory, signed_in: Signed
     accounts.referent(place, contributions.theme(), email="rose@bron.example")
     row = late(place)
     signed_in(accounts.coordinator(place)).post(moderation_url(place, "dashboard_remind", row.reference))
-    assert [letter.to for letter in send_emails()] == [["rose@bron.example"]]
+    assert [email.to for email in send_emails()] == [["rose@bron.example"]]
 
 
 def test_having_nobody_to_remind_is_reported(place: Territory, signed_in: SignedIn) -> None:

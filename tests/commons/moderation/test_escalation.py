@@ -32,7 +32,7 @@ def get_assignment(row: Contribution) -> tuple[Territory | None, str | None, int
 
 
 def list_notified_users() -> list[User | None]:
-    return [letter.user for letter in OutgoingEmail.objects.select_related("user").order_by("id")]
+    return [email.user for email in OutgoingEmail.objects.select_related("user").order_by("id")]
 
 
 def test_an_overdue_item_is_escalated_and_the_level_above_is_notified(bron: Territory, db: None) -> None:

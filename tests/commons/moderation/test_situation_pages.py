@@ -71,7 +71,7 @@ def test_a_coordinator_activates_from_a_template(
         ("rose@bron.example", "Getting care"),
         ("max@bron.example", ""),
     ]
-    assert sorted(letter.to[0] for letter in mail.outbox) == ["max@bron.example", "rose@bron.example"]
+    assert sorted(email.to[0] for email in mail.outbox) == ["max@bron.example", "rose@bron.example"]
 
 
 @pytest.mark.parametrize(
@@ -237,7 +237,7 @@ def test_coordinators_are_emailed_once_when_the_end_review_is_due(place: Territo
     situations.situation(place, by=coordinator)
     assert situation_review.remind_all() == 1
     assert situation_review.remind_all() == 0
-    assert [letter.to for letter in mail.outbox] == [["camille@bron.example"]]
+    assert [email.to for email in mail.outbox] == [["camille@bron.example"]]
     assert made.name in mail.outbox[0].subject
     assert reverse("moderation:situation", args=[place.slug, made.slug]) in str(mail.outbox[0].body)
 
@@ -247,7 +247,7 @@ def test_parent_coordinators_are_emailed_when_the_territory_has_none() -> None:
     coordinator = accounts.coordinator(outer, email="camille@bron.example")
     situations.situation(inner, by=coordinator, end_review_on=clock.today())
     situation_review.remind_all()
-    assert [letter.to for letter in mail.outbox] == [["camille@bron.example"]]
+    assert [email.to for email in mail.outbox] == [["camille@bron.example"]]
 
 
 def test_looking_for_reminders_takes_one_query(django_assert_num_queries: DjangoAssertNumQueries) -> None:

@@ -278,9 +278,9 @@ def test_the_command_refuses_in_one_line(bron: Territory, tmp_path: Path, option
     file = tmp_path / "fiches.csv"
     file.write_text(f"{HEADER}\n{SOUP}\n", encoding="utf-8")
     given = {"file": str(file), "territory": bron.code, **options}
-    with pytest.raises(CommandError) as refusal:
+    with pytest.raises(CommandError) as error:
         call_command("import", given.pop("file"), **given)
-    assert "\n" not in str(refusal.value)
+    assert "\n" not in str(error.value)
 
 
 def test_ten_thousand_rows_with_broken_ones_stay_in_constant_memory(bron: Territory) -> None:

@@ -51,8 +51,8 @@ def send_digests() -> list[list[str]]:
     search.work()
     Subscription.objects.filter(confirmed_at__isnull=False).update(next_at=clock.now())
     jobs.send_digests()
-    letters = OutgoingEmail.objects.filter(template="digest").order_by("pk")
-    return [[fiche["title"] for fiche in letter.context["fiches"]] for letter in letters]
+    emails = OutgoingEmail.objects.filter(template="digest").order_by("pk")
+    return [[fiche["title"] for fiche in email.context["fiches"]] for email in emails]
 
 
 def test_a_search_is_saved_confirmed_notified_and_unsubscribed(place: Territory, client: Client) -> None:

@@ -134,9 +134,9 @@ def test_without_scripts_the_fiche_awaits_email_confirmation(client: Client) -> 
     set_submission_count()
     send(client)
     waiting = PendingProposal.objects.get()
-    letter = OutgoingEmail.objects.get()
-    assert (letter.template, letter.contact) == ("confirm_proposal", waiting.contact)
-    path = letter.once["private_path"]
+    email = OutgoingEmail.objects.get()
+    assert (email.template, email.contact) == ("confirm_proposal", waiting.contact)
+    path = email.once["private_path"]
     asked = client.get(path, headers={"accept-language": "fr"})
     assert asked.status_code == 200
     assert not Contribution.objects.exists()

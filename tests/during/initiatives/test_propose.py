@@ -64,8 +64,8 @@ def test_the_private_contact_is_stored_apart_and_the_receipt_is_emailed(lyon: Te
     send(client, phone="06 00 00 00 00")
     contact = Contact.objects.get()
     assert (contact.email, contact.phone) == ("moi@soupe.example", "06 00 00 00 00")
-    letter = OutgoingEmail.objects.get()
-    assert (letter.template, letter.contact) == ("receipt", contact)
+    email = OutgoingEmail.objects.get()
+    assert (email.template, email.contact) == ("receipt", contact)
     assert "moi@soupe.example" not in str(lifecycle_queries.get_content(Contribution.objects.get()))
 
 

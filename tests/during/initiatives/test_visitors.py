@@ -128,8 +128,8 @@ def test_an_approved_claim_gives_a_new_link_and_ends_the_old_one(lyon: Territory
     assert queries.find_by_secret(made.secret) is None
     author = Contact.objects.get(contribution=row, purpose=Purpose.AUTHOR)
     assert author.email == "bureau@tilleuls.example"
-    letter = OutgoingEmail.objects.get(template="claim_approved")
-    assert (letter.contact, secret in letter.once["private_path"]) == (author, True)
+    email = OutgoingEmail.objects.get(template="claim_approved")
+    assert (email.contact, secret in email.once["private_path"]) == (author, True)
     with pytest.raises(rules.NotAllowedError):
         actions.approve_claim(claim=claim, user=accounts.coordinator(lyon))
 

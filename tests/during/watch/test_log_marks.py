@@ -46,8 +46,8 @@ def entry_url(entry: LogEntry, name: str = "line") -> str:
 
 def test_an_entry_is_struck_out_and_both_stay(crew: Crew, bridge: LogEntry) -> None:
     client, address = sign_in(crew.phone), entry_url(bridge)
-    typed = {"corrected": "1", "why": "Un autre pont", "text": "Le pont neuf est coupé"}
-    assert client.post(address, typed).status_code == 302
+    data = {"corrected": "1", "why": "Un autre pont", "text": "Le pont neuf est coupé"}
+    assert client.post(address, data).status_code == 302
     strike = Strike.objects.get(entry=bridge)
     assert strike.correction is not None and strike.correction.happened_at == bridge.happened_at
     page = client.get(reverse("watch:log", args=[crew.room.pk])).content.decode()
@@ -65,9 +65,9 @@ def test_an_entry_may_be_struck_out_alone_but_never_without_a_reason(crew: Crew,
 
 def test_the_second_of_two_corrections_applies_to_the_current_entry(crew: Crew, bridge: LogEntry) -> None:
     first, second = sign_in(crew.phone), sign_in(crew.mayor)
-    typed = {"corrected": "1", "why": "Un autre pont", "text": "Le pont neuf est coupé"}
-    first.post(entry_url(bridge), typed)
-    answer = second.post(entry_url(bridge), typed | {"text": "Le pont vieux est coupé"})
+    data = {"corrected": "1", "why": "Un autre pont", "text": "Le pont neuf est coupé"}
+    first.post(entry_url(bridge), data)
+    answer = second.post(entry_url(bridge), data | {"text": "Le pont vieux est coupé"})
     page = answer.content.decode()
     assert answer.status_code == 409
     assert "Le pont vieux est coupé</textarea>" in page

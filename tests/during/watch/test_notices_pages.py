@@ -139,11 +139,11 @@ def test_a_notice_is_written_on_its_own_page(crew: Crew, told: dict[str, Notice]
     assert sign_in(crew.phone).get(address).status_code == 403
     client = sign_in(crew.press)
     assert PRIVATE not in client.get(address).content.decode().partition('<form class="form"')[2]
-    typed = {"title": "Mme Dupont est bloquée", "topic": "road", "since": "2026-01-01T18:00"}
-    refused = client.post(address, typed)
+    data = {"title": "Mme Dupont est bloquée", "topic": "road", "since": "2026-01-01T18:00"}
+    refused = client.post(address, data)
     assert refused.status_code == 422 and "« Mme Dupont »" in normalize_spaces(refused.content.decode())
-    assert client.post(address, typed | {"until": "2026-01-01T17:00"}).status_code == 422
-    assert client.post(address, typed | {"title": "La rue du Lac est fermée"}).status_code == 302
+    assert client.post(address, data | {"until": "2026-01-01T17:00"}).status_code == 422
+    assert client.post(address, data | {"title": "La rue du Lac est fermée"}).status_code == 302
     page = read(reverse("watch:notice", args=[told["road"].contribution.reference]))
     assert "La rue du Lac est fermée" in page and "cette page disait" in page
     assert client.post(f"{address}end/").status_code == 302

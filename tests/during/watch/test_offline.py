@@ -59,9 +59,9 @@ def test_a_spreadsheet_row_is_one_entry_however_often_it_is_imported(crew: Crew)
 
 @pytest.mark.parametrize("text", ["", "a;b\n1;2\n", "\x00\x01", "Quoi\n"])
 def test_a_file_without_entries_is_rejected_with_a_message(crew: Crew, text: str) -> None:
-    with pytest.raises(NotAllowedError) as refusal:
+    with pytest.raises(NotAllowedError) as error:
         import_file(crew, text)
-    assert str(refusal.value).endswith(".")
+    assert str(error.value).endswith(".")
 
 
 def test_the_import_page_reports_what_was_written_and_what_was_rejected(crew: Crew) -> None:

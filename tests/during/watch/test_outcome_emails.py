@@ -43,16 +43,16 @@ def read_emails() -> list[str]:
     """Return the emails sent since the last call, without receipts."""
     mail.outbox.clear()
     messages_jobs.send_all_due()
-    return [f"{letter.subject}\n{letter.body}" for letter in mail.outbox]
+    return [f"{email.subject}\n{email.body}" for email in mail.outbox]
 
 
 def test_a_reporter_is_notified_once_and_again_when_the_verdict_changes(crew: Crew) -> None:
     signal = report(crew)
     read_emails()
     actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN, answer="Le pont est fermé.")
-    (letter,) = read_emails()
-    assert letter.startswith("Vous aviez raison") and "Le pont est fermé." in letter and "/reported/" in letter
-    assert "Dupont" not in letter
+    (email,) = read_emails()
+    assert email.startswith("Vous aviez raison") and "Le pont est fermé." in email and "/reported/" in email
+    assert "Dupont" not in email
     actions.retract_decision(signal=signal, user=crew.checker, reason="C’était le vent")
     actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
     assert read_emails() == []

@@ -33,8 +33,8 @@ def crew() -> Crew:
 
 def signed(crew: Crew) -> SituationReport:
     report = drafts.get_or_create_draft(room=crew.room, user=crew.phone)
-    typed = {name: SectionEdit(text, engine.hash_text("")) for name, text in WORDS.items()}
-    drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(typed))
+    data = {name: SectionEdit(text, engine.hash_text("")) for name, text in WORDS.items()}
+    drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(data))
     version = SituationReport.objects.get(pk=report.pk).version
     return signatures.sign_report(report=report, user=crew.mayor, version=version)
 
@@ -102,9 +102,9 @@ def test_deciders_manage_the_list_and_access_to_its_addresses_is_logged(crew: Cr
     client.force_login(crew.phone)
     assert client.get(page).status_code == 403
     client.force_login(crew.mayor)
-    typed = {"do": "add", "function": "Préfecture", "email": "garde@boucle.example"}
-    assert client.post(page, typed).status_code == 302
-    assert client.post(page, typed).status_code == 422  # it is there already
+    data = {"do": "add", "function": "Préfecture", "email": "garde@boucle.example"}
+    assert client.post(page, data).status_code == 302
+    assert client.post(page, data).status_code == 422  # it is there already
     assert "garde@" not in client.get(page).content.decode() and not ContactReading.objects.exists()
     assert "garde@" in client.get(f"{page}?who").content.decode() and ContactReading.objects.count() == 1
     assert client.post(page, {"do": "keep"}).status_code == 302

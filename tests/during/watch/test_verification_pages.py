@@ -55,14 +55,14 @@ def test_missing_evidence_is_reported_and_the_input_preserved(crew: Crew, bridge
     client = sign_in(crew.checker)
     first, second, copy = Message.objects.filter(signal=bridge).order_by("id").values_list("id", flat=True)
     assert client.get(f"{address}confirm/").status_code == 200
-    typed = {"messages": [first, copy], "first_hand": "", "note": "Deux messages", "seen": "0"}
-    answer = client.post(f"{address}confirm/", typed)
+    data = {"messages": [first, copy], "first_hand": "", "note": "Deux messages", "seen": "0"}
+    answer = client.post(f"{address}confirm/", data)
     page = answer.content.decode()
     assert answer.status_code == 422 and "Il manque une voix" in page
     assert "Deux messages" in page and page.count(" checked") == 3  # two messages, and nobody at first hand
-    assert client.post(f"{address}confirm/", typed | {"messages": [first, second]}).status_code == 302
+    assert client.post(f"{address}confirm/", data | {"messages": [first, second]}).status_code == 302
     assert "Deux messages" in client.get(address).content.decode()
-    assert client.post(f"{address}deny/", typed).status_code == 422
+    assert client.post(f"{address}deny/", data).status_code == 422
     assert client.post(f"{address}take-back/", {"reason": "C’est l’autre pont"}).status_code == 302
     assert list(bridge.checks.values_list("target", flat=True)) == [
         VerificationLevel.CONFIRMED,

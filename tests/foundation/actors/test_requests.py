@@ -42,7 +42,7 @@ def delivered() -> list[tuple[str, str]]:
     """Return the recipient and full text of each sent email."""
     mail.outbox.clear()
     messages_jobs.send_due()
-    return [(letter.to[0], f"{letter.subject}\n{letter.body}") for letter in mail.outbox]
+    return [(email.to[0], f"{email.subject}\n{email.body}") for email in mail.outbox]
 
 
 def dump_stored_data() -> str:

@@ -69,9 +69,9 @@ def test_the_one_file_of_an_archive_is_read() -> None:
     ],
 )  # fmt: skip
 def test_each_rejected_file_has_its_reason(data: bytes, code: str) -> None:
-    with pytest.raises(files.UnreadableFileError) as refusal:
+    with pytest.raises(files.UnreadableFileError) as error:
         read(data)
-    assert refusal.value.code == code
+    assert error.value.code == code
 
 
 def test_a_file_that_is_too_heavy_is_refused_before_it_is_read(tmp_path: Path) -> None:

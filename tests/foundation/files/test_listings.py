@@ -102,9 +102,9 @@ def test_an_html_table_is_read_as_a_spreadsheet() -> None:
     ],
 )  # fmt: skip
 def test_a_file_without_a_list_is_rejected_with_a_reason(data: bytes, code: str) -> None:
-    with pytest.raises(files.UnreadableFileError) as refusal:
+    with pytest.raises(files.UnreadableFileError) as error:
         read(data, name="liste.json")
-    assert refusal.value.code == code
+    assert error.value.code == code
 
 
 def test_a_list_may_use_a_windows_encoding() -> None:

@@ -165,6 +165,6 @@ def test_a_cell_merged_over_rows_counts_for_each() -> None:
     ],
 )  # fmt: skip
 def test_a_file_that_is_no_list_is_refused_with_its_reason(data: bytes, code: str) -> None:
-    with pytest.raises(files.UnreadableFileError) as refusal:
+    with pytest.raises(files.UnreadableFileError) as error:
         read(data)
-    assert refusal.value.code == code
+    assert error.value.code == code

@@ -90,9 +90,9 @@ def test_a_stale_decision_is_rejected_and_reports_what_happened_meanwhile(db: No
     lifecycle_actions.revise(
         contribution=made.contribution, content={"text": "Autre."}, by=rules.Principal(secret=made.secret)
     )
-    with pytest.raises(rules.StaleError) as refusal:
+    with pytest.raises(rules.StaleError) as error:
         lifecycle_actions.publish(contribution=made.contribution, by=by, seen=seen)
-    assert (refusal.value.transition.verb, refusal.value.transition.number) == ("revise", seen + 1)
+    assert (error.value.transition.verb, error.value.transition.number) == ("revise", seen + 1)
     assert lifecycle_actions.publish(contribution=made.contribution, by=by, seen=seen + 1).state == State.PUBLISHED
 
 

@@ -104,7 +104,7 @@ def test_the_assigned_referents_are_notified(db: None) -> None:
     place = contributions.commune()
     referent = accounts.referent(place)
     row = contributions.proposed(place).contribution
-    assert [letter.user for letter in actions.notify_assignees(contribution=row)] == [referent]
+    assert [email.user for email in actions.notify_assignees(contribution=row)] == [referent]
     actions.notify_assignees(contribution=row)
     assert OutgoingEmail.objects.count() == 1
 

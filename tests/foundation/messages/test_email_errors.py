@@ -53,15 +53,15 @@ def get_status(letter: OutgoingEmail) -> tuple[str, bool, bool]:
 def test_only_mailbox_or_message_errors_stop_an_email_and_its_content_is_kept(
     somebody: Contact, post: SmtpHandler, step: str, answer: str, trouble: str, is_tried_again: bool
 ) -> None:
-    letter = queue_email(somebody)
+    email = queue_email(somebody)
     setattr(post, step, answer)
     jobs.send_due()
-    assert get_status(letter) == (trouble, is_tried_again, True)
-    assert letter.error.split()[1] == answer.split()[0]
+    assert get_status(email) == (trouble, is_tried_again, True)
+    assert email.error.split()[1] == answer.split()[0]
     setattr(post, step, "250 OK")
     actions.retry_emails(queries.list_failed_emails())
     assert jobs.send_due() == 1
-    assert get_status(letter) == ("", False, False)
+    assert get_status(email) == ("", False, False)
 
 
 def test_no_smtp_code_below_500_is_permanent() -> None:
@@ -96,8 +96,8 @@ def test_an_email_that_fails_to_render_stops_only_itself(somebody: Contact, post
     unknown = queue_email(somebody, "rejected", dedupe="d")
     OutgoingEmail.objects.filter(pk=unknown.pk).update(context={"reason": "a reason that was never there"})
     assert jobs.send_due() == 2
-    assert [get_status(letter)[0] for letter in (first, last)] == ["", ""]
-    assert [get_status(letter) for letter in (poisoned, unknown)] == [(ErrorType.MESSAGE, True, True)] * 2
+    assert [get_status(email)[0] for email in (first, last)] == ["", ""]
+    assert [get_status(email) for email in (poisoned, unknown)] == [(ErrorType.MESSAGE, True, True)] * 2
     assert queries.count_failures_by_type() == {"letter": (2, "ValueError")}
 
 
@@ -106,12 +106,12 @@ def test_a_server_outage_consumes_no_attempts_however_long(
 ) -> None:
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
-    letters = [queue_email(somebody, dedupe=str(number)) for number in range(3)]
+    emails = [queue_email(somebody, dedupe=str(number)) for number in range(3)]
     for _ in range(2 * engine.MAX_ATTEMPTS):
         assert jobs.send_due() == 0
         OutgoingEmail.objects.update(next_at=clock.now())
-    assert [get_status(letter) for letter in letters] == [(ErrorType.CONNECTION, True, True)] * 3
-    assert max(letter.attempts for letter in letters) == 0
+    assert [get_status(email) for email in emails] == [(ErrorType.CONNECTION, True, True)] * 3
+    assert max(email.attempts for email in emails) == 0
 
 
 def test_an_email_on_which_the_server_hangs_does_not_block_the_others(
@@ -133,10 +133,10 @@ def test_a_greeting_timeout_does_not_count_against_the_email(
     queue_email(somebody, dedupe="a")
     assert jobs.send_due() == 1
     settings.EMAIL_TIMEOUT, post.wakes = 0.2, 1
-    letters = [queue_email(somebody, dedupe=each) for each in "bc"]
+    emails = [queue_email(somebody, dedupe=each) for each in "bc"]
     assert jobs.send_due() == 0
-    assert [get_status(letter) for letter in letters] == [(ErrorType.CONNECTION, True, True)] * 2
-    assert [letter.attempts for letter in letters] == [0, 0]
+    assert [get_status(email) for email in emails] == [(ErrorType.CONNECTION, True, True)] * 2
+    assert [email.attempts for email in emails] == [0, 0]
 
 
 @pytest.mark.django_db(transaction=True)
@@ -160,7 +160,7 @@ def test_others_can_write_while_the_server_processes_an_email(post: SmtpHandler)
     assert time.monotonic() - began < 2
     assert OutgoingEmail.objects.get(dedupe="slow").sent_at is None
     sender.join()
-    assert [letter.sent_at is not None for letter in OutgoingEmail.objects.order_by("pk")] == [True, True]
+    assert [email.sent_at is not None for email in OutgoingEmail.objects.order_by("pk")] == [True, True]
 
 
 def test_emails_claimed_by_a_killed_worker_are_due_at_the_next_start(somebody: Contact, post: SmtpHandler) -> None:
@@ -194,16 +194,16 @@ def run_command(*arguments: Any, **options: Any) -> str:
 def test_the_administrator_sees_stuck_emails_and_decides(somebody: Contact, post: SmtpHandler) -> None:
     assert run_command() == "Tous les courriels partent.\n"
     post.answer = "550 5.1.1 no such user awa@bron.example"
-    letter = queue_email(somebody)
+    email = queue_email(somebody)
     jobs.send_due()
     line, how = run_command().splitlines()
-    assert line.startswith(f"{letter.pk}  ") and "7Q4K2ZB" in line and "5.1.1" in line
+    assert line.startswith(f"{email.pk}  ") and "7Q4K2ZB" in line and "5.1.1" in line
     assert line.endswith("plus aucun essai prévu") and "boucle undelivered --again" in how
     assert "@" not in line
     with pytest.raises(CommandError, match=r"Aucun courriel .* 12345\."):
         run_command("12345")
-    assert run_command(str(letter.pk), drop=True) == "1 courriel abandonné.\n"
-    assert get_status(letter) == ("", False, False)
+    assert run_command(str(email.pk), drop=True) == "1 courriel abandonné.\n"
+    assert get_status(email) == ("", False, False)
 
 
 def test_the_database_rejects_an_unknown_error_code(somebody: Contact) -> None:

@@ -43,11 +43,11 @@ def test_a_new_email_type_needs_no_migration(somebody: Contact) -> None:
 
 
 def test_the_private_link_does_not_stay_in_the_table_once_sent(somebody: Contact, post: SmtpHandler) -> None:
-    letter = queue_email(somebody)
+    email = queue_email(somebody)
     jobs.send_due()
-    letter.refresh_from_db()
-    assert (letter.once, letter.next_at, letter.error) == ({}, None, "")
-    assert letter.sent_at is not None
+    email.refresh_from_db()
+    assert (email.once, email.next_at, email.error) == ({}, None, "")
+    assert email.sent_at is not None
 
 
 def test_the_same_email_queued_twice_is_sent_once(somebody: Contact, post: SmtpHandler) -> None:
@@ -67,13 +67,13 @@ def test_an_email_of_a_failed_transaction_is_never_sent(somebody: Contact, post:
 
 def test_an_email_is_retried_with_growing_delays(somebody: Contact, post: SmtpHandler) -> None:
     post.answer = "451 come back later"
-    letter = queue_email(somebody)
+    email = queue_email(somebody)
     before = clock.now()
     assert jobs.send_due() == 0
-    letter.refresh_from_db()
-    assert letter.next_at is not None
-    assert timedelta(seconds=59) < letter.next_at - before < timedelta(seconds=90)
-    assert letter.error == "SMTPRecipientsRefused 451"
+    email.refresh_from_db()
+    assert email.next_at is not None
+    assert timedelta(seconds=59) < email.next_at - before < timedelta(seconds=90)
+    assert email.error == "SMTPRecipientsRefused 451"
     post.answer = "250 OK"
     OutgoingEmail.objects.update(next_at=clock.now())
     assert jobs.send_due() == 1
@@ -83,20 +83,20 @@ def test_a_permanently_rejected_address_is_neither_retried_nor_stored_in_the_err
     somebody: Contact, post: SmtpHandler
 ) -> None:
     post.answer = "550 no such user awa@bron.example"
-    letter = queue_email(somebody)
+    email = queue_email(somebody)
     jobs.send_due()
-    letter.refresh_from_db()
-    assert (letter.next_at, letter.sent_at, letter.error) == (None, None, "SMTPRecipientsRefused 550")
+    email.refresh_from_db()
+    assert (email.next_at, email.sent_at, email.error) == (None, None, "SMTPRecipientsRefused 550")
 
 
 def test_an_unresponsive_server_postpones_the_email(somebody: Contact, settings: Settings, closed_port: int) -> None:
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
-    letter = queue_email(somebody)
+    email = queue_email(somebody)
     assert jobs.send_due() == 0
-    letter.refresh_from_db()
-    assert letter.error == "ConnectionRefusedError"
-    assert letter.next_at is not None
+    email.refresh_from_db()
+    assert email.error == "ConnectionRefusedError"
+    assert email.next_at is not None
 
 
 def test_one_rejected_email_does_not_block_the_others(somebody: Contact, post: SmtpHandler) -> None:
@@ -109,13 +109,13 @@ def test_one_rejected_email_does_not_block_the_others(somebody: Contact, post: S
 
 
 def test_an_email_claimed_by_a_dead_worker_is_sent_later_with_the_same_id(somebody: Contact, post: SmtpHandler) -> None:
-    letter = queue_email(somebody)
+    email = queue_email(somebody)
     claimed = actions.claim_next_email()
-    assert claimed == letter
+    assert claimed == email
     assert jobs.send_due() == 0, "nobody takes a claimed letter"
     OutgoingEmail.objects.update(next_at=clock.now())
     assert jobs.send_due() == 1
-    assert post.mails[0]["Message-ID"] == f"<{letter.uid}@testserver>"
+    assert post.mails[0]["Message-ID"] == f"<{email.uid}@testserver>"
 
 
 def test_an_email_is_in_french_by_default(somebody: Contact, post: SmtpHandler) -> None:

@@ -67,8 +67,8 @@ def test_a_gateway_error_is_retried_or_not_depending_on_its_status(
 ) -> None:
     gateway.status = status
     ask_somebody_without_mail()
-    letter = OutgoingEmail.objects.exclude(trouble="").get()
-    assert (letter.trouble, letter.next_at is not None) == (ErrorType(trouble), is_tried_again)
+    email = OutgoingEmail.objects.exclude(trouble="").get()
+    assert (email.trouble, email.next_at is not None) == (ErrorType(trouble), is_tried_again)
 
 
 def test_a_landline_gets_no_text_message(gateway: type[Gateway]) -> None:

@@ -75,9 +75,9 @@ def test_new_fiches_of_the_theme_are_notified_once(subscription: Subscription) -
     contributions.contribution(State.PUBLISHED, title="Vélos", theme="trajets")
     contributions.contribution(State.PUBLISHED, title="Repas", theme="repas-chauds")
     contributions.proposed(title="Pas encore")
-    (letter,) = send_digests()
-    assert sorted(fiche["title"] for fiche in letter.context["fiches"]) == ["Repas", "Soupe"]
-    assert send_digests() == [letter]
+    (email,) = send_digests()
+    assert sorted(fiche["title"] for fiche in email.context["fiches"]) == ["Repas", "Soupe"]
+    assert send_digests() == [email]
     jobs.send_due()
     text = str(mail.outbox[-1].body)
     assert f"/f/{row.reference}/" in text
@@ -191,11 +191,11 @@ def test_a_robot_gets_the_same_page_and_nothing_is_written(bron: Territory, clie
 def test_an_invalid_form_preserves_the_input(
     bron: Territory, client: Client, change: dict[str, str], field: str
 ) -> None:
-    typed = {**ASKED, "commune": "Bron", **change}
-    answer = client.post(f"/t/{bron.slug}/subscribe/", typed)
+    data = {**ASKED, "commune": "Bron", **change}
+    answer = client.post(f"/t/{bron.slug}/subscribe/", data)
     assert answer.status_code == 422
     assert list(answer.context["form"].errors) == [field]
-    assert f'value="{typed["email"]}"' in answer.content.decode() or not typed["email"]
+    assert f'value="{data["email"]}"' in answer.content.decode() or not data["email"]
 
 
 def test_an_unconfirmed_address_is_purged_after_a_week(bron: Territory, client: Client) -> None:

@@ -98,9 +98,9 @@ def test_a_form_sent_twice_activates_once() -> None:
 
 
 def test_a_situation_without_a_name_is_rejected_with_a_message() -> None:
-    with pytest.raises(ValidationError) as refusal:
+    with pytest.raises(ValidationError) as error:
         situations.situation(name="  ")
-    assert list(refusal.value.message_dict) == ["name"]
+    assert list(error.value.message_dict) == ["name"]
     assert Situation.objects.count() == 0
 
 

@@ -165,9 +165,9 @@ def test_an_owner_gets_one_email_a_day_about_all_overdue_tasks(place: Territory)
     morning = datetime.combine(clock.today(), datetime.min.time(), PARIS) + timedelta(days=1, hours=8)
     with clock.freeze(morning):
         assert (jobs.remind_overdue_tasks(), jobs.remind_overdue_tasks()) == (1, 0)
-    letter = OutgoingEmail.objects.get(template=Template.LATE_TASKS)
-    assert (letter.user, letter.context["more"]) == (user, 0)
-    assert {(task["title"], task["is_trial"]) for task in letter.once["tasks"]} == {
+    email = OutgoingEmail.objects.get(template=Template.LATE_TASKS)
+    assert (email.user, email.context["more"]) == (user, 0)
+    assert {(task["title"], task["is_trial"]) for task in email.once["tasks"]} == {
         ("Remplir la citerne", False),
         ("Essayer la sirène", True),
     }

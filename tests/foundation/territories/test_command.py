@@ -80,17 +80,17 @@ def test_borders_load_with_a_report(db: None, tmp_path: Path) -> None:
     ],
 )
 def test_a_broken_file_of_borders_is_refused_in_one_line(db: None, tmp_path: Path, content: str) -> None:
-    with pytest.raises(CommandError) as refusal:
+    with pytest.raises(CommandError) as error:
         run("outlines", write(tmp_path, content))
-    assert len(str(refusal.value).splitlines()) == 1
+    assert len(str(error.value).splitlines()) == 1
 
 
 def test_a_file_that_cannot_be_read_is_refused_in_one_line(db: None, tmp_path: Path) -> None:
     (tmp_path / "binary").write_bytes(b"\xff\xfe\x00\x01")
     for path in (tmp_path / "missing.geojson", tmp_path, tmp_path / "binary"):
-        with pytest.raises(CommandError) as refusal:
+        with pytest.raises(CommandError) as error:
             run("outlines", str(path))
-        assert len(str(refusal.value).splitlines()) == 1
+        assert len(str(error.value).splitlines()) == 1
 
 
 def test_a_territory_is_opened_by_its_code(db: None) -> None:

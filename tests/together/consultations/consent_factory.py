@@ -31,19 +31,19 @@ def advance_to(step: ConsentStep, row: Consultation | None = None) -> Consultati
 
 
 def objected(row: Consultation, reason: str = "Personne ne surveille les appareils.") -> tuple[Objection, Participant]:
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     return consent_actions.raise_objection(
-        participant=voice, reason=reason, amendment="Un agent de soin est présent."
-    ), voice
+        participant=participant, reason=reason, amendment="Un agent de soin est présent."
+    ), participant
 
 
 def advance_to_integration() -> tuple[Consultation, Objection, Participant]:
     row = advance_to(ConsentStep.OBJECT)
-    objection, voice = objected(row)
+    objection, participant = objected(row)
     return (
         consent_actions.go_to_next_step(consultation=row, user=consultations_factories.facilitator(row)),
         objection,
-        voice,
+        participant,
     )
 
 
@@ -51,8 +51,8 @@ def decided_by(row: Consultation, *values: int) -> Consultation:
     """These answers to the last question, then the close."""
     row = advance_to(ConsentStep.DECIDE, row)
     for value in values:
-        voice, code = consultations_factories.participant(row)
-        consent_actions.cast_final_vote(participant=voice, code=code, value=value)
+        participant, code = consultations_factories.participant(row)
+        consent_actions.cast_final_vote(participant=participant, code=code, value=value)
     return consultations_factories.close(row)
 
 

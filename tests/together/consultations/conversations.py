@@ -24,11 +24,11 @@ def opened(statements: int = STATEMENTS, **settings: Any) -> tuple[Consultation,
 
 def person(row: Consultation, items: list[Item], says: list[int | None], group: Group | None = None) -> Participant:
     """Somebody who votes on each statement; None: not seen."""
-    voice, _code = consultations.participant(row, group=group)
+    participant, _code = consultations.participant(row, group=group)
     for item, value in zip(items, says, strict=True):
         if value is not None:
-            opinions_actions.cast_vote(participant=voice, item=item, value=value)
-    return voice
+            opinions_actions.cast_vote(participant=participant, item=item, value=value)
+    return participant
 
 
 def camp(number: int, side: int, statements: int = STATEMENTS) -> list[list[int | None]]:

@@ -32,9 +32,9 @@ def panel(row: Consultation, number: int, name: str) -> list[panel_actions.Invit
 
 
 def answer(round_: Round, invitation: panel_actions.Invitation) -> None:
-    voice = answers.get_or_create_participant(code=invitation.code)
-    answers.save_answer(participant=voice, item=round_.asked.get().item, value=7)
-    answers.submit_ballot(participant=voice, code=invitation.code)
+    participant = answers.get_or_create_participant(code=invitation.code)
+    answers.save_answer(participant=participant, item=round_.asked.get().item, value=7)
+    answers.submit_ballot(participant=participant, code=invitation.code)
 
 
 def two_rounds() -> tuple[Consultation, list[panel_actions.Invitation]]:

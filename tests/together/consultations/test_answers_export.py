@@ -48,7 +48,7 @@ def test_a_participant_has_one_number_that_is_neither_their_id_nor_their_rank() 
 
     people = {line["participant"] for line in found}
     assert len(people) == 7
-    assert not people & {str(voice.pk) for voice in row.voices.all()}
+    assert not people & {str(participant.pk) for participant in row.voices.all()}
     assert not people & {str(place) for place in range(8)}
     assert [line["participant"] for line in found] == sorted(line["participant"] for line in found)
 
@@ -123,10 +123,10 @@ def test_other_types_are_in_the_json_and_free_text_is_not(client: Client) -> Non
     consultations.open_round(row, items)
     values: list[Any] = ["Mes mots à moi.", [1, 0], {"low": 1, "best": 2, "high": 40}]
     for _ in range(5):
-        voice, code = consultations.participant(row)
+        participant, code = consultations.participant(row)
         for item, value in zip(items, values, strict=True):
-            answers.save_answer(participant=voice, item=item, value=value)
-        answers.submit_ballot(participant=voice, code=code)
+            answers.save_answer(participant=participant, item=item, value=value)
+        answers.submit_ballot(participant=participant, code=code)
     consultations.close(row)
 
     response = client.get(consultation_url(row, "answers_json"))

@@ -45,8 +45,8 @@ def ballot(rule: dict[str, Any], costs: tuple[int, ...] = (3, 4, 5)) -> tuple[Co
 
 def test_an_answer_is_stored_before_anything_is_sent() -> None:
     row, round_, [item] = asked()
-    voice, _code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=item, value=7, reason="Parce que.", may_quote=True)
+    participant, _code = consultations_factories.participant(row)
+    answers.save_answer(participant=participant, item=item, value=7, reason="Parce que.", may_quote=True)
     [answer] = Answer.objects.all()
     assert (answer.value, answer.reason, answer.may_quote, answer.sheet.is_sent) == (7, "Parce que.", True, False)
     assert answer.sheet.round == round_
@@ -54,21 +54,21 @@ def test_an_answer_is_stored_before_anything_is_sent() -> None:
 
 def test_a_second_answer_of_the_same_person_replaces_the_first() -> None:
     row, _round, [item] = asked()
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     for value in (7, 3):
-        answers.save_answer(participant=voice, item=item, value=value)
+        answers.save_answer(participant=participant, item=item, value=value)
     assert [answer.value for answer in Answer.objects.all()] == [3]
 
 
 def test_after_the_close_no_answer_is_taken_and_what_was_sent_stays() -> None:
     row, round_, [item] = asked()
-    voice, code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=item, value=7)
-    answers.submit_ballot(participant=voice, code=code)
+    participant, code = consultations_factories.participant(row)
+    answers.save_answer(participant=participant, item=item, value=7)
+    answers.submit_ballot(participant=participant, code=code)
     consultations_factories.close_round(round_)
     for act in (
-        lambda: answers.save_answer(participant=voice, item=item, value=1),
-        lambda: answers.submit_ballot(participant=voice, code=code),
+        lambda: answers.save_answer(participant=participant, item=item, value=1),
+        lambda: answers.submit_ballot(participant=participant, code=code),
     ):
         with pytest.raises(NotAllowedError, match=r"Aucun tour n’est ouvert|No round is open"):
             act()
@@ -80,38 +80,38 @@ def test_a_round_accepts_nothing_after_its_deadline_even_before_it_is_closed() -
     item = consultations_factories.item(row)
     end = clock.now() + timedelta(hours=1)
     consultations_factories.open_round(row, [item], closes_at=end)
-    voice, _code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=item, value=7)
+    participant, _code = consultations_factories.participant(row)
+    answers.save_answer(participant=participant, item=item, value=7)
     with clock.freeze(end), pytest.raises(NotAllowedError):
-        answers.save_answer(participant=voice, item=item, value=1)
+        answers.save_answer(participant=participant, item=item, value=1)
 
 
 def test_an_item_of_another_round_is_refused() -> None:
     row, round_, [item] = asked()
     consultations_factories.close_round(round_)
     consultations_factories.open_round(row, [consultations_factories.item(row)])
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     with pytest.raises(NotAllowedError):
-        answers.save_answer(participant=voice, item=item, value=7)
+        answers.save_answer(participant=participant, item=item, value=7)
 
 
 def test_an_empty_ballot_is_not_sent() -> None:
     row, _round, _items = asked()
-    voice, code = consultations_factories.participant(row)
+    participant, code = consultations_factories.participant(row)
     with pytest.raises(NotAllowedError):
-        answers.submit_ballot(participant=voice, code=code)
+        answers.submit_ballot(participant=participant, code=code)
 
 
 def test_a_receipt_is_the_hash_of_the_salt_and_the_answers_and_follows_each_change() -> None:
     row, _round, items = asked(ItemType.SCALE, ItemType.OPEN)
-    voice, code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=items[0], value=7)
-    sheet = answers.submit_ballot(participant=voice, code=code)
+    participant, code = consultations_factories.participant(row)
+    answers.save_answer(participant=participant, item=items[0], value=7)
+    sheet = answers.submit_ballot(participant=participant, code=code)
     before = sheet.receipt
     said = orjson.dumps({str(items[0].number): 7})
     assert before == hashlib.sha256(sheet.salt.encode() + said).hexdigest()
     assert before == receipts.compute_receipt(sheet.salt, {items[0].number: 7})
-    answers.save_answer(participant=voice, item=items[1], value="Des lampes.")
+    answers.save_answer(participant=participant, item=items[1], value="Des lampes.")
     sheet.refresh_from_db()
     assert sheet.is_sent
     assert sheet.receipt != before
@@ -127,18 +127,18 @@ def test_two_people_who_say_the_same_have_different_receipts() -> None:
 
 def test_no_opinion_is_an_answer_and_a_ballot_of_nothing_else_is_sent() -> None:
     row, _round, items = asked(ItemType.SCALE, ItemType.PLACEMENT)
-    voice, code = consultations_factories.participant(row)
+    participant, code = consultations_factories.participant(row)
     for item in items:
-        answers.save_answer(participant=voice, item=item, value=None)
-    assert answers.submit_ballot(participant=voice, code=code).is_sent
+        answers.save_answer(participant=participant, item=item, value=None)
+    assert answers.submit_ballot(participant=participant, code=code).is_sent
     assert [answer.value for answer in Answer.objects.all()] == [None, None]
 
 
 def test_what_was_shown_first_stays() -> None:
     row, round_, [item] = asked()
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     for median in (7, 3):
-        answers.record_shown_feedback(participant=voice, round=round_, item=item, feedback={"median": median})
+        answers.record_shown_feedback(participant=participant, round=round_, item=item, feedback={"median": median})
     assert [shown.feedback for shown in ShownFeedback.objects.all()] == [{"median": 7}]
 
 
@@ -159,8 +159,8 @@ def test_what_was_shown_first_stays() -> None:
 )
 def test_each_type_stores_its_value(settings: dict[str, Any], kind: ItemType, value: Any, kept: Any) -> None:
     row, _round, [item] = asked(kind, settings=settings)
-    voice, _code = consultations_factories.participant(row)
-    assert answers.save_answer(participant=voice, item=item, value=value).value == kept
+    participant, _code = consultations_factories.participant(row)
+    assert answers.save_answer(participant=participant, item=item, value=value).value == kept
 
 
 @pytest.mark.parametrize(
@@ -182,9 +182,9 @@ def test_each_type_stores_its_value(settings: dict[str, Any], kind: ItemType, va
 )
 def test_each_type_rejects_invalid_values(settings: dict[str, Any], kind: ItemType, value: Any) -> None:
     row, _round, [item] = asked(kind, settings=settings)
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     with pytest.raises(NotAllowedError):
-        answers.save_answer(participant=voice, item=item, value=value)
+        answers.save_answer(participant=participant, item=item, value=value)
     assert Answer.objects.count() == 0
 
 
@@ -210,44 +210,44 @@ def test_a_ballot_adds_up_or_none_of_it_is_stored(
     rule: dict[str, Any], values: tuple[int, ...], is_right: bool
 ) -> None:
     row, items = ballot(rule)
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     given = dict(zip(items, values, strict=True))
     if is_right:
-        answers.save_option_answers(participant=voice, values=given)
+        answers.save_option_answers(participant=participant, values=given)
     else:
         with pytest.raises(NotAllowedError):
-            answers.save_option_answers(participant=voice, values=given)
+            answers.save_option_answers(participant=participant, values=given)
     kept = {answer.item: answer.value for answer in Answer.objects.select_related("item")}
     assert kept == ({item: value for item, value in given.items() if value} if is_right else {})
 
 
 def test_a_ballot_that_was_sent_cannot_grow_beyond_its_dots_one_line_at_a_time() -> None:
     row, items = ballot(DOTS)
-    voice, code = consultations_factories.participant(row)
-    answers.save_option_answers(participant=voice, values={items[0]: 2})
-    before = answers.submit_ballot(participant=voice, code=code).receipt
+    participant, code = consultations_factories.participant(row)
+    answers.save_option_answers(participant=participant, values={items[0]: 2})
+    before = answers.submit_ballot(participant=participant, code=code).receipt
     with pytest.raises(NotAllowedError):
-        answers.save_answer(participant=voice, item=items[1], value=1)
+        answers.save_answer(participant=participant, item=items[1], value=1)
     assert [(answer.item, answer.value) for answer in Answer.objects.all()] == [(items[0], 2)]
-    assert voice.sheets.get().receipt == before
+    assert participant.sheets.get().receipt == before
 
 
 def test_dots_on_an_option_that_is_set_aside_come_back_with_the_next_change() -> None:
     row, items = ballot(DOTS)
-    voice, code = consultations_factories.participant(row)
-    answers.save_option_answers(participant=voice, values={items[0]: 2})
-    answers.submit_ballot(participant=voice, code=code)
+    participant, code = consultations_factories.participant(row)
+    answers.save_option_answers(participant=participant, values={items[0]: 2})
+    answers.submit_ballot(participant=participant, code=code)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
-    answers.save_option_answers(participant=voice, values={items[1]: 2})
+    answers.save_option_answers(participant=participant, values={items[1]: 2})
     assert [(answer.item, answer.value) for answer in Answer.objects.all()] == [(items[1], 2)]
 
 
 def test_a_ballot_takes_only_options_of_its_round() -> None:
     row, _items = ballot(DOTS)
     _other, others = ballot(DOTS)
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     with pytest.raises(NotAllowedError):
-        answers.save_option_answers(participant=voice, values={others[0]: 1})
+        answers.save_option_answers(participant=participant, values={others[0]: 1})
 
 
 def test_the_same_join_form_sent_twice_creates_one_participant() -> None:
@@ -278,13 +278,13 @@ def test_a_dropout_can_no_longer_enter_and_what_they_sent_stays(row: Consultatio
     invitation, _other = consultations_factories.invited(row)
     item = consultations_factories.item(row)
     consultations_factories.open_round(row, [item])
-    voice = answers.get_or_create_participant(code=invitation.code)
-    answers.save_answer(participant=voice, item=item, value=7)
-    answers.submit_ballot(participant=voice, code=invitation.code)
+    participant = answers.get_or_create_participant(code=invitation.code)
+    answers.save_answer(participant=participant, item=item, value=7)
+    answers.submit_ballot(participant=participant, code=invitation.code)
     panel_actions.opt_out(panellist=invitation.panellist)
     with pytest.raises(NotAllowedError):
         answers.get_or_create_participant(code=invitation.code)
-    assert voice.sheets.get().is_sent
+    assert participant.sheets.get().is_sent
 
 
 @pytest.mark.parametrize("code", ["", "7K4P-92QX-M3TD", "forged", "968f0d8b-8b07-484d-8afe-13ccb4bf224d"])
@@ -295,9 +295,9 @@ def test_a_code_that_nobody_has_opens_nothing(code: str) -> None:
 
 def test_the_next_line_is_the_next_without_an_answer_then_from_the_top() -> None:
     row, round_, items = asked(ItemType.SCALE, ItemType.SCALE, ItemType.SCALE)
-    voice, _code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=items[1], value=7)
-    filled = ballots_queries.load_progress(voice, round_)
+    participant, _code = consultations_factories.participant(row)
+    answers.save_answer(participant=participant, item=items[1], value=7)
+    filled = ballots_queries.load_progress(participant, round_)
     following = [filled.next_unanswered(place) for place in (0, 1, 2, 3)]
     assert [line and line.place for line in following] == [1, 3, 3, 1]
     assert (filled.done, filled.total, filled.missing, filled.share) == (1, 3, 2, 33)

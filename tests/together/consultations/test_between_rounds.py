@@ -72,9 +72,11 @@ def test_a_vote_that_is_running_shows_its_facilitator_nothing() -> None:
 def test_reasons_are_read_by_those_whom_the_form_names_once_the_round_is_closed() -> None:
     row = consultations_factories.consultation(Method.VOTE)
     round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
-    voice, code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=round_.asked.get().item, value=-1, reason="La rue est trop étroite.")
-    answers.submit_ballot(participant=voice, code=code)
+    participant, code = consultations_factories.participant(row)
+    answers.save_answer(
+        participant=participant, item=round_.asked.get().item, value=-1, reason="La rue est trop étroite."
+    )
+    answers.submit_ballot(participant=participant, code=code)
     client = client_for(consultations_factories.facilitator(row))
     assert "trop étroite" not in client.get(consultation_url(row, "reasons")).content.decode()
     consultations_factories.close_round(round_)
@@ -122,9 +124,9 @@ def test_the_rule_stops_once_every_result_is_steady() -> None:
     item = consultations_factories.item(row)
     for _round in range(2):
         round_ = consultations_factories.open_round(row, [item])
-        for value, (voice, code) in zip((1, 9, 2, 8, 1, 9), people, strict=True):
-            answers.save_answer(participant=voice, item=item, value=value)
-            answers.submit_ballot(participant=voice, code=code)
+        for value, (participant, code) in zip((1, 9, 2, 8, 1, 9), people, strict=True):
+            answers.save_answer(participant=participant, item=item, value=value)
+            answers.submit_ballot(participant=participant, code=code)
         consultations_factories.close_round(round_)
     with pytest.raises(NotAllowedError, match="every result is steady"):
         rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=[item])
@@ -158,9 +160,9 @@ def test_options_that_are_tied_choose_nothing() -> None:
     options = [consultations_factories.item(row, ItemType.OPTION, text) for text in ("Lundi", "Mardi", "Jeudi")]
     consultations_factories.open_round(row, options)
     for chosen in (0, 0, 1, 1, 2):
-        voice, code = consultations_factories.participant(row)
-        answers.save_option_answers(participant=voice, values={options[chosen]: 1})
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations_factories.participant(row)
+        answers.save_option_answers(participant=participant, values={options[chosen]: 1})
+        answers.submit_ballot(participant=participant, code=code)
     consultations_factories.close(row)
     [found] = vote_results.compute_results(row, vote_results.list_cast_votes(row))
     told = charts.summarize_vote(row, found)
@@ -174,9 +176,9 @@ def test_lines_tied_for_the_last_place_are_reported_as_tied() -> None:
     options = [consultations_factories.item(row, ItemType.OPTION, text) for text in ("Lampes", "Radios", "Bancs")]
     consultations_factories.open_round(row, options)
     for chosen in ((0, 1), (0, 2), (0, 1), (0, 2), (0,)):
-        voice, code = consultations_factories.participant(row)
-        answers.save_option_answers(participant=voice, values={options[at]: 1 for at in chosen})
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations_factories.participant(row)
+        answers.save_option_answers(participant=participant, values={options[at]: 1 for at in chosen})
+        answers.submit_ballot(participant=participant, code=code)
     consultations_factories.close(row)
     found = results.compute_budget(row)
     assert [line.item.text for line in found.winners] == ["Lampes"]

@@ -43,10 +43,10 @@ def ballot(
     if is_paper:
         round_ = row.rounds.get()
         return paper.record_paper_ballot(round=round_, user=consultations.facilitator(row), answers=dots, group=group)
-    voice, code = consultations.participant(row, group=group)
-    answers.save_option_answers(participant=voice, values=dots)
-    answers.submit_ballot(participant=voice, code=code)
-    return voice
+    participant, code = consultations.participant(row, group=group)
+    answers.save_option_answers(participant=participant, values=dots)
+    answers.submit_ballot(participant=participant, code=code)
+    return participant
 
 
 def content(row: Consultation, name: str) -> str:
@@ -212,8 +212,8 @@ def test_a_line_shows_its_origin() -> None:
 
 def test_a_draft_of_a_ballot_is_not_counted() -> None:
     row, (one, _two) = opened(DOTS, [None, None])
-    voice, _code = consultations.participant(row)
-    answers.save_option_answers(participant=voice, values={one: 2})
+    participant, _code = consultations.participant(row)
+    answers.save_option_answers(participant=participant, values={one: 2})
     assert results.compute_budget(row).voters == 0
 
 

@@ -25,9 +25,9 @@ def question(*, is_closed: bool = True) -> Item:
     item = consultations.item(row, ItemType.OPEN, text="Que faire avant une coupure ?")
     round_ = consultations.open_round(row, [item])
     for words in WORDS:
-        voice, code = consultations.participant(row)
-        answers.save_answer(participant=voice, item=item, value=words, may_quote=words != WORDS[2])
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations.participant(row)
+        answers.save_answer(participant=participant, item=item, value=words, may_quote=words != WORDS[2])
+        answers.submit_ballot(participant=participant, code=code)
     if is_closed:
         consultations.close_round(round_)
     return item
@@ -140,9 +140,9 @@ def test_a_coder_ticks_codes_answer_by_answer(client: Client) -> None:
     item = question()
     made = code(item)
     first, second = answer(item, WORDS[0]), answer(item, WORDS[1])
-    typed = {f"codes-{first.pk.hex}": [str(made.pk)], f"codes-{second.pk.hex}": ["none"]}
+    data = {f"codes-{first.pk.hex}": [str(made.pk)], f"codes-{second.pk.hex}": ["none"]}
 
-    response = signed_in(client, facilitator(item)).post(consultation_url(item, "coding_read", item.number), typed)
+    response = signed_in(client, facilitator(item)).post(consultation_url(item, "coding_read", item.number), data)
 
     assert response.status_code == 302
     found = {text.answer.value: text for text in coding_queries.list_coded_texts(item.answers.all(), facilitator(item))}
@@ -245,9 +245,9 @@ def test_quotations_are_shown_as_rewritten(client: Client) -> None:
     item = question()
     made = create_item_from_codes(item)
     key = answer(item, WORDS[0]).pk.hex
-    typed = {f"shown-{key}": "1", f"text-{key}": "Prévenir avant.", f"side-{key}": "against", f"said-{key}": "3"}
+    data = {f"shown-{key}": "1", f"text-{key}": "Prévenir avant.", f"side-{key}": "against", f"said-{key}": "3"}
 
-    signed_in(client, facilitator(item)).post(consultation_url(made, "quotes", made.number), typed)
+    signed_in(client, facilitator(item)).post(consultation_url(made, "quotes", made.number), data)
 
     quote = Quote.objects.get(item=made)
     assert (quote.text, quote.side, quote.said) == ("Prévenir avant.", Side.AGAINST, 3)
@@ -268,9 +268,9 @@ def test_an_empty_quotation_is_rejected_and_the_input_preserved(client: Client) 
     item = question()
     made = create_item_from_codes(item)
     first, second = (answer(item, text).pk.hex for text in WORDS[:2])
-    typed = {f"shown-{first}": "1", f"text-{first}": " ", f"text-{second}": "Passer voir."}
+    data = {f"shown-{first}": "1", f"text-{first}": " ", f"text-{second}": "Passer voir."}
 
-    response = signed_in(client, facilitator(item)).post(consultation_url(made, "quotes", made.number), typed)
+    response = signed_in(client, facilitator(item)).post(consultation_url(made, "quotes", made.number), data)
 
     assert response.status_code == 422
     assert "Passer voir." in response.content.decode()

@@ -65,11 +65,11 @@ def test_the_first_text_can_be_rewritten_until_people_read_it() -> None:
 
 
 def test_an_action_of_another_step_is_rejected_naming_the_current_step() -> None:
-    voice, code = consultations_factories.participant(consent_factory.begun())
+    participant, code = consultations_factories.participant(consent_factory.begun())
     acts = (
-        lambda: consent_actions.react_to_proposal(participant=voice, text="Cela me rassure."),
-        lambda: consent_actions.raise_objection(participant=voice, reason="Cela ferait du tort."),
-        lambda: consent_actions.cast_final_vote(participant=voice, code=code, value=1),
+        lambda: consent_actions.react_to_proposal(participant=participant, text="Cela me rassure."),
+        lambda: consent_actions.raise_objection(participant=participant, reason="Cela ferait du tort."),
+        lambda: consent_actions.cast_final_vote(participant=participant, code=code, value=1),
     )
     for act in acts:
         with pytest.raises(NotAllowedError, match="now at this step: clarification"):
@@ -78,51 +78,51 @@ def test_an_action_of_another_step_is_rejected_naming_the_current_step() -> None
 
 def test_the_proposal_accepts_no_ordinary_ballot_before_the_last_step() -> None:
     row = consent_factory.begun()
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     with pytest.raises(NotAllowedError, match="now at this step"):
-        answers.save_answer(participant=voice, item=row.items.get(), value=1)
+        answers.save_answer(participant=participant, item=row.items.get(), value=1)
 
 
 def test_nothing_is_accepted_after_the_close() -> None:
     row = consent_factory.begun()
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     consultations_factories.close(row)
     with pytest.raises(NotAllowedError, match="closed"):
-        consent_actions.ask_question(participant=voice, text="Qui ouvre ?")
+        consent_actions.ask_question(participant=participant, text="Qui ouvre ?")
 
 
 @pytest.mark.parametrize(("text", "why"), [("   ", "Write your question"), ("a" * 1001, "more than 1000 signs")])
 def test_an_empty_or_endless_question_is_refused(text: str, why: str) -> None:
-    voice, _code = consultations_factories.participant(consent_factory.begun())
+    participant, _code = consultations_factories.participant(consent_factory.begun())
     with pytest.raises(NotAllowedError, match=why):
-        consent_actions.ask_question(participant=voice, text=text)
+        consent_actions.ask_question(participant=participant, text=text)
 
 
 def test_an_objection_needs_a_reason() -> None:
-    voice, _code = consultations_factories.participant(consent_factory.advance_to(ConsentStep.OBJECT))
+    participant, _code = consultations_factories.participant(consent_factory.advance_to(ConsentStep.OBJECT))
     with pytest.raises(NotAllowedError, match="Say what harm"):
-        consent_actions.raise_objection(participant=voice, reason=" ", amendment="Autrement.")
+        consent_actions.raise_objection(participant=participant, reason=" ", amendment="Autrement.")
 
 
 def test_the_same_text_sent_twice_is_stored_once() -> None:
     row = consent_factory.begun()
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     for _time in range(2):
-        consent_actions.ask_question(participant=voice, text="Qui ouvre la salle ?")
+        consent_actions.ask_question(participant=participant, text="Qui ouvre la salle ?")
     assert Remark.objects.count() == 1
     consent_actions.answer_question(
         remark=Remark.objects.get(), user=consultations_factories.facilitator(row), text="La mairie."
     )
-    row = consent_factory.advance_to(ConsentStep.OBJECT, voice.consultation)
+    row = consent_factory.advance_to(ConsentStep.OBJECT, participant.consultation)
     for _time in range(2):
-        consent_actions.raise_objection(participant=voice, reason="Personne ne surveille.")
+        consent_actions.raise_objection(participant=participant, reason="Personne ne surveille.")
     assert Objection.objects.count() == 1
 
 
 def test_a_question_without_answer_holds_the_group_back() -> None:
     row = consent_factory.begun()
-    voice, _code = consultations_factories.participant(row)
-    question = consent_actions.ask_question(participant=voice, text="Qui ouvre la salle ?")
+    participant, _code = consultations_factories.participant(row)
+    question = consent_actions.ask_question(participant=participant, text="Qui ouvre la salle ?")
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="Answer each question"):
         consent_actions.go_to_next_step(consultation=row, user=user)
@@ -132,8 +132,8 @@ def test_a_question_without_answer_holds_the_group_back() -> None:
 
 def test_a_reaction_is_not_answered() -> None:
     row = consent_factory.advance_to(ConsentStep.REACT)
-    voice, _code = consultations_factories.participant(row)
-    reaction = consent_actions.react_to_proposal(participant=voice, text="Cela me rassure.")
+    participant, _code = consultations_factories.participant(row)
+    reaction = consent_actions.react_to_proposal(participant=participant, text="Cela me rassure.")
     with pytest.raises(NotAllowedError, match="heard, not answered"):
         consent_actions.answer_question(
             remark=reaction, user=consultations_factories.facilitator(row), text="Tant mieux."
@@ -141,7 +141,7 @@ def test_a_reaction_is_not_answered() -> None:
 
 
 def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
-    row, objection, _voice = consent_factory.advance_to_integration()
+    row, objection, _participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="what becomes of each objection"):
         consent_actions.go_to_next_step(consultation=row, user=user)
@@ -163,18 +163,18 @@ def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
 
 
 def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
-    row, objection, voice = consent_factory.advance_to_integration()
+    row, objection, participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     consent_actions.amend_proposal(
         consultation=row, user=user, text=consent_factory.MENDED, note="Un agent", integrates={objection.pk: "Oui."}
     )
     row = consent_actions.reopen_objections(consultation=row, user=user)
-    again = consent_actions.raise_objection(participant=voice, reason="L’agent manquera ailleurs.")
+    again = consent_actions.raise_objection(participant=participant, reason="L’agent manquera ailleurs.")
     assert (row.step, again.version.number) == (ConsentStep.OBJECT, 2)
 
 
 def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> None:
-    row, objection, _voice = consent_factory.advance_to_integration()
+    row, objection, _participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="same as before"):
         consent_actions.amend_proposal(
@@ -190,12 +190,12 @@ def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> No
 
 
 def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
-    row, objection, voice = consent_factory.advance_to_integration()
+    row, objection, participant = consent_factory.advance_to_integration()
     other, _code = consultations_factories.participant(row)
     with pytest.raises(ForbiddenError):
         consent_actions.lift_objection(objection=objection, participant=other, resolution="Pour moi, c’est bon.")
     consent_actions.lift_objection(
-        objection=objection, participant=voice, resolution="On m’a montré la liste des agents."
+        objection=objection, participant=participant, resolution="On m’a montré la liste des agents."
     )
     objection.refresh_from_db()
     assert objection.fate == ObjectionOutcome.LIFTED
@@ -204,7 +204,7 @@ def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
 
 
 def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text() -> None:
-    row, objection, _voice = consent_factory.advance_to_integration()
+    row, objection, _participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="in one sentence"):
         consent_actions.settle_objection(objection=objection, user=user, fate=ObjectionOutcome.UPHELD, resolution=" ")
@@ -215,7 +215,7 @@ def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text() 
 
 
 def test_a_stranger_moves_nothing() -> None:
-    row, objection, _voice = consent_factory.advance_to_integration()
+    row, objection, _participant = consent_factory.advance_to_integration()
     stranger = accounts.stranger()
     acts = (
         lambda: consent_actions.go_to_next_step(consultation=row, user=stranger),
@@ -243,7 +243,7 @@ def test_three_rules_read_the_same_answers() -> None:
 
 
 def test_an_upheld_objection_stops_what_nobody_refuses() -> None:
-    row, objection, _voice = consent_factory.advance_to_integration()
+    row, objection, _participant = consent_factory.advance_to_integration()
     consent_factory.upheld(row, objection)
     ending = process.compute_result(consent_factory.decided_by(row, 1, 1, 1, 1, 1))
     assert (ending.is_adopted, ending.compared.consensus.met, ending.upheld) == (False, True, 1)
@@ -259,9 +259,9 @@ def test_silence_is_not_consent_and_few_answers_are_not_shown() -> None:
 
 def test_an_answer_is_changed_until_the_close() -> None:
     row = consent_factory.advance_to(ConsentStep.DECIDE)
-    voice, code = consultations_factories.participant(row)
+    participant, code = consultations_factories.participant(row)
     for value in (-1, 1):
-        sheet = consent_actions.cast_final_vote(participant=voice, code=code, value=value)
+        sheet = consent_actions.cast_final_vote(participant=participant, code=code, value=value)
     assert [answer.value for answer in sheet.answers.all()] == [1]
     assert process.count_final_votes(row) == 1
 
@@ -272,8 +272,8 @@ def test_a_participant_keeps_their_number_when_others_speak() -> None:
     consent_actions.ask_question(participant=first, text="Qui ouvre la salle ?")
     before = process.load_proposal_history(row).questions[0].number
     for number in range(20):
-        voice, _code = consultations_factories.participant(row)
-        consent_actions.ask_question(participant=voice, text=f"Question {number} ?")
+        participant, _code = consultations_factories.participant(row)
+        consent_actions.ask_question(participant=participant, text=f"Question {number} ?")
     told = process.load_proposal_history(row, first)
     mine = [said for said in told.questions if said.is_mine]
     assert [said.number for said in mine] == [before]
@@ -288,7 +288,7 @@ names = st.lists(st.uuids().map(str), unique=True, max_size=40)
 def test_a_participant_number_is_unique_and_stable(first: list[str], later: list[str]) -> None:
     before = pseudonyms.assign_pseudonyms("sel", first)
     after = pseudonyms.assign_pseudonyms("sel", first + later)
-    assert {voice: after[voice] for voice in first} == before
+    assert {participant: after[participant] for participant in first} == before
     assert len(set(after.values())) == len(after) == len(set(first + later))
 
 

@@ -42,13 +42,13 @@ def history_url(row: Consultation) -> str:
     return reverse("consultations:consent", args=[row.contribution.reference])
 
 
-def post_step(client: Client, code: str, step: str, **typed: object) -> int:
-    return client.post(participant_url(code), {"step": step, **typed}).status_code
+def post_step(client: Client, code: str, step: str, **data: object) -> int:
+    return client.post(participant_url(code), {"step": step, **data}).status_code
 
 
 def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
     row = consent_factory.begun()
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     client = client_for()
     asked = {}
     while True:
@@ -67,7 +67,7 @@ def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
 
 def test_a_submission_is_stored_and_confirmed() -> None:
     row = consent_factory.begun()
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     client = client_for()
     page = client.post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"}, follow=True)
     assert "It is kept." in page.content.decode()
@@ -90,7 +90,7 @@ def test_a_submission_is_stored_and_confirmed() -> None:
 
 def test_a_stale_page_preserves_the_input_and_shows_why() -> None:
     row = consent_factory.advance_to(ConsentStep.REACT)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     page = client_for().post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"})
     assert page.status_code == 409
     assert "The group has gone on to another step" in page.content.decode()
@@ -100,7 +100,7 @@ def test_a_stale_page_preserves_the_input_and_shows_why() -> None:
 
 def test_an_empty_form_is_refused_with_its_field_named() -> None:
     row = consent_factory.advance_to(ConsentStep.OBJECT)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     page = client_for().post(participant_url(code), {"step": "object", "reason": "", "amendment": "Un agent."})
     assert page.status_code == 422
     assert "without a reason, nobody can lift it" in page.content.decode()
@@ -109,7 +109,7 @@ def test_an_empty_form_is_refused_with_its_field_named() -> None:
 
 def test_nobody_lifts_the_objection_of_somebody_else_by_page() -> None:
     row, objection, _owner = consent_factory.advance_to_integration()
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     assert post_step(client_for(), code, "integrate", objection=objection.pk, resolution="C’est bon.") == 422
     objection.refresh_from_db()
     assert objection.fate == ObjectionOutcome.RAISED
@@ -117,12 +117,12 @@ def test_nobody_lifts_the_objection_of_somebody_else_by_page() -> None:
 
 def test_a_code_that_opens_nothing_and_another_method_lead_elsewhere() -> None:
     assert client_for().get(participant_url("0000-0000-0000")).status_code == 404
-    _voice, code = consultations_factories.participant(consultations_factories.consultation(Method.OPINIONS))
+    _participant, code = consultations_factories.participant(consultations_factories.consultation(Method.OPINIONS))
     assert client_for().get(participant_url(code)).url == reverse("consultations:take_part", args=[code])  # type: ignore[attr-defined]  # a redirection
 
 
 def test_the_page_of_a_code_is_never_cached_and_leaks_no_referrer() -> None:
-    _voice, code = consultations_factories.participant(consent_factory.begun())
+    _participant, code = consultations_factories.participant(consent_factory.begun())
     page = client_for().get(participant_url(code))
     assert (page["Referrer-Policy"], page["X-Robots-Tag"]) == ("same-origin", "noindex")
     assert "no-store" in page["Cache-Control"]
@@ -137,8 +137,8 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
     )
     assert [page.status_code for page in acts] == [302, 302]
     row.refresh_from_db()
-    voice, _code = consultations_factories.participant(row)
-    question = consent_actions.ask_question(participant=voice, text="Qui ouvre ?")
+    participant, _code = consultations_factories.participant(row)
+    question = consent_actions.ask_question(participant=participant, text="Qui ouvre ?")
     assert client.post(dashboard_url(row), {"do": "next"}).status_code == 422
     client.post(dashboard_url(row), {"do": "answer", "key": question.pk, "text": "La mairie."})
     for _time in range(2):
@@ -146,13 +146,13 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
     row.refresh_from_db()
     first, second = consent_factory.objected(row)[0], consent_factory.objected(row, "Le chauffage est en panne.")[0]
     client.post(dashboard_url(row), {"do": "next"})
-    typed = {
+    data = {
         "do": "amend",
         "text": consent_factory.MENDED,
         "note": "Un agent",
         f"objection-{first.pk}": "Un agent est là.",
     }
-    client.post(dashboard_url(row), typed)
+    client.post(dashboard_url(row), data)
     client.post(
         dashboard_url(row), {"do": "settle", "key": second.pk, "fate": "lifted", "resolution": "Il est réparé."}
     )
@@ -195,15 +195,15 @@ def test_a_stranger_does_not_see_the_facilitator_s_page() -> None:
 
 
 def test_before_the_close_everybody_reads_the_text_but_not_the_contributions() -> None:
-    row, objection, _voice = consent_factory.advance_to_integration()
+    row, objection, _participant = consent_factory.advance_to_integration()
     html = client_for().get(history_url(row)).content.decode()
     assert "ouvre la salle des fêtes" in html
     assert objection.reason not in html
 
 
 def test_after_the_close_everybody_reads_the_full_history_and_three_verdicts() -> None:
-    row, objection, voice = consent_factory.advance_to_integration()
-    consent_actions.lift_objection(objection=objection, participant=voice, resolution="On m’a montré la liste.")
+    row, objection, participant = consent_factory.advance_to_integration()
+    consent_actions.lift_objection(objection=objection, participant=participant, resolution="On m’a montré la liste.")
     row = consent_factory.decided_by(row, 1, 1, 1, 1, 0)
     html = client_for().get(history_url(row)).content.decode()
     for said in (
@@ -214,7 +214,7 @@ def test_after_the_close_everybody_reads_the_full_history_and_three_verdicts() -
     ):
         assert said in html
     assert html.count("It passes") == 2
-    assert str(voice.pk) not in html
+    assert str(participant.pk) not in html
 
 
 def test_counts_are_hidden_when_answers_are_few() -> None:
@@ -237,8 +237,8 @@ def test_history_query_count_does_not_grow_with_participants() -> None:
     counts = []
     for count in (2, 10):
         for number in range(count):
-            voice, _code = consultations_factories.participant(row)
-            consent_actions.ask_question(participant=voice, text=f"Et la question {count}-{number} ?")
+            participant, _code = consultations_factories.participant(row)
+            consent_actions.ask_question(participant=participant, text=f"Et la question {count}-{number} ?")
         with CaptureQueriesContext(
             connection,
         ) as queries:
@@ -294,8 +294,8 @@ def test_somebody_completes_a_consent_process_without_scripts_and_reads_the_end(
 
 
 def test_everybody_reads_the_end_in_a_browser(page: Page, in_french: None) -> None:
-    row, objection, voice = consent_factory.advance_to_integration()
-    consent_actions.lift_objection(objection=objection, participant=voice, resolution="On m’a montré la liste.")
+    row, objection, participant = consent_factory.advance_to_integration()
+    consent_actions.lift_objection(objection=objection, participant=participant, resolution="On m’a montré la liste.")
     row = consent_factory.decided_by(row, 1, 1, 1, 1, 0)
     page.goto(history_url(row))
     expect(page.get_by_role("heading", name="Personne ne dit non")).to_be_visible()

@@ -96,9 +96,9 @@ def test_an_open_question_has_no_outcome() -> None:
 )
 def test_an_incomplete_decision_is_rejected(changes: dict[str, Any], sentence: str, in_english: None) -> None:
     row, items = closed()
-    with pytest.raises(NotAllowedError) as refusal:
+    with pytest.raises(NotAllowedError) as error:
         decided(row, choices(items), **changes)
-    assert str(refusal.value) == sentence
+    assert str(error.value) == sentence
     assert not Decision.objects.exists()
 
 
@@ -144,7 +144,7 @@ def test_the_database_refuses_an_outcome_without_a_reason() -> None:
 def test_the_page_decides_and_one_reason_serves_every_line_not_retained() -> None:
     row, items = closed(3)
     client = client_for(consultations_factories.facilitator(row))
-    typed = {
+    data = {
         "text": "**Oui**, la commune prévient.",
         "review_on": str(clock.today() + timedelta(days=30)),
         f"kept_{items[0].number}": "yes",
@@ -153,13 +153,13 @@ def test_the_page_decides_and_one_reason_serves_every_line_not_retained() -> Non
         f"kept_{items[2].number}": "no",
         f"reason_{items[2].number}": "Trop cher.",
     }
-    refused = client.post(consultation_url(row, "decision"), typed)
+    refused = client.post(consultation_url(row, "decision"), data)
     assert refused.status_code == 422
     assert refused.context["form"].errors[f"reason_{items[1].number}"] == [
         "Say why, for what is kept and for what is not."
     ]
     assert "Trop cher." in refused.content.decode()
-    page = client.post(consultation_url(row, "decision"), typed | {"others": "Hors de portée."}, follow=True)
+    page = client.post(consultation_url(row, "decision"), data | {"others": "Hors de portée."}, follow=True)
     assert "The decision is published." in page.content.decode()
     assert [one.reason for one in decisions_actions.list_outcomes(row)] == [
         "Le groupe est d’accord.",
@@ -168,7 +168,7 @@ def test_the_page_decides_and_one_reason_serves_every_line_not_retained() -> Non
     ]
     shown = client.get(consultation_url(row, "decision")).content.decode()
     assert "<strong>Oui</strong>, la commune prévient." in shown and "Hors de portée." in shown
-    assert client.post(consultation_url(row, "decision"), typed).status_code == 409
+    assert client.post(consultation_url(row, "decision"), data).status_code == 409
 
 
 def test_the_page_proposes_what_the_rule_settled() -> None:

@@ -23,9 +23,9 @@ def second_round(item: Item, marks: list[Any], groups: list[Any] | None = None) 
     row = item.consultation
     first = consultations.open_round(row, [item])
     kept = groups or [None] * len(marks)
-    voices = [consultations.answered(first, mark, group=group) for mark, group in zip(marks, kept, strict=True)]
+    participants = [consultations.answered(first, mark, group=group) for mark, group in zip(marks, kept, strict=True)]
     consultations.close_round(first)
-    return consultations.open_round(row, [item]), voices
+    return consultations.open_round(row, [item]), participants
 
 
 def scale() -> Item:
@@ -50,23 +50,23 @@ def families(row: Consultation) -> tuple[Any, Any]:
 def test_there_is_nothing_to_see_in_the_first_round() -> None:
     item = scale()
     first = consultations.open_round(item.consultation, [item])
-    voice = consultations.answered(first, 7)
+    participant = consultations.answered(first, 7)
 
-    assert feedback.find_feedback(first, item, voice) is None
+    assert feedback.find_feedback(first, item, participant) is None
 
 
 def test_there_is_nothing_to_see_of_what_was_not_asked_before() -> None:
     item = scale()
-    second, voices = second_round(item, [7, 7, 8, 8, 9])
+    second, participants = second_round(item, [7, 7, 8, 8, 9])
     other = consultations.item(item.consultation)
 
-    assert feedback.find_feedback(second, other, voices[0]) is None
+    assert feedback.find_feedback(second, other, participants[0]) is None
 
 
 def test_a_person_sees_their_own_answer_beside_the_groups() -> None:
-    second, voices = second_round(scale(), [5, 6, 7, 7, 8, 9])
+    second, participants = second_round(scale(), [5, 6, 7, 7, 8, 9])
 
-    found = feedback.find_feedback(second, second.asked.get().item, voices[0])
+    found = feedback.find_feedback(second, second.asked.get().item, participants[0])
 
     assert found is not None
     assert (found.own, found.n, found.q1, found.median, found.q3) == (5, 6, 6.25, 7, 7.75)
@@ -74,9 +74,9 @@ def test_a_person_sees_their_own_answer_beside_the_groups() -> None:
 
 
 def test_no_opinion_is_counted_apart() -> None:
-    second, voices = second_round(scale(), [7, 7, 7, 7, 7, None])
+    second, participants = second_round(scale(), [7, 7, 7, 7, 7, None])
 
-    found = feedback.find_feedback(second, second.asked.get().item, voices[5])
+    found = feedback.find_feedback(second, second.asked.get().item, participants[5])
 
     assert found is not None
     assert (found.own, found.n, found.no_opinion) == (None, 5, 1)
@@ -85,13 +85,13 @@ def test_no_opinion_is_counted_apart() -> None:
 def test_an_unsent_ballot_is_not_in_the_figures() -> None:
     item = scale()
     first = consultations.open_round(item.consultation, [item])
-    voices = [consultations.answered(first, 7) for _ in range(5)]
+    participants = [consultations.answered(first, 7) for _ in range(5)]
     kept, _code = consultations.participant(item.consultation)
     ballots_answers.save_answer(participant=kept, item=item, value=1)
     consultations.close_round(first)
     second = consultations.open_round(item.consultation, [item])
 
-    found = feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, participants[0])
 
     assert found is not None
     assert found.n == 5
@@ -100,9 +100,9 @@ def test_an_unsent_ballot_is_not_in_the_figures() -> None:
 def test_a_small_family_is_hidden_as_is_the_one_that_would_reveal_it() -> None:
     item = scale()
     carers, networks = families(item.consultation)
-    second, voices = second_round(item, [*CARERS, *NETWORKS], [carers] * 5 + [networks] * 4)
+    second, participants = second_round(item, [*CARERS, *NETWORKS], [carers] * 5 + [networks] * 4)
 
-    found = feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, participants[0])
 
     assert found is not None
     assert [(line.name, line.n, line.median) for line in found.groups] == [
@@ -114,18 +114,18 @@ def test_a_small_family_is_hidden_as_is_the_one_that_would_reveal_it() -> None:
 def test_large_families_are_shown_side_by_side() -> None:
     item = scale()
     carers, networks = families(item.consultation)
-    second, voices = second_round(item, [*CARERS, *NETWORKS, 5], [carers] * 5 + [networks] * 5)
+    second, participants = second_round(item, [*CARERS, *NETWORKS, 5], [carers] * 5 + [networks] * 5)
 
-    found = feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, participants[0])
 
     assert found is not None
     assert [(line.name, line.n, line.median) for line in found.groups] == [("Soins", 5, 8), ("Réseaux", 5, 5)]
 
 
 def test_fewer_people_than_the_smallest_group_give_no_figure_at_all() -> None:
-    second, voices = second_round(scale(), [1, 9, 9])
+    second, participants = second_round(scale(), [1, 9, 9])
 
-    found = feedback.find_feedback(second, second.asked.get().item, voices[0])
+    found = feedback.find_feedback(second, second.asked.get().item, participants[0])
 
     assert found is not None
     assert (found.is_hidden, found.median, found.distribution) == (True, None, ())
@@ -135,14 +135,14 @@ def test_fewer_people_than_the_smallest_group_give_no_figure_at_all() -> None:
 
 def test_answers_are_quoted_only_with_consent() -> None:
     item = scale()
-    second, voices = second_round(item, [7, 7, 8, 8, 9])
-    answers = [sheet.answers.get() for voice in voices for sheet in voice.sheets.all()]
+    second, participants = second_round(item, [7, 7, 8, 8, 9])
+    answers = [sheet.answers.get() for participant in participants for sheet in participant.sheets.all()]
     answers[0].may_quote = True
     answers[0].save()
     for answer, words in zip(answers[:2], ("On voit la bouteille presque vide.", "Ne me citez pas."), strict=True):
         Quote.objects.create(answer=answer, item=item, side=Side.FOR, text=words, said=9)
 
-    found = feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, participants[0])
 
     assert found is not None
     assert [(quote.text, quote.said) for quote in found.quotes_for] == [("On voit la bouteille presque vide.", 9)]
@@ -162,9 +162,9 @@ def test_every_countable_type_has_its_chart_and_its_table(
     type_: ItemType, settings: dict[str, Any], value: Any, expected: str
 ) -> None:
     item = consultations.item(consultations.consultation(), type_, settings=settings)
-    second, voices = second_round(item, [value] * 5)
+    second, participants = second_round(item, [value] * 5)
 
-    found = feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, participants[0])
 
     assert found is not None
     shown = rendered(found)
@@ -175,22 +175,24 @@ def test_every_countable_type_has_its_chart_and_its_table(
 
 
 def test_the_feedback_shown_is_stored_unchanged() -> None:
-    second, voices = second_round(scale(), [5, 6, 7, 7, 8, 9])
+    second, participants = second_round(scale(), [5, 6, 7, 7, 8, 9])
     item = second.asked.get().item
-    found = feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, participants[0])
     assert found is not None
 
-    ballots_answers.record_shown_feedback(participant=voices[0], round=second, item=item, feedback=found.as_json())
+    ballots_answers.record_shown_feedback(
+        participant=participants[0], round=second, item=item, feedback=found.as_json()
+    )
 
-    kept = voices[0].sheets.get(round=second).shown.get().feedback
+    kept = participants[0].sheets.get(round=second).shown.get().feedback
     assert (kept["own"], kept["median"], kept["n"], kept["round"]) == (5, 7, 6, 1)
 
 
 def test_the_marks_of_a_wide_scale_are_drawn_inside_the_chart() -> None:
     item = consultations.item(consultations.consultation(), settings={"scale": [0, 100]})
-    second, voices = second_round(item, [0, 10, 50, 90, 100, 100])
+    second, participants = second_round(item, [0, 10, 50, 90, 100, 100])
 
-    found = feedback.find_feedback(second, item, voices[0])
+    found = feedback.find_feedback(second, item, participants[0])
 
     assert found is not None
     assert found.scale == (0, 100, 10)
@@ -198,8 +200,8 @@ def test_the_marks_of_a_wide_scale_are_drawn_inside_the_chart() -> None:
 
 
 def test_it_takes_a_fixed_number_of_queries(django_assert_max_num_queries: Any) -> None:
-    second, voices = second_round(scale(), [7] * 12)
+    second, participants = second_round(scale(), [7] * 12)
     item = second.asked.get().item
 
     with django_assert_max_num_queries(6):
-        feedback.find_feedback(second, item, voices[0])
+        feedback.find_feedback(second, item, participants[0])

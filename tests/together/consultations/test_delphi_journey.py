@@ -25,9 +25,9 @@ def asked() -> Consultation:
     question = consultations.item(row, ItemType.OPEN, text="Que faire avant une coupure ?")
     first = consultations.open_round(row, [question])
     for words in ("Prévenir la veille.", "Dire l’heure exacte.", "Passer chez les voisins.", "Rien.", "Appeler."):
-        voice, code = consultations.participant(row)
-        answers.save_answer(participant=voice, item=question, value=words, may_quote=True)
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations.participant(row)
+        answers.save_answer(participant=participant, item=question, value=words, may_quote=True)
+        answers.submit_ballot(participant=participant, code=code)
     consultations.close_round(first)
     return row
 

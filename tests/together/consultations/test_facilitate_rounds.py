@@ -88,13 +88,13 @@ def test_a_round_is_planned_changed_opened_and_extended(public_consultation: Con
     form = client.get(consultation_url(row, "rounds")).context["form"]
     assert form["items"].value() == [str(first.pk), str(second.pk)]
     assert form["closes_at"].value() is not None
-    typed: dict[str, Any] = {
+    data: dict[str, Any] = {
         "items": [first.pk],
         "introduction": "Bonjour",
         "closes_at": format_future_datetime(days=2),
     }
-    client.post(consultation_url(row, "rounds"), typed)
-    client.post(consultation_url(row, "rounds"), typed | {"items": [first.pk, second.pk]})
+    client.post(consultation_url(row, "rounds"), data)
+    client.post(consultation_url(row, "rounds"), data | {"items": [first.pk, second.pk]})
     round_ = row.rounds.get()
     assert ([asked.item for asked in round_.asked.all()], round_.introduction) == ([first, second], "Bonjour")
     assert "Round 1 is open." in client.post(consultation_url(row, "round_open", 1), follow=True).content.decode()

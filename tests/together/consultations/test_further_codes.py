@@ -24,10 +24,10 @@ LOST = "/take-part/lost/"
 
 
 def answer(round_: Round, code: str, value: int = 7) -> Participant:
-    voice = answers.get_or_create_participant(code=code)
-    answers.save_answer(participant=voice, item=round_.asked.get().item, value=value)
-    answers.submit_ballot(participant=voice, code=code)
-    return voice
+    participant = answers.get_or_create_participant(code=code)
+    answers.save_answer(participant=participant, item=round_.asked.get().item, value=value)
+    answers.submit_ballot(participant=participant, code=code)
+    return participant
 
 
 def latest(somebody: Panellist) -> str:
@@ -64,10 +64,10 @@ def test_panel_and_participant_hashes_differ_and_passes_identify_nobody() -> Non
     panel = set(PanelPass.objects.values_list("code_hash", flat=True)) | set(
         row.panel.values_list("code_hash", flat=True)
     )
-    voices = set(ParticipantPass.objects.values_list("code_hash", flat=True)) | set(
+    participants = set(ParticipantPass.objects.values_list("code_hash", flat=True)) | set(
         row.voices.values_list("code_hash", flat=True)
     )
-    assert not panel & voices
+    assert not panel & participants
     assert len({one.passes.count() for one in row.panel.all()}) == 1  # whoever lost their link is like the others
     consultations_factories.close_round(second)
     assert not OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER).exists()

@@ -82,9 +82,9 @@ def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None
 def test_the_holder_of_a_code_reads_the_name_of_their_group() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    voice, code = consultations_factories.participant(row)
+    participant, code = consultations_factories.participant(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
-        opinions_actions.cast_vote(participant=voice, item=item, value=value)
+        opinions_actions.cast_vote(participant=participant, item=item, value=value)
     maps.refresh_map(row)
     give(row)
     page = Client().get(reverse("consultations:own_map", args=[code])).content.decode()

@@ -72,11 +72,14 @@ def opinion_map_command(page: str) -> list[str]:
 
 def test_the_page_shows_points_groups_and_stability_but_no_pseudonym() -> None:
     row, items = conversations.opened()
-    voices = conversations.two_camps(row, items)
+    participants = conversations.two_camps(row, items)
     page = content(row, "results")
     assert "Groupe A" in page and "Groupe B" in page
     assert "Ce n’est pas un sondage" in page
-    assert all(str(opinions_queries.get_pseudonym(voice)) not in page and str(voice.pk) not in page for voice in voices)
+    assert all(
+        str(opinions_queries.get_pseudonym(participant)) not in page and str(participant.pk) not in page
+        for participant in participants
+    )
 
 
 def test_too_few_people_give_a_page_without_any_answer_figures(client: Client) -> None:
@@ -138,9 +141,9 @@ def test_a_statement_set_aside_stays_in_the_counts_and_loses_its_text() -> None:
 def test_the_holder_of_a_code_sees_their_own_place_and_nobody_else_does(client: Client) -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    voice, code = consultations.participant(row)
+    participant, code = consultations.participant(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
-        opinions_actions.cast_vote(participant=voice, item=item, value=value)
+        opinions_actions.cast_vote(participant=participant, item=item, value=value)
     maps.refresh_map(row)
     page = client.get(reverse("consultations:own_map", args=[code]))
     assert "vous êtes dans le groupe A" in page.content.decode()
@@ -221,11 +224,11 @@ def test_families_of_participants_are_compared_with_the_population() -> None:
 
 def test_the_ballot_page_links_to_ones_position_once_results_are_shown(client: Client) -> None:
     row, items = conversations.opened()
-    voice, code = consultations.participant(row)
-    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
+    participant, code = consultations.participant(row)
+    opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     assert reverse("consultations:own_map", args=[code]) in client.get(f"/take-part/{code}/").content.decode()
     hidden, _items = conversations.opened(is_hidden=True)
-    _voice, other = consultations.participant(hidden)
+    _participant, other = consultations.participant(hidden)
     assert reverse("consultations:own_map", args=[other]) not in client.get(f"/take-part/{other}/").content.decode()
     assert client.get(reverse("consultations:own_map", args=[other])).status_code == 302
 

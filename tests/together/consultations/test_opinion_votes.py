@@ -36,8 +36,8 @@ def opinions(number: int = 3, **fields: Any) -> tuple[Consultation, list[Item], 
     row = consultations_factories.consultation(Method.OPINIONS, **fields)
     items = [consultations_factories.item(row, ItemType.STATEMENT) for _ in range(number)]
     consultations_factories.open_round(row, items)
-    voice, code = consultations_factories.participant(row)
-    return row, items, voice, f"/take-part/{code}/"
+    participant, code = consultations_factories.participant(row)
+    return row, items, participant, f"/take-part/{code}/"
 
 
 def get(client: Client, path: str, status: int = 200, **headers: str) -> str:
@@ -53,9 +53,9 @@ def post(client: Client, path: str, typed: dict[str, Any] | None = None, status:
 
 
 def test_each_vote_leads_to_another_statement_until_all_are_seen(client: Client) -> None:
-    _row, items, voice, page = opinions()
+    _row, items, participant, page = opinions()
     seen = []
-    while (item := opinions_queries.get_next_statements(voice).item) is not None:
+    while (item := opinions_queries.get_next_statements(participant).item) is not None:
         assert item.text.replace("'", "&#x27;") in get(client, f"{page}vote/")
         assert post(client, f"{page}vote/", {"item": item.number, "value": "1"}) == f"{page}vote/"
         seen.append(item.number)
@@ -64,33 +64,35 @@ def test_each_vote_leads_to_another_statement_until_all_are_seen(client: Client)
 
 
 def test_the_same_page_loaded_again_shows_the_same_statement() -> None:
-    _row, _items, voice, _page = opinions(20)
-    assert opinions_queries.get_next_statements(voice).item == opinions_queries.get_next_statements(voice).item
+    _row, _items, participant, _page = opinions(20)
+    assert (
+        opinions_queries.get_next_statements(participant).item == opinions_queries.get_next_statements(participant).item
+    )
 
 
 def test_two_people_do_not_begin_with_the_same_statement_by_rule() -> None:
-    row, _items, _voice, _page = opinions(20)
+    row, _items, _participant, _page = opinions(20)
     firsts = {opinions_queries.get_next_statements(consultations_factories.participant(row)[0]).item for _ in range(20)}
     assert len(firsts) > 5
 
 
 def test_a_swapped_page_gets_the_next_statement_alone(client: Client) -> None:
-    _row, items, _voice, page = opinions()
+    _row, items, _participant, page = opinions()
     html = post(client, f"{page}vote/", {"item": items[0].number, "value": "-1"}, 200, hx_request="true")
     assert "<html" not in html
     assert "2 statements left" in html
 
 
 def test_the_last_vote_counts_and_every_vote_is_stored(client: Client) -> None:
-    _row, items, voice, page = opinions()
+    _row, items, participant, page = opinions()
     for value in ("1", "-1"):
         assert post(client, f"{page}vote/", {"item": items[0].number, "value": value, "back": "1"}) == f"{page}votes/"
-    assert opinions_queries.get_latest_votes(voice) == {items[0].pk: -1}
+    assert opinions_queries.get_latest_votes(participant) == {items[0].pk: -1}
     assert list(Vote.objects.values_list("value", flat=True)) == [1, -1]
 
 
 def test_the_same_vote_sent_twice_is_one_line(client: Client) -> None:
-    _row, items, _voice, page = opinions()
+    _row, items, _participant, page = opinions()
     for _ in range(2):
         post(client, f"{page}vote/", {"item": items[0].number, "value": "0"})
     assert Vote.objects.count() == 1
@@ -106,26 +108,26 @@ def test_the_same_vote_sent_twice_is_one_line(client: Client) -> None:
     ],
 )
 def test_an_invalid_vote_is_rejected_with_a_message(client: Client, typed: dict[str, str], sentence: str) -> None:
-    _row, _items, _voice, page = opinions()
+    _row, _items, _participant, page = opinions()
     assert sentence in post(client, f"{page}vote/", typed, 422)
     assert Vote.objects.count() == 0
 
 
 def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(client: Client) -> None:
-    row, items, voice, page = opinions()
-    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
+    row, items, participant, page = opinions()
+    opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
     other, code = consultations_factories.participant(row)
     typed = {"item": items[0].number, "value": "1"}
     assert "no longer asked" in post(client, f"/take-part/{code}/vote/", typed, 422)
-    assert [vote.voice for vote in Vote.objects.all()] == [voice]
+    assert [vote.voice for vote in Vote.objects.all()] == [participant]
     assert items[0] not in opinions_queries.get_next_statements(other).ahead
     assert items[0].text not in get(client, f"{page}votes/")
 
 
 def test_after_the_close_votes_are_not_taken_and_stay(client: Client) -> None:
-    row, items, voice, page = opinions()
-    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
+    row, items, participant, page = opinions()
+    opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     consultations_factories.close(row)
     assert "closed" in post(client, f"{page}vote/", {"item": items[1].number, "value": "1"}, 422)
     assert "Votes are not taken now" in get(client, f"{page}vote/")
@@ -134,19 +136,19 @@ def test_after_the_close_votes_are_not_taken_and_stay(client: Client) -> None:
 
 
 def test_a_statement_of_another_consultation_takes_no_vote() -> None:
-    _row, _items, voice, _page = opinions()
-    _other, others, _voice, _address = opinions()
+    _row, _items, participant, _page = opinions()
+    _other, others, _participant, _address = opinions()
     with pytest.raises(NotAllowedError):
-        opinions_actions.cast_vote(participant=voice, item=others[0], value=1)
+        opinions_actions.cast_vote(participant=participant, item=others[0], value=1)
 
 
 def test_where_results_are_hidden_the_order_reveals_nothing_of_them() -> None:
-    row, items, _voice, _page = opinions()
+    row, items, _participant, _page = opinions()
     keys = [item.pk for item in items]
     for number in range(6):
-        voice, _code = consultations_factories.participant(row)
-        opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
-        opinions_actions.cast_vote(participant=voice, item=items[1], value=-1 if number % 2 else 0)
+        participant, _code = consultations_factories.participant(row)
+        opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
+        opinions_actions.cast_vote(participant=participant, item=items[1], value=-1 if number % 2 else 0)
     hidden = opinions_queries.count_by_statement(row, keys)
     assert (hidden.agree[0], hidden.disagree[0], hidden.passed[0]) == (hidden.agree[1], hidden.disagree[1], 0)
     row.is_hidden = False
@@ -154,11 +156,11 @@ def test_where_results_are_hidden_the_order_reveals_nothing_of_them() -> None:
 
 
 def test_incremental_counting_matches_a_full_count() -> None:
-    row, items, voice, _page = opinions()
-    opinions_actions.cast_vote(participant=voice, item=items[0], value=1)
+    row, items, participant, _page = opinions()
+    opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     first = opinions_queries.update_tally(row.pk, opinions_queries.CachedTally())
-    opinions_actions.cast_vote(participant=voice, item=items[0], value=-1)
-    opinions_actions.cast_vote(participant=voice, item=items[1], value=0)
+    opinions_actions.cast_vote(participant=participant, item=items[0], value=-1)
+    opinions_actions.cast_vote(participant=participant, item=items[1], value=0)
     later = opinions_queries.update_tally(row.pk, first)
     assert later.seen == {items[0].pk: (1, 1, 0), items[1].pk: (0, 0, 1)}
     assert later.seen == opinions_queries.update_tally(row.pk, opinions_queries.CachedTally()).seen
@@ -168,18 +170,18 @@ def test_incremental_counting_matches_a_full_count() -> None:
 def test_query_count_does_not_grow_with_votes() -> None:
     counted = []
     for number in (2, 40):
-        _row, items, voice, _page = opinions(number)
+        _row, items, participant, _page = opinions(number)
         for item in items[: number // 2]:
-            opinions_actions.cast_vote(participant=voice, item=item, value=1)
-        opinions_queries.get_next_statements(voice)
+            opinions_actions.cast_vote(participant=participant, item=item, value=1)
+        opinions_queries.get_next_statements(participant)
         with CaptureQueriesContext(connection) as queries:
-            opinions_queries.get_next_statements(voice)
+            opinions_queries.get_next_statements(participant)
         counted.append(len(queries))
     assert counted == [2, 2]
 
 
 def test_the_voting_page_takes_few_queries(client: Client) -> None:
-    _row, items, _voice, page = opinions(30)
+    _row, items, _participant, page = opinions(30)
     get(client, f"{page}vote/")
     with CaptureQueriesContext(connection) as queries:
         post(client, f"{page}vote/", {"item": items[0].number, "value": "1"}, 200, hx_request="true")
@@ -218,7 +220,7 @@ def decide(verb: str, **fields: Any) -> None:
 
 
 def test_a_statement_is_read_by_referents_before_anybody_votes_on_it(client: Client) -> None:
-    _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
+    _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
     follow = f"/statement/follow/{submit_statement(client, page)}"
     assert "Referents read it." in get(client, follow)
     assert Item.objects.count() == 1
@@ -230,7 +232,7 @@ def test_a_statement_is_read_by_referents_before_anybody_votes_on_it(client: Cli
 
 
 def test_a_rejection_is_returned_with_its_reason(client: Client) -> None:
-    _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
+    _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
     follow = f"/statement/follow/{submit_statement(client, page)}"
     decide("reject", reason=Reason.DUPLICATE, note="C’est déjà demandé.")
     html = get(client, follow)
@@ -240,7 +242,7 @@ def test_a_rejection_is_returned_with_its_reason(client: Client) -> None:
 
 
 def test_the_same_form_of_a_statement_sent_twice_makes_one(client: Client) -> None:
-    _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
+    _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
     key = get(client, f"{page}statement/").split('name="key" value="')[1].split('"')[0]
     for _ in range(2):
         post(client, f"{page}statement/", {"text": "Dire ce qui a marché.", "key": key}, 200)
@@ -249,7 +251,7 @@ def test_the_same_form_of_a_statement_sent_twice_makes_one(client: Client) -> No
 
 @pytest.mark.parametrize("text", ["", "   ", "a" * 121])
 def test_a_statement_too_short_or_too_long_preserves_the_input(client: Client, text: str) -> None:
-    _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
+    _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
     html = post(client, f"{page}statement/", {"text": text}, 422)
     assert "one sentence of 120 signs at most" in html
     assert text in html
@@ -257,7 +259,7 @@ def test_a_statement_too_short_or_too_long_preserves_the_input(client: Client, t
 
 
 def test_where_no_statements_are_taken_none_is(client: Client) -> None:
-    _row, _items, _voice, page = opinions(1)
+    _row, _items, _participant, page = opinions(1)
     assert "Propose a statement" not in get(client, f"{page}vote/")
     assert "takes no new statements" in post(client, f"{page}statement/", {"text": "Une idée."}, 422)
 
@@ -275,7 +277,7 @@ def test_a_ballot_option_is_submitted_the_same_way(client: Client) -> None:
 def test_a_network_that_submits_too_many_statements_is_throttled(
     client: Client, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    _row, _items, _voice, page = opinions(1, is_open_to_statements=True)
+    _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
     monkeypatch.setattr(rate_limits, "MAX_STATEMENTS", 1)
     submit_statement(client, page)
     html = post(client, f"{page}statement/", {"text": "Une autre idée."}, 429)
@@ -288,8 +290,8 @@ def test_an_invalid_statement_link_opens_nothing(client: Client) -> None:
 
 
 def test_nothing_links_a_statement_to_the_votes_of_its_author(client: Client) -> None:
-    _row, _items, voice, page = opinions(1, is_open_to_statements=True)
+    _row, _items, participant, page = opinions(1, is_open_to_statements=True)
     submit_statement(client, page)
     statement = Statement.objects.get()
     said = {str(value) for value in Contribution.objects.filter(pk=statement.pk).values()[0].values()}
-    assert not said & {str(voice.pk), voice.pk.hex, voice.code_hash}
+    assert not said & {str(participant.pk), participant.pk.hex, participant.code_hash}

@@ -145,9 +145,9 @@ def test_only_the_late_are_reminded_and_once_a_day() -> None:
     row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=False)
     first, second, gone = panel_of(row)
     round_ = consultations_factories.open_round(row)
-    voice = answers.get_or_create_participant(code=first.code)
-    answers.save_answer(participant=voice, item=round_.asked.get().item, value=7)
-    answers.submit_ballot(participant=voice, code=first.code)
+    participant = answers.get_or_create_participant(code=first.code)
+    answers.save_answer(participant=participant, item=round_.asked.get().item, value=7)
+    answers.submit_ballot(participant=participant, code=first.code)
     panel_actions.opt_out(panellist=gone.panellist)
     client = client_for(consultations_factories.facilitator(row))
     assert "1 reminder is queued." in client.post(consultation_url(row, "panel_remind"), follow=True).content.decode()
@@ -180,13 +180,13 @@ def test_with_a_linking_key_the_participant_follows_the_new_code() -> None:
     row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=False)
     somebody = panel_of(row)[0]
     round_ = consultations_factories.open_round(row)
-    voice = answers.get_or_create_participant(code=somebody.code)
-    answers.save_answer(participant=voice, item=round_.asked.get().item, value=7)
-    answers.submit_ballot(participant=voice, code=somebody.code)
+    participant = answers.get_or_create_participant(code=somebody.code)
+    answers.save_answer(participant=participant, item=round_.asked.get().item, value=7)
+    answers.submit_ballot(participant=participant, code=somebody.code)
     renewed = panel_actions.renew_code(
         panellist=Panellist.objects.get(pk=somebody.panellist.pk), user=consultations_factories.facilitator(row)
     )
-    assert answers.get_or_create_participant(code=renewed.code) == voice
+    assert answers.get_or_create_participant(code=renewed.code) == participant
 
 
 def test_whoever_stops_is_shown_and_can_be_replaced() -> None:
@@ -254,9 +254,9 @@ def test_groups_are_counted_against_the_territory() -> None:
     came = consultations_factories.invited(row, 2, group=group)[0]
     consultations_factories.invited(row, 1)
     round_ = consultations_factories.open_round(row)
-    voice = answers.get_or_create_participant(code=came.code)
-    answers.save_answer(participant=voice, item=round_.asked.get().item, value=3)
-    answers.submit_ballot(participant=voice, code=came.code)
+    participant = answers.get_or_create_participant(code=came.code)
+    answers.save_answer(participant=participant, item=round_.asked.get().item, value=3)
+    answers.submit_ballot(participant=participant, code=came.code)
     found = turnout.count_turnout(row, round_)
     assert [(str(line.group), line.population, line.invited, line.came, line.sent) for line in found.lines] == [
         ("Soins", 120, 2, 1, 1),

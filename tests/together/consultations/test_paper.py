@@ -36,8 +36,8 @@ def test_a_nameless_ballot_counts_with_the_others_and_records_who_entered_it() -
     page = enter_ballot(row, **{f"item_{item.number}": "8"})
     assert "1 sheet on paper so far" in page.content.decode()
     assert {answer.value for answer in Answer.objects.all()} == {3, 8}
-    voice = Participant.objects.get(is_paper=True)
-    assert (voice.entered_by, Ballot.objects.get(voice=voice).is_sent) == (
+    participant = Participant.objects.get(is_paper=True)
+    assert (participant.entered_by, Ballot.objects.get(voice=participant).is_sent) == (
         consultations_factories.facilitator(row),
         True,
     )
@@ -60,10 +60,10 @@ def test_a_second_ballot_for_a_code_is_rejected_unless_it_replaces() -> None:
     item, other = consultations_factories.item(row), consultations_factories.item(row)
     invited = consultations_factories.invited(row, 2)[0]
     round_ = consultations_factories.open_round(row, [item, other])
-    voice = answers.get_or_create_participant(code=invited.code)
+    participant = answers.get_or_create_participant(code=invited.code)
     for one in (item, other):
-        answers.save_answer(participant=voice, item=one, value=2)
-    answers.submit_ballot(participant=voice, code=invited.code)
+        answers.save_answer(participant=participant, item=one, value=2)
+    answers.submit_ballot(participant=participant, code=invited.code)
     typed = {"code": invited.code, f"item_{item.number}": "9"}
     refused = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), typed)
     assert refused.status_code == 422

@@ -68,7 +68,7 @@ def test_an_expired_vote_is_shown_as_ended_before_the_worker_closes_it() -> None
     row = consultations_factories.consultation(Method.VOTE)
     item = consultations_factories.item(row, ItemType.PROPOSAL)
     consultations_factories.open_round(row, [item], closes_at=clock.now() + timedelta(days=1))
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     assert "Take part now" in read(consultation_url(row, "consultation"))
     with clock.freeze(clock.now() + timedelta(days=2)):
         page = read(f"/take-part/{code}/")
@@ -80,7 +80,7 @@ def test_an_expired_vote_is_shown_as_ended_before_the_worker_closes_it() -> None
 def test_the_introduction_is_displayed_before_the_only_question() -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row, introduction="Relisez d’abord le plan.")
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     assert "Relisez d’abord le plan." in read(f"/take-part/{code}/")
 
 
@@ -115,9 +115,9 @@ def test_one_person_is_heard_once_of_a_proposal_by_whichever_code() -> None:
         consent_actions.declare_no_objection(participant=opened_before, code=other)
     third = panel_actions.renew_code(panellist=row.panel.earliest("pk"), user=user).code
     assert "Your answer is counted" in read(f"/take-part/{third}/consent/")
-    voice = answers.get_or_create_participant(code=first)
+    participant = answers.get_or_create_participant(code=first)
     consent_actions.raise_objection(
-        participant=voice, reason="Il y a trois marches.", code=first
+        participant=participant, reason="Il y a trois marches.", code=first
     )  # they see a harm after all
     assert (quorum.count_responses(row).spoke, public.count_respondents(row)) == (1, 1)
     with clock.freeze(clock.now() + timedelta(days=1)):
@@ -160,7 +160,7 @@ def test_where_people_are_silent_the_page_of_the_proposal_leads_to_their_reminde
 
 def test_an_old_email_of_a_consent_process_leads_to_its_outcome() -> None:
     row = objecting(Access.PUBLIC)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     consent_factory.decided_by(row, 1, 1)
     page = read(f"/take-part/{code}/consent/")
     assert (
@@ -175,9 +175,9 @@ def test_options_that_are_tied_are_chosen_by_no_rule_of_the_comparison() -> None
     options = [consultations_factories.item(row, ItemType.OPTION, text) for text in ("Lampes", "Radios", "Bancs")]
     consultations_factories.open_round(row, options)
     for chosen in ((0, 1), (0, 2), (0, 1), (0, 2), (0,)):
-        voice, code = consultations_factories.participant(row)
-        answers.save_option_answers(participant=voice, values={options[at]: 1 for at in chosen})
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations_factories.participant(row)
+        answers.save_option_answers(participant=participant, values={options[at]: 1 for at in chosen})
+        answers.submit_ballot(participant=participant, code=code)
     found = results.compute_budget(row)
     declared = found.rules.index(found.declared_rule)
     assert [line.text for line in presentation.compare_options(found) if line.wins[declared]] == ["1. Lampes"]

@@ -53,7 +53,7 @@ def delphi(*types: ItemType, **fields: Any) -> tuple[Consultation, list[Item], s
     row = consultations_factories.consultation()
     items = [consultations_factories.item(row, kind, **fields) for kind in types or (ItemType.SCALE,)]
     consultations_factories.open_round(row, items)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     return row, items, f"/take-part/{code}/"
 
 
@@ -271,7 +271,7 @@ def test_the_page_accepts_nothing_after_the_deadline(client: Client) -> None:
     item = consultations_factories.item(row)
     end = clock.now() + timedelta(hours=1)
     consultations_factories.open_round(row, [item], closes_at=end)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     with clock.freeze(end):
         assert "This round has ended" in post(client, f"/take-part/{code}/{item.number}/", {"value": "7"}, 409)
 
@@ -285,9 +285,9 @@ def second_round(**fields: Any) -> tuple[Item, str]:
     first = consultations_factories.open_round(row, [item])
     for value in (6, 7, 7, 8):
         consultations_factories.answered(first, value)
-    voice, code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=item, value=5, reason="Qui paie ?")
-    answers.submit_ballot(participant=voice, code=code)
+    participant, code = consultations_factories.participant(row)
+    answers.save_answer(participant=participant, item=item, value=5, reason="Qui paie ?")
+    answers.submit_ballot(participant=participant, code=code)
     consultations_factories.close_round(first)
     consultations_factories.open_round(row, [item])
     return item, f"/take-part/{code}/{item.number}/"
@@ -382,7 +382,7 @@ def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:
     row = consultations_factories.consultation(Method.VOTE)
     item = consultations_factories.item(row, ItemType.PROPOSAL)
     consultations_factories.open_round(row, [item])
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     page = f"/take-part/{code}/"
     answer = client.get(page)
     assert answer["Location"] == f"{page}{item.number}/"
@@ -396,9 +396,9 @@ def test_query_count_does_not_grow_with_the_ballot_length(client: Client) -> Non
     counted = []
     for number in (1, 12):
         row, items, page = delphi(*[ItemType.SCALE] * number)
-        voice = Participant.objects.get(consultation=row)
+        participant = Participant.objects.get(consultation=row)
         for item in items:
-            answers.save_answer(participant=voice, item=item, value=7)
+            answers.save_answer(participant=participant, item=item, value=7)
         get(client, page)
         with CaptureQueriesContext(
             connection,

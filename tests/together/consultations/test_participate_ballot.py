@@ -25,7 +25,7 @@ def ballot(rule: dict[str, Any], number: int = 3) -> tuple[list[Item], str]:
     consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
     items = [consultations_factories.item(row, ItemType.OPTION, cost=3000 + 1000 * place) for place in range(number)]
     consultations_factories.open_round(row, items)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     return items, f"/take-part/{code}/ballot/"
 
 
@@ -127,7 +127,7 @@ def test_a_ballot_after_the_close_is_refused(client: Client) -> None:
 def test_where_there_are_no_options_there_is_no_ballot(client: Client) -> None:
     row = consultations_factories.consultation()
     consultations_factories.open_round(row)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     assert "does not ask that" in get(client, f"/take-part/{code}/ballot/", 404)
 
 
@@ -143,7 +143,7 @@ def test_a_straw_poll_takes_one_option(client: Client) -> None:
     row = consultations_factories.consultation(Method.VOTE)
     items = [consultations_factories.item(row, ItemType.OPTION, text=day) for day in ("Samedi", "Dimanche")]
     consultations_factories.open_round(row, items)
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     address = client.get(f"/take-part/{code}/")["Location"]
     assert address == f"/take-part/{code}/ballot/"
     assert "Choose one." in post(client, address, {"send": "1"}, 422)

@@ -263,9 +263,9 @@ def test_the_other_pages_are_accessible_on_a_phone(page: Page) -> None:
     round_ = row.rounds.get()
     for value in (6, 7, 8):
         consultations_factories.answered(round_, value)
-    voice, code = consultations_factories.participant(row)
-    answers.save_answer(participant=voice, item=items[0], value=5, reason="Qui paie ?")
-    answers.submit_ballot(participant=voice, code=code)
+    participant, code = consultations_factories.participant(row)
+    answers.save_answer(participant=participant, item=items[0], value=5, reason="Qui paie ?")
+    answers.submit_ballot(participant=participant, code=code)
     consultations_factories.close_round(round_)
     consultations_factories.open_round(row, items)
     consultation.add_group(consultation=row, user=consultations_factories.facilitator(row), name="Secours")

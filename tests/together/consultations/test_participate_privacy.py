@@ -80,7 +80,7 @@ def test_where_anonymity_is_set_no_value_is_on_both_sides(client: Client) -> Non
 def test_the_same_search_finds_the_linking_key_when_one_is_stored(client: Client) -> None:
     taken_part(client, is_anonymous=False)
     shared = collect_identifying_values(PANEL) & collect_identifying_values(SAID)
-    assert {voice.pk.hex for voice in Participant.objects.all()} <= shared
+    assert {participant.pk.hex for participant in Participant.objects.all()} <= shared
 
 
 def test_no_code_is_stored_on_either_side(client: Client) -> None:

@@ -184,9 +184,9 @@ def test_a_panel_counts_those_who_stopped_but_never_one_alone_where_anonymity_is
     row = consultations_factories.consultation(access=Access.PANEL, is_anonymous=is_anonymous)
     people = consultations_factories.invited(row, 3)
     round_ = consultations_factories.open_round(row)
-    voice = answers.get_or_create_participant(code=people[0].code)
-    answers.save_answer(participant=voice, item=round_.asked.get().item, value=4)
-    answers.submit_ballot(participant=voice, code=people[0].code)
+    participant = answers.get_or_create_participant(code=people[0].code)
+    answers.save_answer(participant=participant, item=round_.asked.get().item, value=4)
+    answers.submit_ballot(participant=participant, code=people[0].code)
     panel_actions.opt_out(panellist=people[1].panellist)
     part = public.get_public_turnout(row)
     assert (part.taking, part.invited, part.stopped, part.share) == (1, 3, stopped, 1 / 3)
@@ -198,10 +198,10 @@ def test_an_opinion_map_counts_who_voted() -> None:
     item = consultations_factories.item(row, ItemType.STATEMENT)
     consultations_factories.open_round(row, [item])
     row.refresh_from_db()
-    voice, _code = consultations_factories.participant(row)
+    participant, _code = consultations_factories.participant(row)
     consultations_factories.participant(row)
     assert public.count_respondents(row) == 0
-    opinions_actions.cast_vote(participant=voice, item=item, value=1)
+    opinions_actions.cast_vote(participant=participant, item=item, value=1)
     assert public.count_respondents(row) == 1
 
 
@@ -317,7 +317,7 @@ def test_no_page_lets_a_question_mark_begin_a_line_alone(client: Client) -> None
     row = consultations_factories.consultation(Method.OPINIONS, is_hidden=False)
     item = consultations_factories.item(row, ItemType.STATEMENT, "Faut-il ouvrir une « salle fraîche » ?")
     consultations_factories.open_round(row, [item])
-    _voice, code = consultations_factories.participant(row)
+    _participant, code = consultations_factories.participant(row)
     shown = "Faut-il ouvrir une «\u00a0salle fraîche\u00a0»\u202f?"
     reference = row.contribution.reference
     for path in (f"/c/{reference}/", f"/c/{reference}/results/", f"/take-part/{code}/", f"/take-part/{code}/vote/"):

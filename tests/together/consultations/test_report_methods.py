@@ -99,9 +99,9 @@ def dotted(values: list[dict[int, int]]) -> Consultation:
     consultations.open_round(row, items)
     row.refresh_from_db()
     for dots in values:
-        voice, code = consultations.participant(row)
-        answers.save_option_answers(participant=voice, values={items[at]: count for at, count in dots.items()})
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations.participant(row)
+        answers.save_option_answers(participant=participant, values={items[at]: count for at, count in dots.items()})
+        answers.submit_ballot(participant=participant, code=code)
     return consultations.close(row)
 
 
@@ -118,13 +118,13 @@ def consented(*values: int) -> Consultation:
     """One objection that entered the text, a question, a reaction, these answers."""
     row = consent_factory.begun(minimum_cell=3)
     user = consultations.facilitator(row)
-    voice, _code = consultations.participant(row)
-    question = consent_actions.ask_question(participant=voice, text="Qui a la clé ?")
+    participant, _code = consultations.participant(row)
+    question = consent_actions.ask_question(participant=participant, text="Qui a la clé ?")
     consent_actions.answer_question(remark=question, user=user, text="La gardienne.")
     row = consent_factory.advance_to(ConsentStep.REACT, row)
-    consent_actions.react_to_proposal(participant=voice, text="Cela me rassure.")
+    consent_actions.react_to_proposal(participant=participant, text="Cela me rassure.")
     row = consent_factory.advance_to(ConsentStep.OBJECT, row)
-    objection, _voice = consent_factory.objected(row)
+    objection, _participant = consent_factory.objected(row)
     row = consent_actions.go_to_next_step(consultation=row, user=user)
     taken = {objection.pk: "Un agent est là."}
     consent_actions.amend_proposal(
@@ -328,8 +328,8 @@ def test_two_answers_are_in_no_report_and_no_file_of_consent() -> None:
 def test_consent_that_hides_nothing_keeps_its_last_answers_until_the_close() -> None:
     row = consent_factory.advance_to(ConsentStep.DECIDE, consent_factory.begun(is_hidden=False, minimum_cell=3))
     for value in (1, 1, 0):
-        voice, code = consultations.participant(row)
-        consent_actions.cast_final_vote(participant=voice, code=code, value=value)
+        participant, code = consultations.participant(row)
+        consent_actions.cast_final_vote(participant=participant, code=code, value=value)
     found = get_report_json(row)
     assert section(found, "Ce qui en est sorti")["paragraphs"] == [
         "La proposition est encore en chemin : rien n’est décidé."

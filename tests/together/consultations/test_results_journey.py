@@ -24,9 +24,9 @@ def conversation() -> tuple[Consultation, str]:
     """Two camps, and the code of somebody who is of the first one."""
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    voice, code = consultations.participant(row)
+    participant, code = consultations.participant(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
-        opinions_actions.cast_vote(participant=voice, item=item, value=value)
+        opinions_actions.cast_vote(participant=participant, item=item, value=value)
     return row, code
 
 
@@ -37,9 +37,9 @@ def dots() -> Consultation:
     consultations.open_round(row, items)
     row.refresh_from_db()
     for dots in ({items[0]: 2}, {items[0]: 1, items[1]: 1}, {items[1]: 1}, {items[0]: 1}):
-        voice, code = consultations.participant(row)
-        answers.save_option_answers(participant=voice, values=dots)
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations.participant(row)
+        answers.save_option_answers(participant=participant, values=dots)
+        answers.submit_ballot(participant=participant, code=code)
     return consultations.close(row)
 
 

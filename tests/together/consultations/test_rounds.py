@@ -293,9 +293,9 @@ def test_each_disallowed_action_raises_an_error_with_a_message(
     wrong: Callable[[Consultation], object], access: Access, sentence: str, in_english: None
 ) -> None:
     row = consultations_factories.consultation(access=access)
-    with pytest.raises(NotAllowedError) as refusal:
+    with pytest.raises(NotAllowedError) as error:
         wrong(row)
-    assert str(refusal.value) == sentence
+    assert str(error.value) == sentence
 
 
 @pytest.mark.parametrize(
@@ -314,9 +314,9 @@ def test_each_disallowed_action_raises_an_error_with_a_message(
 )
 def test_an_unparsable_rule_is_rejected(method: Method, rule: dict[str, Any], sentence: str, in_english: None) -> None:
     row = consultations_factories.consultation(method)
-    with pytest.raises(NotAllowedError) as refusal:
+    with pytest.raises(NotAllowedError) as error:
         consultation.update_rule(consultation=row, user=consultations_factories.facilitator(row), rule=rule)
-    assert str(refusal.value) == sentence
+    assert str(error.value) == sentence
 
 
 def test_a_stranger_does_none_of_it(row: Consultation) -> None:

@@ -25,10 +25,10 @@ def asked(*columns: Any, **fields: Any) -> tuple[Round, list[Item]]:
     items = [consultations.item(row) for _ in columns]
     round_ = consultations.open_round(row, items)
     for marks in zip(*columns, strict=True):
-        voice, code = consultations.participant(row)
+        participant, code = consultations.participant(row)
         for item, mark in zip(items, marks, strict=True):
-            answers.save_answer(participant=voice, item=item, value=mark)
-        answers.submit_ballot(participant=voice, code=code)
+            answers.save_answer(participant=participant, item=item, value=mark)
+        answers.submit_ballot(participant=participant, code=code)
     return round_, items
 
 
@@ -71,8 +71,8 @@ def test_no_opinion_from_everybody_settles_nothing() -> None:
 
 def test_an_unsent_ballot_counts_for_nothing() -> None:
     round_, items = asked((7, 7, 8, 8))
-    voice, _code = consultations.participant(round_.consultation)
-    answers.save_answer(participant=voice, item=items[0], value=9)
+    participant, _code = consultations.participant(round_.consultation)
+    answers.save_answer(participant=participant, item=items[0], value=9)
 
     consultations.close_round(round_)
 

@@ -28,9 +28,9 @@ def opened(item_type: ItemType = ItemType.PROPOSAL, **fields: Any) -> tuple[Cons
 
 def cast(row: Consultation, item: Item, values: list[Any], **fields: Any) -> None:
     for value in values:
-        voice, code = consultations.participant(row, **fields)
-        answers.save_answer(participant=voice, item=item, value=value)
-        answers.submit_ballot(participant=voice, code=code)
+        participant, code = consultations.participant(row, **fields)
+        answers.save_answer(participant=participant, item=item, value=value)
+        answers.submit_ballot(participant=participant, code=code)
 
 
 def content(row: Consultation, name: str = "results", **query: str) -> str:

@@ -66,8 +66,8 @@ def test_statements_hold_both_counts() -> None:
 
 def test_pseudonyms_are_stable_and_do_not_reveal_who_came_first() -> None:
     row, items = conversations.opened()
-    voices = conversations.two_camps(row, items)
-    names = [opinions_queries.get_pseudonym(voice) for voice in voices]
+    participants = conversations.two_camps(row, items)
+    names = [opinions_queries.get_pseudonym(participant) for participant in participants]
     assert sorted({int(line["voter-id"]) for line in rows(row, "votes_csv")}) == sorted(names)
     assert names != sorted(names)
     assert rows(row, "votes_csv") == sorted(

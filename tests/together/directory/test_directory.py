@@ -87,7 +87,7 @@ def test_anybody_presents_themselves_without_an_account(place: Territory) -> Non
     assert actor.agreed_at is not None
     assert row.reference in html and "/actor/" in html
     messages_jobs.send_due()
-    assert [letter.to for letter in mail.outbox] == [["lea@acteurs.example"]]
+    assert [email.to for email in mail.outbox] == [["lea@acteurs.example"]]
 
 
 def test_an_address_stays_apart_from_what_is_shown(place: Territory) -> None:

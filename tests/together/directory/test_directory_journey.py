@@ -46,7 +46,7 @@ def publish(place: Territory) -> None:
 
 def find_email_link(live_server: LiveServer, word: str) -> str:
     messages_jobs.send_due()
-    found = [re.search(rf"/{word}/[^/\s]+/", str(letter.body)) for letter in mail.outbox]
+    found = [re.search(rf"/{word}/[^/\s]+/", str(email.body)) for email in mail.outbox]
     return live_server.url + next(each[0] for each in reversed(found) if each is not None)
 
 
@@ -74,7 +74,7 @@ def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Pa
     expect(page.get_by_role("heading", level=1)).to_have_text("Vous voilà en relation")
     mail.outbox.clear()
     messages_jobs.send_due()
-    told = {letter.to[0]: str(letter.body) for letter in mail.outbox}
+    told = {email.to[0]: str(email.body) for email in mail.outbox}
     assert "regie@acteurs.example" in told["lea@acteurs.example"]
     assert "lea@acteurs.example" in told["regie@acteurs.example"]
 

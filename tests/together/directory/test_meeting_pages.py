@@ -36,7 +36,7 @@ def stamped(**typed: Any) -> dict[str, Any]:
 def path_in_mail(word: str) -> str:
     mail.outbox.clear()
     messages_jobs.send_due()
-    found = [re.search(rf"/{word}/[^/\s]+/", str(letter.body)) for letter in mail.outbox]
+    found = [re.search(rf"/{word}/[^/\s]+/", str(email.body)) for email in mail.outbox]
     return next(each[0] for each in found if each is not None)
 
 
@@ -66,7 +66,7 @@ def test_the_other_one_accepts_by_one_button(one: Made, other: Made) -> None:
     assert "Vous voilà en relation" in plain(Client().post(path, {"answer": "yes"}).content.decode())
     mail.outbox.clear()
     messages_jobs.send_due()
-    assert sorted(letter.to[0] for letter in mail.outbox) == ["equipe@acteurs.example", "regie@acteurs.example"]
+    assert sorted(email.to[0] for email in mail.outbox) == ["equipe@acteurs.example", "regie@acteurs.example"]
     again = Client().post(path, {"answer": "no"})
     assert again.status_code == 409
     assert "Vous voilà en relation" in plain(again.content.decode()) and "close" not in again.content.decode()

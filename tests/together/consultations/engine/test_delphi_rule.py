@@ -180,5 +180,5 @@ JSON = st.recursive(
 def test_whatever_a_key_holds_the_rule_is_read_or_refused_by_its_name(key: str, value: Any) -> None:
     try:
         assert isinstance(delphi_rule.parse({**USUAL, key: value}), Rule)
-    except TranslatableError as refusal:
-        assert str(refusal).startswith(tuple(f"“{known}" for known in KEYS))
+    except TranslatableError as error:
+        assert str(error).startswith(tuple(f"“{known}" for known in KEYS))

@@ -178,8 +178,8 @@ def test_no_smaller_change_of_the_quotas_would_do(
     try:
         sortition.draw(people, crowded, seed, size)
         relaxed: tuple[quotas.Relaxation, ...] = ()
-    except quotas.InfeasibleError as refusal:
-        relaxed = refusal.relaxed
+    except quotas.InfeasibleError as error:
+        relaxed = error.relaxed
     assert sum(abs(one.needed - one.asked) for one in relaxed) == least
     held = tuple(changed(quota, relaxed) for quota in crowded)
     assert quotas.list_violated_quotas(sortition.draw(people, held, seed, size).panel, people, held) == []
