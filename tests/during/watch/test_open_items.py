@@ -21,8 +21,10 @@ from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as messages_jobs
+from boucle.foundation.messages.actions import reminders
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
 from tests import scenes
 from tests.factories import accounts, contributions, exchange, situations, watch
 
@@ -171,6 +173,20 @@ def test_a_team_can_still_be_sent_after_closing(crew):
     assert 'value="task"' in get(crew.mayor, f"/room/{crew.room.pk}/signals/{signal.pk}/")
     triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     assert "Y aller en barque" in get(crew.mayor, "/moderation/")
+
+
+@pytest.mark.parametrize("has_owner", [False, True])
+def test_an_overdue_task_is_still_reminded_after_closing(crew, has_owner):
+    triage.assign_task(signal=receive(crew.room, "Un arbre"), user=crew.mayor, title="Barrer", to="Voirie")
+    task = Task.objects.get()
+    task.signals.clear()
+    Task.objects.update(due_at=clock.now(), owner=crew.phone if has_owner else None)
+    situation = crew.room.situation
+    type(situation).objects.filter(pk=situation.pk).update(closed_at=clock.now(), closed_by=crew.mayor)
+    escalate_after(60)
+    assert Escalation.objects.filter(key=f"task:{task.pk}").exists() != has_owner
+    with clock.freeze((clock.now() + timedelta(days=1)).replace(hour=12)):
+        assert reminders.remind_overdue_tasks() == has_owner
 
 
 def test_reminders_of_an_emergency_do_not_hold_back_other_items(crew):

@@ -91,7 +91,7 @@ def _task_source() -> ItemSource:
         territory_field="territory",
         situation_field="situation",
         urgent=Q(is_urgent=True),
-        unattended=Q(has_signal=True) | (Q(situation__closed_at=None) & (Q(due_at__lte=now) | Q(due_at=None))),
+        unattended=Q(has_signal=True) | Q(due_at__lte=now) | Q(due_at=None),
     )
 
 
@@ -101,6 +101,9 @@ def _build_task_item(task: Any) -> OpenItem:
     if due_at is None and (task.has_signal or not is_started):  # no task waits unseen for lack of a deadline
         due_at = task.created_at + DEFAULT_TASK_DELAY
     late_since = if_past(due_at)
+    # After closing, the daily reminder takes over, but it only reaches an active account, for a task with a deadline.
+    has_daily_reminder = task.due_at and task.owner and task.owner.is_active
+    is_left_to_owner = task.situation.is_closed and has_daily_reminder and not task.has_signal
     status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
     return OpenItem(
         key=f"task:{task.pk}",
@@ -113,8 +116,7 @@ def _build_task_item(task: Any) -> OpenItem:
         due_at=due_at,
         is_urgent=task.is_urgent,
         owner=str(task.owner or task.role),
-        # After closing, the daily reminder of late tasks takes over.
-        unattended_since=late_since if task.has_signal or not task.situation.is_closed else None,
+        unattended_since=None if is_left_to_owner else late_since,
     )
 
 
