@@ -26,7 +26,7 @@ def main() -> None:
     options = parser.parse_args()
     corpus = training.load_corpus()
     first = training.train_builtin(corpus)
-    embeddings = _embed_passages(corpus, options.package)
+    embeddings = _embed_passages(corpus, options.folder)
     second = training.train_semantic(corpus, embeddings, first.held_out_scores)
     _print_quality(corpus, first.held_out_scores, second.held_out_scores)
     if options.write:

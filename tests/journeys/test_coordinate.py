@@ -86,6 +86,8 @@ def unblock(page: Page, place: Territory, stuck: Contribution, somebody: User) -
 def close(page: Page, place: Territory, made: Situation) -> None:
     page.goto(f"/t/{place.slug}/situations/{made.slug}/")
     page.get_by_role("link", name="Préparer la clôture").click()
+    for box in page.get_by_label("Il reste :").all():
+        box.uncheck()
     page.get_by_label("Il reste : Manger et faire ses courses").check()
     page.get_by_role("button", name="Voir ce qui va se passer").click()
     expect(page.locator(".counts")).to_contain_text("fiches archivées")

@@ -151,6 +151,6 @@ def test_the_installed_package_does_the_main_job_in_french(link: str, mail: Mail
 
 
 def test_its_data_is_not_stored_beside_its_code(environment: Path, tmp_path: Path) -> None:
-    asked = "from config import environment; print(environment.usual_place())"
+    asked = "from config import environment; print(environment._get_default_data_dir())"
     place = Path(run([str(environment / "bin/python"), "-c", asked], tmp_path, HOME=str(tmp_path)).strip())
     assert not place.is_relative_to(environment)

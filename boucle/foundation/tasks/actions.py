@@ -219,6 +219,19 @@ def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus
     return _set_status(locked, target, None, cleaned_evidence)
 
 
+@transaction.atomic
+def report_failure(*, task: Task, contact: Contact, note: str) -> Task:
+    """Put a task that the contact cannot do back to "to do", and raise an urgent signal in the crisis room."""
+    locked = _lock_task(task)
+    rules.check_assigned_contact(locked, contact)
+    rules.check_task_open(locked)
+    note = _clean_field("evidence", f"{_('The task could not be done.')} {note}")
+    if locked.situation is not None:
+        events.danger_noted.send(sender=None, task=locked, note=note)
+    is_repeated = locked.standing == TaskStatus.TO_DO and locked.steps.filter(note=note).exists()
+    return locked if is_repeated else _set_status(locked, TaskStatus.TO_DO, None, note)
+
+
 def _lock_task(task: Task) -> Task:
     tasks = Task.objects.select_related("territory", "situation", "owner")
     return tasks.select_for_update(of=("self",)).get(pk=task.pk)

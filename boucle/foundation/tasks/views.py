@@ -118,21 +118,27 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
 
 def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     task = queries.list_contact_tasks(contact).filter(pk=get_post_int(request, "task")).first()
-    target = TaskStatus.DONE if request.POST.get("do") == "finish" else TaskStatus.UNDER_WAY
+    wanted, note = request.POST.get("do"), request.POST.get("evidence", "")
+    target = TaskStatus.DONE if wanted == "finish" else TaskStatus.UNDER_WAY
     error = ""
     try:
         if task is None:
             raise NotAllowedError(_("This button is not known: go back to the task and try again."))
-        _screen_note(request, task)
-        actions.update_status_as_contact(
-            task=task, contact=contact, target=target, evidence=request.POST.get("evidence", "")
-        )
+        if wanted == "fail" and task.is_open:
+            actions.report_failure(task=task, contact=contact, note=note)
+        else:
+            _screen_note(request, task)
+            if wanted == "fail":
+                rules.check_task_open(task)
+            actions.update_status_as_contact(task=task, contact=contact, target=target, evidence=note)
     except NotAllowedError as refusal:
         error = str(refusal)
     if live_views.is_background_write(request):
         return live_views.acknowledge(error)
     if error:
         messages.error(request, error)
+    elif wanted == "fail":
+        messages.warning(request, _("Recorded: the task stays open. If anyone is in danger, call 112 now."))
     elif target == TaskStatus.DONE:
         messages.success(request, _("It is done: thank you."))
     else:

@@ -89,7 +89,7 @@ def test_an_email_is_promised_only_when_one_can_be_sent(
     client = signed_in(accounts.coordinator(bron))
     page = client.get(item_url(row, "")).content.decode()
     assert ("Its author is told by mail." in page) is told
-    assert ("The author left no e-mail: no letter tells them." in page) is not told
+    assert ("The author left no email: no letter tells them." in page) is not told
     form = {"verb": "return", "question": "À quelle heure ?", "seen": get_last_transition_number(row)}
     assert said in client.post(item_url(row), form, follow=True).content.decode()
 

@@ -81,11 +81,11 @@ def test_a_coordinator_activates_from_a_template(
         ("themes", [], "Tick at least one theme"),
         ("decision_hours", "0", "1"),
         ("end_review_on", "2020-01-01", "in the past"),
-        ("guests", "pas une adresse", "does not begin with an e-mail address"),
+        ("guests", "pas une adresse", "does not begin with an email address"),
         ("guests", "a@bron.example ; Rien", "is not a theme"),
         ("nature", "rumeur", "rumeur"),
         ("instructions", "\n".join("x" * 13), "At most 12 lines"),
-        ("instructions", "x" * 301, "300 signs"),
+        ("instructions", "x" * 301, "300 characters"),
     ],
 )
 def test_an_invalid_field_is_reported_and_all_input_preserved(

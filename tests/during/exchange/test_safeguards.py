@@ -5,16 +5,20 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
+from boucle.during.exchange.circles import actions as circles_actions
 from boucle.during.exchange.engine import access, scams, text_rules
 from boucle.during.exchange.enums import Event, MatchStatus, Stage, TrustLevel
-from boucle.during.exchange.matching.actions import periodic, reports, workflow
+from boucle.during.exchange.matching.actions import notifications, periodic, reports, workflow
 from boucle.during.exchange.models import Match, Need, Note, Notification
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.policy.queries import get_required_trust
 from boucle.during.exchange.volunteers import actions as volunteers_actions
 from boucle.foundation.core import clock
 from boucle.foundation.core.text import fold
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.messages.actions import outcome
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
@@ -164,3 +168,46 @@ def test_a_cancellation_tells_the_volunteer_which_request_ended(place: Territory
     workflow.end_match(Match.objects.get(), "changed")
     text = Notification.objects.get(event=Event.ENDED, is_for_helper=True).text
     assert need.contribution.theme.name in text and need.contribution.text not in text
+
+
+def test_weekly_visits_go_on_while_one_awaits_confirmation(place: Territory) -> None:
+    need, (offer, secret) = exchange_factories.need(place, is_weekly=True)[0], exchange_factories.offer(place)
+    workflow.record_outcome(match=exchange_factories.agreed(need, offer), is_helper=True, happened=True)
+    with clock.freeze(need.due_at + timedelta(days=6, hours=12)):
+        for _run in range(3):
+            periodic.process_matches()
+        assert "Prochaine visite" in read(Client(), f"/neighbours/offer/{secret}/")
+    assert Notification.objects.filter(event=Event.UPCOMING, is_for_helper=True).count() == 1
+
+
+def test_the_author_of_a_circle_note_can_declare_danger(place: Territory) -> None:
+    circle, _secret = circles_actions.create_circle(territory=place, name="Rue des Essais", nickname="Lou")
+    for declares_danger in (False, True):
+        circles_actions.post_note(member=circle.members.get(), text="Bonjour à tous", declares_danger=declares_danger)
+        assert [need.is_urgent for need in Need.objects.all()] == [True] * declares_danger
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "On a rentré le groupe électrogène dans le garage, les petits dorment beaucoup",
+        "Pourriez-vous me dire si la route rouvre bientôt ? Ma femme a perdu les eaux.",
+        "Simple question : mon frère est parti déplacer les chevaux à 21 h, le chien est revenu seul.",
+    ],
+)
+def test_calmly_worded_danger_is_flagged(text: str) -> None:
+    assert detector.may_be_in_danger(text)
+
+
+def test_delayed_emails_are_true_and_in_order(place: Territory) -> None:
+    need, offer = exchange_factories.need(place)[0], exchange_factories.offer(place)[0]
+    exchange_factories.agreed(need, offer)
+    workflow.end_match(Match.objects.get(), "changed")
+    Need.objects.update(stage=Stage.UNMET, ended_at=clock.now(), outcome="Personne")
+    notifications.dismiss_after_closing(Need.objects.get())
+    emails = OutgoingEmail.objects.filter(contact__contribution=need.contribution).order_by("pk")
+    assert "reste ouverte" not in emails.last().once["words"]
+    first = emails[0]
+    first.attempts = 1
+    outcome._postpone_queue(first, "down")
+    assert list(emails.order_by("next_at", "pk")) == list(emails)

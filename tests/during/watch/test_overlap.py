@@ -11,7 +11,7 @@ from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
 from boucle.during.watch.signals.actions import triage
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
@@ -62,6 +62,15 @@ def test_a_situation_report_counts_emergencies_of_every_kind(crew):
     counted = {figure.name: figure.value for figure in figures.count_open_items(crew.room)}
     assert counted.pop("open.request") == Signal.objects.filter(reading="request").count()
     assert counted == {"open.urgent": 2, "open.need": 2, "open.welfare_call": 0}
+
+
+def test_a_situation_report_mentions_the_requests_of_an_overlapping_crisis(crew):
+    place = crew.room.situation.territory
+    other = situations.situation(place, by=crew.mayor, name="Fuite de chlore")
+    need, _secret = exchange.need(place)
+    Contribution.objects.filter(pk=need.pk).update(situation=other)
+    counted = {figure.name: figure.value for figure in figures.count_open_items(crew.room)}
+    assert (counted["open.need"], counted["open.other_need"]) == (0, 1)
 
 
 def test_an_emergency_is_not_ended_without_saying_what_was_done(crew):
@@ -118,6 +127,20 @@ def test_a_report_reaches_the_signal_that_it_repeats_in_an_older_crisis(crew):
     report(place.slug, text="Forte odeur de chlore à la piscine")
     signal.refresh_from_db()
     assert signal.rung == VerificationLevel.REPORTED and Signal.objects.filter(room=newer.pk).count() == 1
+
+
+def test_a_task_that_cannot_be_done_stays_open_and_alerts_the_room(crew, client):
+    situation, now = crew.room.situation, clock.now()
+    contact = Contact.objects.create(purpose="directory", email="a@example.org", consent_at=now, keep_until=now.date())
+    draft = tasks_actions.TaskDraft(title="Ouvrir la salle", role="Travaux")
+    task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=crew.mayor, situation=situation)
+    tasks_actions.assign_to_contact(tasks=[task], contact=contact)
+    for do in ("begin", "fail", "fail"):
+        page = client.post(build_contact_path(contact), {"task": task.pk, "do": do, "evidence": "Clé"}, follow=True)
+    task.refresh_from_db()
+    assert "reste à faire" in page.text and (task.standing, task.steps.count()) == ("to_do", 3)
+    [group] = list_open_items(user=crew.mayor, situation=situation)[:1]
+    assert (group.urgent_count, Signal.objects.get().messages_count) == (1, 1)
 
 
 def test_an_alarming_note_on_a_task_becomes_one_urgent_signal(crew, client):

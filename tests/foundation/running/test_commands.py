@@ -15,7 +15,7 @@ def run(folder: Path, *typed: str) -> subprocess.CompletedProcess[str]:
 
 def test_help_lists_our_commands_with_what_they_do(tmp_path: Path) -> None:
     said = run(tmp_path, "--help").stdout
-    assert "  start        Starts Boucle." in said
+    assert "  start        Start Boucle." in said
     assert "collectstatic" not in said and "collectstatic" in run(tmp_path, "help", "--commands").stdout
 
 

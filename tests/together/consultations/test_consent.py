@@ -91,7 +91,7 @@ def test_nothing_is_accepted_after_the_close() -> None:
         consent_actions.ask_question(participant=participant, text="Qui ouvre ?")
 
 
-@pytest.mark.parametrize(("text", "why"), [("   ", "Write your question"), ("a" * 1001, "more than 1000 signs")])
+@pytest.mark.parametrize(("text", "why"), [("   ", "Write your question"), ("a" * 1001, "more than 1000 characters")])
 def test_an_empty_or_endless_question_is_refused(text: str, why: str) -> None:
     participant, _code = consultations_factories.participant(consent_factory.begun())
     with pytest.raises(NotAllowedError, match=why):

@@ -90,7 +90,7 @@ def test_an_open_question_has_no_outcome() -> None:
     ("changes", "sentence"),
     [
         ({"text": " "}, "Write what is decided."),
-        ({"text": "x" * 8001}, "Shorten the decision: it has more than 8,000 signs."),
+        ({"text": "x" * 8001}, "Shorten the decision: it has more than 8,000 characters."),
         ({"review_on": clock.today()}, "The decision is looked at again on a day that is still ahead."),
     ],
 )

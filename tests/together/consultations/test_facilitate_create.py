@@ -83,7 +83,7 @@ def test_every_form_field_is_stored(place: Territory) -> None:
         ({"title": ""}, "title", "Write the question."),
         ({"text": ""}, "text", "Say why it is asked: people decide by it whether to answer."),
         ({"minimum_cell": "2"}, "minimum_cell", "Ensure this value is greater than or equal to 3."),
-        ({"about": "rien-01"}, "about", "Nothing has the reference “RIEN-01”: check its signs."),
+        ({"about": "rien-01"}, "about", "Nothing has the reference “RIEN-01”: check its characters."),
         (
             {"is_open_to_statements": "on"},
             "is_open_to_statements",

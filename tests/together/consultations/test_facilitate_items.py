@@ -116,7 +116,7 @@ def test_many_lines_become_items_and_the_same_list_again_adds_none() -> None:
     ("lines", "sentence"),
     [
         ("", "This field is required."),
-        ("x" * 601, "is too long: 600 signs at most."),
+        ("x" * 601, "is too long: 600 characters at most."),
         ("x\n" * 501, "At most 500 lines: shorten the list."),
     ],
 )

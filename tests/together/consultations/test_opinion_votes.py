@@ -253,7 +253,7 @@ def test_the_same_form_of_a_statement_sent_twice_makes_one(client: Client) -> No
 def test_a_statement_too_short_or_too_long_preserves_the_input(client: Client, text: str) -> None:
     _row, _items, _participant, page = opinions(1, is_open_to_statements=True)
     html = post(client, f"{page}statement/", {"text": text}, 422)
-    assert "one sentence of 120 signs at most" in html
+    assert "one sentence of 120 characters at most" in html
     assert text in html
     assert Statement.objects.count() == 0
 

@@ -56,7 +56,7 @@ def code_in(letter: OutgoingEmail) -> str:
 
 @pytest.mark.parametrize(
     ("typed", "sentence"),
-    [({}, "Give a name, or an e-mail address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
+    [({}, "Give a name, or an email address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
 )
 def test_an_empty_invitation_is_rejected_and_the_input_preserved(typed: dict[str, str], sentence: str) -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
@@ -94,7 +94,7 @@ def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> Non
     page = client.post(consultation_url(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (2, 0, 2)
     said = page.content.decode()
-    assert "“pas-une-adresse” is not an e-mail address." in said and "Neither a name nor an e-mail" in said
+    assert "“pas-une-adresse” is not an email address." in said and "Neither a name nor an email" in said
     assert [group.name for group in row.groups.all()] == ["Soins"]
     page = client.post(consultation_url(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (0, 2, 2)
@@ -136,7 +136,7 @@ def test_rows_that_are_broken_are_set_aside_alone(in_english: None) -> None:
     )
     assert [person.problem for person in people] == [
         "This row has more cells than the first line has columns.",
-        "Shorten the name, or the group: 80 signs at most.",
+        "Shorten the name, or the group: 80 characters at most.",
         "",
     ]
 

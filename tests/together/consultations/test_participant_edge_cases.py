@@ -125,7 +125,7 @@ def test_one_person_is_heard_once_of_a_proposal_by_whichever_code() -> None:
     row = consent_actions.go_to_next_step(consultation=row, user=user, despite_silence=True)
     with pytest.raises(NotAllowedError, match="Nothing is asked"):
         panel_actions.remind_nonrespondents(round=row.rounds.get(), user=user)
-    assert "The facilitator is mending the text" in read(f"/take-part/{third}/consent/")  # everybody reads on
+    assert "The facilitator is amending the text" in read(f"/take-part/{third}/consent/")  # everybody reads on
 
 
 def test_a_group_goes_on_despite_silence_only_where_that_is_ticked() -> None:

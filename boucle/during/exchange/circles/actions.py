@@ -53,9 +53,11 @@ def join_circle(*, circle: Circle, nickname: str, is_moderator: bool = False) ->
 
 
 @transaction.atomic
-def post_note(*, member: Member, text: str, answers: CircleNote | None = None) -> CircleNote:
+def post_note(
+    *, member: Member, text: str, answers: CircleNote | None = None, declares_danger: bool = False
+) -> CircleNote:
     cleaned = core_text.clean(text)
-    is_alarming = bool(cleaned) and detector.may_be_in_danger(cleaned)
+    is_alarming = bool(cleaned) and (declares_danger or detector.may_be_in_danger(cleaned))
     if not cleaned or (len(cleaned) > MAX_NOTE_LENGTH and not is_alarming):
         raise NotAllowedError(_("Write up to %(most)d characters.") % {"most": MAX_NOTE_LENGTH})
     note = CircleNote.objects.create(

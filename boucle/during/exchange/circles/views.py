@@ -160,8 +160,9 @@ def post_note(request: HttpRequest, code: str) -> HttpResponseBase:
     """Post a note or a reply in a circle."""
     member = _get_member_or_404(request, code)
     answers = _select_threads(member).filter(pk=get_post_int(request, "answers")).first()
+    text, is_danger = request.POST.get("text", ""), "danger" in request.POST
     form_actions.run_with_message(
-        request, "", lambda: actions.post_note(member=member, text=request.POST.get("text", ""), answers=answers)
+        request, "", lambda: actions.post_note(member=member, text=text, answers=answers, declares_danger=is_danger)
     )
     return redirect("exchange:circle", member.circle.code)
 

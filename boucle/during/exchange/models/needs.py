@@ -123,10 +123,15 @@ class Need(models.Model):
     def next_due_at(self) -> datetime:
         if self.next_visit_at is None:
             return self.due_at
-        visit = timezone.localtime(self.next_visit_at)  # local arithmetic keeps the hour when the clocks change
+        return min(self.next_weekly_visit, self.due_at)
+
+    @property
+    def next_weekly_visit(self) -> datetime:
+        """Visits go on even while an earlier one awaits confirmation."""
+        visit = timezone.localtime(self.next_visit_at or self.due_at)  # local time keeps the hour across clock changes
         while visit <= clock.now():
             visit += WEEK
-        return min(visit, self.due_at)
+        return visit
 
     @property
     def latest_alarm(self) -> str:

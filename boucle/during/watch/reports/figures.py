@@ -13,6 +13,7 @@ from django.utils import formats, timezone, translation
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.exchange import queries as exchange_queries
 from boucle.during.watch import queries
 from boucle.during.watch.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
 from boucle.during.watch.log.handover import queries as handover_queries
@@ -24,8 +25,10 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
+from boucle.foundation.territories import queries as territories_queries
 
 GROUP_TITLES = {
     "open": _("Open items"),
@@ -142,6 +145,14 @@ def count_open_items(room: Room) -> Iterator[Figure]:
     yield _build_figure("open.request", _("Open signals that ask for help"), requests, signals)
     for kind, label in (("need", _("Open mutual aid requests")), ("welfare_call", _("Vulnerable people to reach"))):
         yield _build_figure(f"open.{kind}", label, groups[kind].count if kind in groups else 0, f"{page}&kind={kind}")
+    # Residents do not choose between overlapping crises, so the other one may hold requests that this one caused.
+    if room.situation.nature in PUBLIC_NATURES and not room.situation.is_closed:
+        inside = territories_queries.match_within([room.situation.territory_id], "contribution__territory")
+        needs = exchange_queries.select_open_needs().filter(inside, contribution__situation__nature__in=PUBLIC_NATURES)
+        others = needs.filter(contribution__situation__closed_at=None).exclude(contribution__situation=room.situation)
+        if count := others.count():
+            label = _("Open mutual aid requests attached to another crisis")
+            yield _build_figure("open.other_need", label, count, f"{reverse('watch:open_items')}?kind=need")
 
 
 def _count_log_entries(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:

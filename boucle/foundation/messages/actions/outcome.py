@@ -62,9 +62,9 @@ def _retry_on_database_error(write: Callable[Params, None]) -> Callable[Params, 
 
 
 @_retry_on_database_error
-def mark_sent(letter: OutgoingEmail) -> None:
-    letter.sent_at, letter.next_at, letter.once, letter.error = clock.now(), None, {}, ""
-    _save_outcome(letter, "")
+def mark_sent(email: OutgoingEmail) -> None:
+    email.sent_at, email.next_at, email.once, email.error = clock.now(), None, {}, ""
+    _save_outcome(email, "")
 
 
 def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
@@ -87,27 +87,29 @@ def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
 
 
 @_retry_on_database_error
-def _record_failure(letter: OutgoingEmail, failure: DeliveryFailure, wait: timedelta | None) -> None:
-    letter.next_at, letter.error = clock.now() + wait if wait else None, failure.error
-    _save_outcome(letter, failure.error_type)
+def _record_failure(email: OutgoingEmail, failure: DeliveryFailure, wait: timedelta | None) -> None:
+    email.next_at, email.error = clock.now() + wait if wait else None, failure.error
+    _save_outcome(email, failure.error_type)
 
 
 @_retry_on_database_error
-def _postpone_queue(letter: OutgoingEmail, error: str) -> None:
+def _postpone_queue(email: OutgoingEmail, error: str) -> None:
     """Postpone every due email, this one last, without counting an attempt: an outage never exhausts retries."""
     retry_at = clock.now() + SERVER_RETRY_DELAY
-    letter.attempts, letter.next_at, letter.error = letter.attempts - 1, retry_at + timedelta(seconds=1), error
-    _save_outcome(letter, ErrorType.CONNECTION)
+    email.attempts, email.next_at, email.error = email.attempts - 1, retry_at + timedelta(seconds=1), error
+    _save_outcome(email, ErrorType.CONNECTION)
     OutgoingEmail.objects.filter(pk__in=queries.list_due_emails().values("pk")).update(
         next_at=retry_at, trouble=ErrorType.CONNECTION, error=error
     )
+    if email.contact_id:  # a resident's emails stay in order, since a later one may contradict this one
+        OutgoingEmail.objects.filter(contact=email.contact_id, next_at=retry_at).update(next_at=email.next_at)
 
 
 @_retry_on_database_error
-def release_claim(letter: OutgoingEmail) -> None:
+def release_claim(email: OutgoingEmail) -> None:
     """Make the email due again without counting an attempt."""
-    letter.attempts, letter.next_at = letter.attempts - 1, clock.now()
-    _save_outcome(letter, letter.trouble)
+    email.attempts, email.next_at = email.attempts - 1, clock.now()
+    _save_outcome(email, email.trouble)
 
 
 def reset_skewed_emails() -> int:
@@ -127,10 +129,10 @@ def discard_emails(emails: QuerySet[OutgoingEmail]) -> int:
 
 
 @_retry_on_database_error
-def abandon_email(letter: OutgoingEmail, error: str) -> None:
+def abandon_email(email: OutgoingEmail, error: str) -> None:
     """Stop an email whose recipient is gone, and erase its private content."""
-    letter.next_at, letter.once, letter.error = None, {}, error
-    _save_outcome(letter, "")
+    email.next_at, email.once, email.error = None, {}, error
+    _save_outcome(email, "")
 
 
 def _save_outcome(email: OutgoingEmail, error_type: str) -> None:

@@ -58,6 +58,14 @@ def request_new_consent(match: Match) -> None:
         notify_match(match, Event.CHANGED, to_helper=False, mark=mark)
 
 
+def remind_weekly_visit(match: Match) -> None:
+    visit = match.need.next_weekly_visit
+    with translation.override(match.offer.contribution.language):
+        text = _("Your help is expected by %(due)s. If you can no longer come, please let us know.")
+        text %= {"due": _format_datetime(visit)}
+    notify_match(match, Event.UPCOMING, to_helper=True, mark=str(visit.date()), text=text)
+
+
 def warn_former_requester(match: Match) -> None:
     """The volunteer of a match that is over has been suspended, and knows where the requester lives."""
     if match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False).exists():
@@ -108,6 +116,9 @@ def dismiss_after_closing(need: Need) -> None:
             is_warning = each.match is not None and each.match.is_helper_unsafe
             each.text = _("Do not let this volunteer in.") if is_warning else _("The volunteer will not come.")
             each.save(update_fields=["text"])
+            for email in OutgoingEmail.objects.filter(pk=each.letter_id or 0, sent_at=None, next_at__isnull=False):
+                email.once["words"] = each.text  # it still says that the request stays open
+                email.save(update_fields=["once"])
             if not is_warning and need.stage not in (Stage.REFERRED, Stage.UNMET):
                 _supersede(cancellations.filter(pk=each.pk))
 

@@ -79,6 +79,8 @@ def _follow_up(match: Match) -> bool:
         return True
     # The volunteer alone cannot close a need: it stays overdue until the requester or staff confirm.
     if match.helper_says:
+        if match.need.is_weekly and due_at <= now and match.need.next_weekly_visit <= now + REMINDER_BEFORE:
+            notifications.remind_weekly_visit(match)
         return False
     # A requester whom nobody has tried to call has not failed to reply.
     untried = queries.select_callbacks().filter(match=match, is_for_helper=False, unanswered=0)
