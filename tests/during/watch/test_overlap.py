@@ -138,7 +138,8 @@ def test_a_task_that_cannot_be_done_stays_open_and_alerts_the_room(crew, client)
     for do in ("begin", "fail", "fail"):
         page = client.post(build_contact_path(contact), {"task": task.pk, "do": do, "evidence": "Clé"}, follow=True)
     task.refresh_from_db()
-    assert "reste à faire" in page.text and (task.standing, task.steps.count()) == ("to_do", 3)
+    assert "reste à faire" in page.text and "reste à faire" in client.get(build_contact_path(contact)).text
+    assert (task.standing, task.steps.count()) == ("to_do", 3)
     [group] = list_open_items(user=crew.mayor, situation=situation)[:1]
     assert (group.urgent_count, Signal.objects.get().messages_count) == (1, 1)
 
