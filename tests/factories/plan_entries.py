@@ -25,7 +25,7 @@ SOMEBODY = ContactDetails(name="Anne Inventée", phone="06 00 00 00 01", email="
 
 def section(content: Content, of: Plan | None = None, **fields: Any) -> Section:
     """A published section that lists this; not published when the plan is closed."""
-    made = plans.section if of is None or of.is_open else plans.draft
+    made = plans.section if of is None or of.is_public else plans.draft
     return made(of, content=content.value, **fields)
 
 

@@ -43,7 +43,7 @@ def test_a_coordinator_creates_a_plan_shared_by_name_and_by_code(plan: Plan) -> 
     first, again = (client.post(f"/t/{place.slug}/plans/new/", sent) for _ in range(2))
     made = Plan.objects.get(name="Plan du bassin")
     assert (first["Location"], again["Location"]) == (f"/plans/{made.slug}/",) * 2
-    assert (made.slug, made.is_open, set(made.shared_with.all())) == ("plan-du-bassin", False, {neighbour, metropole})
+    assert (made.slug, made.is_public, set(made.shared_with.all())) == ("plan-du-bassin", False, {neighbour, metropole})
 
 
 def test_an_unknown_territory_is_reported_and_the_input_preserved(plan: Plan) -> None:
@@ -64,10 +64,10 @@ def test_a_plan_is_changed_and_opened(plan: Plan) -> None:
     client.post(f"/plans/{closed.slug}/change/", {"name": "Un autre nom", "introduction": "", "shared_with": ""})
     assert "L’ouvrir au public" in plan_pages.page(client, f"/plans/{closed.slug}/open/")
     closed.refresh_from_db()
-    assert not closed.is_open, "a question opens nothing"
+    assert not closed.is_public, "a question opens nothing"
     client.post(f"/plans/{closed.slug}/open/")
     closed.refresh_from_db()
-    assert (closed.name, closed.is_open) == ("Un autre nom", True)
+    assert (closed.name, closed.is_public) == ("Un autre nom", True)
 
 
 def test_a_plan_made_private_again_disappears_from_pages_search_and_exports(plan: Plan) -> None:
