@@ -9,6 +9,7 @@ import statistics
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from random import Random
 from typing import TYPE_CHECKING
 
@@ -70,14 +71,11 @@ def _measure_median(prepared: "list[HttpRequest]") -> float:
     return statistics.median(times)
 
 
-def _widen_to_country(make: object) -> object:
+def _widen_to_country(make: Callable[[Random], list[str]]) -> Callable[[Random], list[str]]:
     """Send the same queries to the whole country, where the most rows match."""
 
     def addresses(rng: Random) -> list[str]:
-        urls = []
-        for url in make(rng):  # type: ignore[operator]
-            urls.append("/t/france/list/?" + url.partition("?")[2])
-        return urls
+        return ["/t/france/list/?" + url.partition("?")[2] for url in make(rng)]
 
     return addresses
 

@@ -31,7 +31,7 @@ def scene(make: Callable[..., Made]) -> Any:
 
     named = [inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY) for name in ("db", "standing_scenes")]
     signature = inspect.signature(make)
-    give.__signature__ = signature.replace(parameters=[*named, *as_keywords(signature)])  # type: ignore[attr-defined]
+    give.__signature__ = signature.replace(parameters=[*named, *as_keywords(signature)])
     setattr(give, MAKER, make)
     return pytest.fixture(name=make.__name__)(give)
 
@@ -42,7 +42,7 @@ def as_keywords(signature: inspect.Signature) -> list[inspect.Parameter]:
 
 def get_scene_builders(test: pytest.Item) -> dict[str, Callable[..., Any]]:
     """Return the builder of each scene that a test uses, by name."""
-    fixtures: dict[str, Any] = test._fixtureinfo.name2fixturedefs  # type: ignore[attr-defined]
+    fixtures: dict[str, Any] = test._fixtureinfo.name2fixturedefs
     makers = {name: getattr(found[-1].func, MAKER, None) for name, found in sorted(fixtures.items())}
     return {name: make for name, make in makers.items() if make is not None}
 

@@ -29,7 +29,7 @@ def commune(
 ) -> Place:
     """A commune as the loader takes it, 2 km wide unless told otherwise."""
     facts: dict[str, object] = {"radius": 2000.0, "postal_codes": (postal_code,), **others}
-    return Place(code, name, "commune", within=within, population=population, lat=lat, lon=lon, **facts)  # type: ignore[arg-type]
+    return Place(code, name, "commune", within=within, population=population, lat=lat, lon=lon, **facts)
 
 
 WIDER = (FRANCE, REGION, ISLE, RHONE, AIN, SEINE, LYON_METROPOLE)

@@ -158,7 +158,7 @@ def test_no_page_is_wider_than_the_window(
     coordinator = accounts.coordinator(bron)
     made = situations.situation(bron, by=coordinator)
     fill(made, bron)
-    with open_page(browser, live_server, viewport={"width": width, "height": 800}) as page:  # type: ignore[arg-type]
+    with open_page(browser, live_server, viewport={"width": width, "height": 800}) as page:
         sign_in(page, live_server, coordinator)
         for path in ("dashboard/", "situations/", f"situations/{made.slug}/", f"situations/{made.slug}/close/"):
             page.goto(f"/t/{bron.slug}/{path}")

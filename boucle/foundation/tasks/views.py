@@ -125,12 +125,11 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     try:
         if task is None:
             raise NotAllowedError(_("This button is not known: go back to the task and try again."))
-        if wanted == "fail" and task.is_open:
+        if wanted != "fail" or not task.is_open:  # a failure on an open task reaches the crisis room in any case
+            _screen_note(request, task)
+        if wanted == "fail":
             actions.report_failure(task=task, contact=contact, note=note)
         else:
-            _screen_note(request, task)
-            if wanted == "fail":
-                rules.check_task_open(task)
             actions.update_status_as_contact(task=task, contact=contact, target=target, evidence=note)
     except NotAllowedError as refusal:
         error = str(refusal)

@@ -134,7 +134,7 @@ def test_whoever_refuses_to_be_quoted_shows_neither_name_nor_role_nor_event(plac
     pages = [*(f"{found}{each}" for each in ("json", "csv", "atom")), f"/api/v1/fiches/{uid}"]
     for page in [f"/testimonies/{reference}/", *pages]:
         response = anybody.get(page)
-        shown = b"".join(response.streaming_content) if response.streaming else response.content  # type: ignore[attr-defined]
+        shown = b"".join(response.streaming_content) if response.streaming else response.content
         text = shown.decode().partition("<main")[2] or shown.decode()
         assert response.status_code == 200
         assert [word for word in (SECRET, event.name, "errain", "field", "14 janvier") if word in text] == [], page

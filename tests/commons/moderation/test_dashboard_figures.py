@@ -38,7 +38,7 @@ def proposed(hours_ago: float, *, place: Territory | None = None, situation: Sit
 
 def decided(hours_ago: float, after: float, verb: str = "publish", **options: object) -> Contribution:
     """Proposed so long ago, decided `after` hours later."""
-    row = proposed(hours_ago, **options)  # type: ignore[arg-type]
+    row = proposed(hours_ago, **options)
     by = rules.Principal(user=accounts.coordinator(row.territory))
     with clock.freeze(NOW - timedelta(hours=hours_ago - after)):
         if verb == "publish":

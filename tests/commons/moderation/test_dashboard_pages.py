@@ -39,7 +39,7 @@ def moderation_url(territory: Territory, name: str = "dashboard", *rest: str) ->
 
 def late(territory: Territory, **options: object) -> Contribution:
     with clock.freeze(clock.now() - timedelta(hours=60)):
-        return contributions.proposed(territory, **options).contribution  # type: ignore[arg-type]
+        return contributions.proposed(territory, **options).contribution
 
 
 def returned(territory: Territory) -> Contribution:

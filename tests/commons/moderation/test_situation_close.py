@@ -102,7 +102,7 @@ def test_handed_over_fiches_are_reprocessed_by_jobs_and_stay_active(made: Situat
     kept = published(made)
     jobs.process_outbox(500)
     closed(made, contribution_ids=frozenset({kept.pk}))
-    assert kept.transitions.last().deliveries.exists()  # type: ignore[union-attr]
+    assert kept.transitions.last().deliveries.exists()
     jobs.process_outbox(500)
     kept.refresh_from_db()
     by = rules.Principal(user=accounts.coordinator(kept.territory))

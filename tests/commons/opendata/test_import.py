@@ -326,7 +326,7 @@ def test_ignored_and_unknown_columns_are_displayed_nowhere(bron: Territory, clie
     pages += [f"/f/{reference}/" for reference in Contribution.objects.values_list("reference", flat=True)]
     for page in pages:
         response = client.get(page)
-        shown = b"".join(response.streaming_content) if response.streaming else response.content  # type: ignore[attr-defined]
+        shown = b"".join(response.streaming_content) if response.streaming else response.content
         assert response.status_code == 200
         assert PRIVATE not in shown.decode(), page
     assert PRIVATE not in json.dumps(list(Revision.objects.values_list("content", flat=True)))

@@ -56,7 +56,7 @@ def publish(path: object, territory: Territory, **choices: object) -> ImportRun:
         run = actions.create_run(
             file=file, name=str(path), territory=territory, situation=None, kind="initiative",
             user=accounts.coordinator(territory),
-            choices=actions.ImportChoices(publishes=True, publishes_personal_data=True, **choices),  # type: ignore[arg-type]
+            choices=actions.ImportChoices(publishes=True, publishes_personal_data=True, **choices),
         )  # fmt: skip
     actions.start_import(run=run)
     while actions.process_batch(run_id=run.pk, limit=200):

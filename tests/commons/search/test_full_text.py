@@ -75,7 +75,7 @@ def test_no_input_acts_as_an_operator_or_causes_an_error(q: str) -> None:
 
 def test_internal_index_tokens_cannot_be_searched() -> None:
     row = search.published(title="Soupe")
-    words = row.document.shelf.split()  # type: ignore[attr-defined]
+    words = row.document.shelf.split()
     assert words
     for word in words:
         assert search.titles(contributions.commune(), q=word) == []
@@ -91,7 +91,7 @@ def test_a_word_in_the_title_counts_more_than_one_in_the_text() -> None:
 
 def test_the_organisation_the_theme_and_the_commune_are_found_too() -> None:
     row = search.published(title="Midi", text="Servi debout.", organisation="Les Marmites")
-    for q in ("marmite", str(row.theme.name_fr), "bron", "midi bron"):  # type: ignore[union-attr]
+    for q in ("marmite", str(row.theme.name_fr), "bron", "midi bron"):
         assert search.titles(contributions.metropole(), q=q) == ["Midi"], q
 
 

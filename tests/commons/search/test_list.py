@@ -61,7 +61,7 @@ def test_a_published_fiche_is_listed_wherever_its_commune_lies() -> None:
         [shown] = pagination.get_page(search.build_filter(place)).rows
         assert (shown.reference, shown.title, shown.territory) == (row.reference, "Soupe de la gare", "Bron")
         assert shown.contribution == row
-        assert shown.own == row.initiative  # type: ignore[attr-defined]
+        assert shown.own == row.initiative
     assert search.titles(contributions.commune("Oullins")) == []
 
 

@@ -173,7 +173,7 @@ def test_hidden_characters_are_stripped_and_the_rest_preserved(lyon: Territory) 
 
 
 def test_a_child_of_a_displayed_theme_is_accepted(lyon: Territory) -> None:
-    assert "salles-chauffees" not in dict(form(lyon).fields["theme"].choices)  # type: ignore[attr-defined]
+    assert "salles-chauffees" not in dict(form(lyon).fields["theme"].choices)
     filled = form(lyon, theme="salles-chauffees")
     assert filled.is_valid(), filled.errors
 
@@ -182,7 +182,7 @@ def test_a_situation_opens_its_own_themes(lyon: Territory) -> None:
     situation = contributions_factories.situation(lyon)
     situation.themes.add(contributions_factories.theme("manger"))
     filled = forms.InitiativeForm(build_form_data(theme="chaleur"), territory=lyon, situation=situation)
-    assert [slug for slug, _ in filled.fields["theme"].choices] == ["manger"]  # type: ignore[attr-defined]
+    assert [slug for slug, _ in filled.fields["theme"].choices] == ["manger"]
     assert list(filled.errors) == ["theme"]
 
 

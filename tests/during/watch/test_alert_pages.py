@@ -112,7 +112,7 @@ def test_an_alert_goes_from_its_writer_to_the_public_and_ends(crew: Crew, client
 def check_feed(client: Client, slug: str, alerts: list[PublicAlert]) -> None:
     """Each entry links to a file that references the alert it follows."""
     feed = Xml.fromstring(client.get(reverse("watch:alerts_feed", args=[slug])).content)
-    files = [entry.find(f"{ATOM}link").attrib["href"] for entry in feed.iter(f"{ATOM}entry")]  # type: ignore[union-attr]
+    files = [entry.find(f"{ATOM}link").attrib["href"] for entry in feed.iter(f"{ATOM}entry")]
     assert [address.rpartition("/")[2] for address in files] == [f"{alert.uid}.xml" for alert in alerts]
     file = Xml.fromstring(client.get(reverse("watch:cap", args=[alerts[0].uid])).content)
     assert file.findtext(f"{CAP}msgType") == "Cancel"

@@ -161,11 +161,11 @@ def test_the_export_has_the_same_entries_and_escapes_formulas(
     evening: list[LogEntry], phone: Client, address: str
 ) -> None:
     answer = phone.get(address, {"channel": "web", "format": "csv"})
-    head, row = b"".join(answer.streaming_content).decode("utf-8-sig").strip().split("\r\n")  # type: ignore[attr-defined]
+    head, row = b"".join(answer.streaming_content).decode("utf-8-sig").strip().split("\r\n")
     assert len(head.split(";")) == len(row.split(";")) == 24
     assert row.startswith("6;") and ";'=HYPERLINK(1) dans un message;" in row
     told = phone.get(address, {"format": "json"})
-    whole = b"".join(told.streaming_content)  # type: ignore[attr-defined]
+    whole = b"".join(told.streaming_content)
     read = orjson.loads(whole)
     assert read["exercise"] is False
     assert [(line["number"], line["settled_by"]) for line in read["lines"]][-2:] == [(2, []), (1, [5])]
@@ -185,7 +185,7 @@ def test_an_exercise_is_marked_on_the_page_on_paper_and_in_each_file(db: None, c
     for form, mark in (("csv", b";exercice\r\n"), ("json", b'"exercise":true')):
         answer = client.get(address, {"format": form})
         assert "exercice-" in answer["Content-Disposition"]
-        assert mark in b"".join(answer.streaming_content)  # type: ignore[attr-defined]
+        assert mark in b"".join(answer.streaming_content)
 
 
 def test_a_closed_situation_is_read_and_not_written(crew: Crew, phone: Client, address: str) -> None:

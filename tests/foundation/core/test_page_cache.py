@@ -33,7 +33,7 @@ WORDS = "Une soupe chaude, servie debout, sans inscription. " * 40
 
 def plain(request: HttpRequest, slug: str) -> HttpResponse:
     place = get_object_or_404(Territory, slug=slug)
-    name = request.user.name if request.user.is_authenticated else "everybody"  # type: ignore[union-attr]
+    name = request.user.name if request.user.is_authenticated else "everybody"
     said = f"<p>{next(made)} {translation.get_language()} {name} {WORDS}"
     return page_cache.mark_public(HttpResponse(said), place)
 

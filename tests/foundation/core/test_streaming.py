@@ -54,7 +54,7 @@ def test_a_complete_response_is_the_same_compressed_or_not() -> None:
 
 def test_a_cached_response_is_not_compressed_twice() -> None:
     def view(request: HttpRequest) -> StreamingHttpResponse:
-        return page_cache.mark_public(StreamingHttpResponse(pieces(breaks=False)), None)  # type: ignore[arg-type, return-value]
+        return page_cache.mark_public(StreamingHttpResponse(pieces(breaks=False)), None)
 
     response = streaming.middleware(view)(RequestFactory().get("/", headers={"accept-encoding": "gzip"}))
     assert not response.has_header("Content-Encoding")

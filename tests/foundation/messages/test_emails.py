@@ -129,7 +129,7 @@ def test_a_reply_to_a_relayed_message_goes_to_its_sender(somebody: Contact, post
     queue_email(somebody, "relay", once={"message": "Bonjour,\nil reste de la soupe ?"}, reply_to=somebody)
     jobs.send_due()
     assert post.mails[0]["Reply-To"] == "awa@bron.example"
-    plain = post.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
+    plain = post.mails[0].get_body(("plain",)).get_content()
     assert "il reste de la soupe ?" in plain
     assert "Your answer to this mail goes straight to them" in plain
 
@@ -157,7 +157,7 @@ def test_every_email_has_a_subject_and_a_text(
         template=template, contact=somebody, dedupe="x", context=context, once=once, language=language
     )
     assert jobs.send_due() == 1
-    plain = post.mails[0].get_body(("plain",)).get_content()  # type: ignore[union-attr]
+    plain = post.mails[0].get_body(("plain",)).get_content()
     assert post.mails[0]["Subject"]
     assert "http://testserver" in plain
     assert "\n\n\n" not in plain

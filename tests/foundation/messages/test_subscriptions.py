@@ -216,8 +216,8 @@ def test_the_pages_of_a_closed_territory_return_404(bron: Territory, client: Cli
 
 def test_the_mailbox_is_for_the_demonstration_only(bron: Territory, client: Client, settings: object) -> None:
     assert client.get("/mailbox/").status_code == 404
-    settings.BOUCLE = {**settings.BOUCLE, "DEMO": True}  # type: ignore[attr-defined]
-    settings.EMAIL_BACKEND = "boucle.foundation.messages.backends.Mailbox"  # type: ignore[attr-defined]
+    settings.BOUCLE = {**settings.BOUCLE, "DEMO": True}
+    settings.EMAIL_BACKEND = "boucle.foundation.messages.backends.Mailbox"
     client.post(f"/t/{bron.slug}/subscribe/", ASKED)
     jobs.send_due()
     assert "awa@bron.example" in client.get("/mailbox/").content.decode()

@@ -48,8 +48,8 @@ def test_every_finding_that_is_not_ok_says_what_to_do() -> None:
 
 
 def test_a_mail_server_that_does_not_answer_is_a_problem(settings: pytest.FixtureRequest, closed_port: int) -> None:
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"  # type: ignore[attr-defined]
-    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port  # type: ignore[attr-defined]
+    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
+    settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
     assert email_diagnostics.diagnose_mail().level == "problem"
 
 

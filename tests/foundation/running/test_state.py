@@ -34,7 +34,7 @@ def test_a_test_email_is_sent_to_whoever_requests_it(
     client = Client()
     client.force_login(accounts.coordinator(territories.load()["69029"], email="awa@bron.example"))
     client.post("/state/")
-    assert [mail.to for mail in mailoutbox] == [["awa@bron.example"]]  # type: ignore[attr-defined]
+    assert [mail.to for mail in mailoutbox] == [["awa@bron.example"]]
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
     page = client.post("/state/", follow=True).content.decode()

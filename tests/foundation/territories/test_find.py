@@ -19,7 +19,7 @@ def country() -> dict[str, Territory]:
 
 
 def codes(typed: str, **options: object) -> list[str]:
-    found = queries.search_places(typed, **options)  # type: ignore[arg-type]
+    found = queries.search_places(typed, **options)
     return [candidate.territory.code for candidate in found.candidates]
 
 

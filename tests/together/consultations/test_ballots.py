@@ -30,7 +30,7 @@ def row() -> Consultation:
 
 def asked(*types: ItemType, **fields: Any) -> tuple[Consultation, Round, list[Item]]:
     row = consultations_factories.consultation()
-    items = [consultations_factories.item(row, type, **fields) for type in types or (ItemType.SCALE,)]  # noqa: A001
+    items = [consultations_factories.item(row, type_, **fields) for type_ in types or (ItemType.SCALE,)]
     return row, consultations_factories.open_round(row, items), items
 
 

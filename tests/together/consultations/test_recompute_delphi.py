@@ -232,7 +232,7 @@ def test_the_page_names_every_column_key_and_method(recompute: Recompute) -> Non
 
     with pytest.raises(ValueError, match="no key of the rule") as caught:
         delphi_rule.parse({**USUAL, "unknown": 1})
-    names |= set(caught.value.values["known"].split(", "))  # type: ignore[attr-defined]
+    names |= set(caught.value.values["known"].split(", "))
     page = PAGE.read_text(encoding="utf-8")
     assert sorted(name for name in {*names, *METHODS} if f"`{name}`" not in page) == []
     assert isinstance(delphi_rule.parse(USUAL), Rule)

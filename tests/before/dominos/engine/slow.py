@@ -87,7 +87,7 @@ def settled(up, everybody, is_kept_out, ready):  # type: ignore[no-untyped-def] 
         kept = left
 
 
-def with_returns(kept, down, is_kept_out, ready):  # type: ignore[no-untyped-def]
+def with_returns(kept, down, is_kept_out, ready):
     alive = set(kept)
     while True:
         more = {service for service in down - alive if service in ready and not is_kept_out(service, alive)}

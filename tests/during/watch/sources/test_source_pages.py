@@ -132,7 +132,7 @@ def test_the_list_of_sources_has_a_fixed_number_of_queries(
     for number in range(6):
         sources.watch(place, server.address("/cap"), SourceType.ALERTS, query=str(number))
     poller.poll_due_sources()
-    with django_assert_max_num_queries(30):  # type: ignore[operator]
+    with django_assert_max_num_queries(30):
         page = client.get(watch_url(crew, "sources")).content.decode()
     assert page.count("Vigilance orange orages") == 1
 

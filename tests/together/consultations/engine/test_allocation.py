@@ -12,7 +12,7 @@ Case = tuple[dict[str, int], list[dict[str, int]], int]
 def build_problem(costs: dict[str, int], votes: dict[str, int], budget: int, **more: object) -> allocation.Problem:
     """Each vote comes from a different voter."""
     ballots = [{name: 1} for name, number in votes.items() for _ in range(number)]
-    return allocation.problem(costs, ballots, budget, **more)  # type: ignore[arg-type]
+    return allocation.problem(costs, ballots, budget, **more)
 
 
 def reasons(found: allocation.Allocation) -> dict[str, str]:

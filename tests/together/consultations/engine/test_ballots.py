@@ -11,7 +11,7 @@ COSTS = {"a": 10, "b": 20, "c": 30}
 
 
 def rule(kind: str, **limits: int) -> ballots.Rule:
-    return ballots.Rule(kind, ITEMS, costs=COSTS, **limits)  # type: ignore[arg-type]
+    return ballots.Rule(kind, ITEMS, costs=COSTS, **limits)
 
 
 def codes(ballot: ballots.Ballot, asked: ballots.Rule) -> list[str]:
@@ -94,7 +94,7 @@ def test_places_that_the_rule_limits_give_as_many_points() -> None:
 @given(st.lists(st.lists(st.sampled_from("abc"), unique=True)), st.randoms())
 def test_the_order_of_ballots_does_not_matter(given_: list[Sequence[str]], chance: object) -> None:
     shuffled = list(given_)
-    chance.shuffle(shuffled)  # type: ignore[attr-defined]
+    chance.shuffle(shuffled)
     for kind in (ballots.APPROVAL, ballots.RANKING):
         assert ballots.count(given_, rule(kind)) == ballots.count(shuffled, rule(kind))
         assert all(ballots.check(ballot, rule(kind)) == [] for ballot in given_)

@@ -50,7 +50,7 @@ def test_a_representative_statement_is_not_one_that_all_share() -> None:
     assert [(one.statement, one.way) for one in second] == []  # six of ten disagree: not surely more than half
     assert [(one.statement, one.way) for one in bridges.bridges(HAND)] == [(1, "agree")]
     assert bridges.bridges(HAND)[0].least == pytest.approx(8 / 10)
-    everybody = counts([9, 16], [7, 0], [2, 2])  # type: ignore[list-item]
+    everybody = counts([9, 16], [7, 0], [2, 2])
     assert [one.statement for one in bridges.shared(everybody)] == [1]
     assert bridges.shared(everybody, "disagree") == []
 

@@ -88,7 +88,7 @@ def test_arrays_give_the_same_result_as_a_dictionary(rows: list[Line]) -> None:
 @settings(max_examples=40)
 def test_the_order_of_the_lines_is_of_no_consequence(rows: list[Line], chance: object) -> None:
     mixed = list(rows)
-    chance.shuffle(mixed)  # type: ignore[attr-defined]
+    chance.shuffle(mixed)
     one, other = conversations.collected(rows), conversations.collected(mixed)
     assert (one.participants, one.statements) == (other.participants, other.statements)
     assert np.array_equal(one.matrix, other.matrix)
@@ -103,7 +103,7 @@ def test_the_last_votes_are_those_that_polis_published(name: str) -> None:
     rows = {int(row["participant"]): row for row in conversations.table(name, "participants-votes.csv")}
     assert sorted(rows) == found.participants
     for place, participant in enumerate(found.participants):
-        cells = [rows[participant][str(statement)] for statement in found.statements]  # type: ignore[index]
+        cells = [rows[participant][str(statement)] for statement in found.statements]
         assert found.matrix[place].tolist() == [int(cell) if cell else votes.NOT_SEEN for cell in cells]
 
 
