@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.together.consultations.models import Consultation, Item
-from boucle.together.consultations.opinions import charts, group_names, labels, maps
+from boucle.together.consultations.opinions import charts, group_names, labels, maps, stability_chart
 from boucle.together.consultations.opinions.charts import StatementChart
 from boucle.together.consultations.opinions.maps import OpinionMap
 from boucle.together.consultations.queries import formatting, public
@@ -119,7 +119,7 @@ def _list_labels(statement: StatementChart) -> tuple[str, ...]:
 
 
 def _build_stability_section(data: MapData) -> Section:
-    stability = charts.draw_stability(data.opinion_map)
+    stability = stability_chart.draw_stability(data.opinion_map)
     cautions = labels.list_caveats(data.opinion_map)
     if stability is None:
         message = _("Nobody was drawn again by lot: how steady groups would be is not known.")
@@ -229,7 +229,7 @@ def _list_group_lines(opinion_map: OpinionMap) -> Iterator[Line]:
         else labels.explain_no_groups(opinion_map)
     )
     yield Line(_("How many groups, and whether “none” could be the answer"), summary)
-    stability = charts.draw_stability(opinion_map)
+    stability = stability_chart.draw_stability(opinion_map)
     yield Line(_("Stability of the groups"), f"{stability.headline}. {stability.reading}" if stability else "")
     drawn = _("Seed %(seed)s; the order of the votes changes nothing.") % {"seed": opinion_map.limits.seed}
     yield Line(_("What was left to chance"), drawn)

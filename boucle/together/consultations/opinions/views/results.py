@@ -16,7 +16,7 @@ from boucle.together.consultations.engine import votes
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation, Item, Participant
-from boucle.together.consultations.opinions import charts, group_names, maps, queries
+from boucle.together.consultations.opinions import charts, group_names, maps, queries, stability_chart
 from boucle.together.consultations.opinions import labels as opinions_labels
 from boucle.together.consultations.queries import lookups, public
 from boucle.together.consultations.results import access
@@ -75,7 +75,7 @@ def _build_chart_context(
         "ties_table": charts.build_bridging_table(opinion_map, items),
         "camps": charts.draw_group_profiles(opinion_map, items),
         "shared": charts.draw_shared_statements(opinion_map, items) if not opinion_map.found.count else [],
-        "sure": charts.draw_stability(opinion_map),
+        "sure": stability_chart.draw_stability(opinion_map),
         "statements": charts.build_statements_table(opinion_map, items),
         "command": opinions_labels.build_recompute_command(consultation, opinion_map),
         "is_open_data": access.is_open_data(consultation),

@@ -1,0 +1,66 @@
+"""Chart of how often each number of groups holds when the participants are resampled."""
+
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
+from boucle.together.consultations.opinions.maps import OpinionMap
+from boucle.together.consultations.queries import formatting
+
+
+def draw_stability(opinion_map: OpinionMap) -> Figure | None:
+    if not opinion_map.sureness.trials:
+        return None
+    chosen_count = opinion_map.found.count
+    stacks = [
+        Stack(
+            _("%(count)s groups, kept") % {"count": trial.count}
+            if trial.count == chosen_count
+            else _format_group_count(trial.count),
+            [trial.holds],
+            _("%(share)s of the draws") % {"share": formatting.format_percentage(trial.holds)},
+            is_marked=trial.count == chosen_count,
+            styles=("f-loop",) if trial.count == chosen_count else ("f-soft",),
+        )
+        for trial in opinion_map.sureness.trials
+    ]
+    method_note = _(
+        "The map is made again %(draws)s times with participants drawn by lot, and we look whether the same groups "
+        "come back."
+    )
+    return Figure(
+        key="tirages",
+        headline=_format_stability_headline(opinion_map),
+        reading=method_note % {"draws": opinion_map.sureness.draws},
+        title=_("Share of the draws in which each number of groups holds"),
+        description=" ; ".join(f"{stack.name} : {stack.label}" for stack in stacks) + ".",
+        picture=StackedBarChart(stacks, has_track=True),
+        table=_build_trials_table(opinion_map),
+    )
+
+
+def _format_group_count(count: int) -> str:
+    return ngettext("%(count)s group", "%(count)s groups", count) % {"count": count}
+
+
+def _format_stability_headline(opinion_map: OpinionMap) -> str:
+    held = next((trial.holds for trial in opinion_map.sureness.trials if trial.count == opinion_map.found.count), None)
+    if held is None:
+        return _("No number of groups is kept")
+    name = formatting.spell_out(opinion_map.found.count)
+    values = {"groups": name[:1].upper() + name[1:], "share": formatting.format_percentage(held)}
+    return _("%(groups)s groups hold in %(share)s of the draws") % values
+
+
+def _build_trials_table(opinion_map: OpinionMap) -> Table:
+    rows = [
+        (
+            _format_group_count(trial.count),
+            "" if trial.silhouette is None else formatting.format_decimal(trial.silhouette),
+            formatting.format_percentage(trial.holds),
+        )
+        for trial in opinion_map.sureness.trials
+    ]
+    caption = _("A grouping holds when the adjusted Rand index reaches 0.65; a dash: groups too small to be shown.")
+    return Table(caption, [_("Groups"), _("Silhouette"), _("Draws that hold")], [(a, b or "–", c) for a, b, c in rows])
