@@ -14,6 +14,7 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
+from uuid import uuid4
 
 import django
 from django.db import connection
@@ -108,7 +109,8 @@ def demo(worker: str) -> Iterator[None]:
     """Switch to a private copy of the demo database."""
     original, name = connection.settings_dict["NAME"], f"demo_{worker}"
     if connection.vendor == "sqlite":
-        name = str(Path(original).with_name(f"{name}.sqlite3"))
+        # Never reuse a name: a live server may keep the last copy's write-ahead log, which SQLite would replay.
+        name = str(Path(original).with_name(f"demo_{worker}_{uuid4().hex}.sqlite3"))
         with locked("demo-sqlite"):
             shutil.copyfile(get_demo_path("sqlite3"), name)
     else:
@@ -118,6 +120,9 @@ def demo(worker: str) -> Iterator[None]:
         yield
     finally:
         switch_database(original)
+        if connection.vendor == "sqlite":
+            for suffix in ("", "-wal", "-shm"):
+                Path(name + suffix).unlink(missing_ok=True)
 
 
 def get_demo_path(extension: str) -> Path:
