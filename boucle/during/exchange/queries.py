@@ -137,6 +137,7 @@ def _need_source() -> ItemSource:
         territory_field="contribution__territory",
         situation_field="contribution__situation",
         urgent=is_urgent,
+        shared=ALL_ROWS,
         unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + EARLY_WARNING),
     )
 
@@ -224,6 +225,7 @@ def _callback_source() -> ItemSource:
         territory_field="need__contribution__territory",
         situation_field="need__contribution__situation",
         urgent=Q(is_for_helper=False) & (Q(unanswered__gte=MAX_UNANSWERED_CALLBACKS) | Q(event=Event.PAUSED)),
+        shared=ALL_ROWS,
         unattended=Q(due_at__lte=clock.now()),
     )
 

@@ -40,6 +40,8 @@ class ItemSource:
     territory_field: str
     situation_field: str
     urgent: Q | None = None  # the rows whose item is urgent
+    # Rows that an overlapping crisis lists too, besides the urgent ones: residents do not choose between crises.
+    shared: Q | None = None
     unattended: Q | None = None  # at least the rows whose `unattended_since` has passed; None: never notified
 
 

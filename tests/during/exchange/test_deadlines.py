@@ -13,7 +13,7 @@ from boucle.during.exchange.board import queries as board_queries
 from boucle.during.exchange.enums import Event, MatchStatus, Stage
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import periodic, workflow
-from boucle.during.exchange.models import Notification
+from boucle.during.exchange.models import Need, Notification
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle.actions.contact import purge_contacts
@@ -65,6 +65,13 @@ def test_a_need_due_today_is_late_the_same_day_when_the_helper_is_silent(place: 
     with clock.freeze(work_after(hours=9)):
         assert "En retard de 1 h" in read(staff, f"/t/{place.slug}/neighbours/board/")
         assert "L’échéance est passée" in read(Client(), f"/neighbours/need/{secret}/")
+
+
+def test_a_request_taken_for_spam_still_learns_that_it_is_overdue(place: Territory) -> None:
+    need, _secret = exchange_factories.need(place, "Du pain")
+    Need.objects.update(needs_review=True)
+    work_after(hours=30)
+    assert list(need.notifications.values_list("event", flat=True)) == ["overdue"]
 
 
 def test_taking_a_need_on_silences_it_until_its_deadline_nears(place: Territory, staff: Client) -> None:

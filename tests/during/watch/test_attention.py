@@ -5,17 +5,20 @@ import csv
 import pytest
 from django.core.cache import cache
 from django.test import Client
+from django.urls import reverse
 
 from boucle.before.plans.models import Person
-from boucle.during.watch.enums import Origin, Urgency, VerificationLevel
+from boucle.during.watch.enums import FirstHand, Origin, Urgency, VerificationLevel
 from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items.actions import screening
 from boucle.during.watch.signals import queue
 from boucle.during.watch.signals.actions import dispatch, ingest, membership, triage
 from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.during.watch.verification import actions as verification_actions
+from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Contact
 from tests import scenes
 from tests.conftest import SHARED
@@ -80,6 +83,33 @@ def test_a_denied_rumour_that_comes_true_is_on_top_and_on_the_wall(crew, agent):
     assert (seen, seen.rung, list_queue(crew)[0]) == (rumour, VerificationLevel.REPORTED, rumour)
     assert "je le vois, évacuez" in agent.get(f"/room/{crew.room.pk}/").text
     assert "nouvelle information" in crew.room.entries.first().text
+
+
+def test_a_public_denial_warns_while_it_is_checked_again(crew):
+    rumour = receive(crew, "Il paraît que la digue du Bief a cédé à Fraipont")
+    deny(crew, rumour)
+    content = {"title": "La digue tient", "said": "La digue a cédé"}
+    notice = notices_actions.publish_notice(signal=rumour, user=crew.mayor, content=content)
+    while jobs.process_outbox():
+        pass
+    urls = [reverse("watch:notice", args=[notice.contribution.reference]), reverse("watch:notices", args=["bron"])]
+
+    def list_warnings():
+        return ["nous vérifions de nouveau" in Client().get(url).text for url in urls]
+
+    assert list_warnings() == [False, False]
+    receive(crew, "La digue du Bief a cédé à Fraipont, je le vois, évacuez", Origin.FIELD, is_urgent=True)
+    assert list_warnings() == [True, True]
+    deny(crew, rumour)
+    assert list_warnings() == [False, False]
+
+
+def test_a_handover_lists_the_roads_that_are_closed(crew, agent):
+    signal = receive(crew, "Le pont de la rue Neuve est sous l'eau")
+    evidence = verification_actions.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
+    verification_actions.confirm_signal(signal=signal, user=crew.checker, evidence=evidence)
+    notices_actions.publish_notice(signal=signal, user=crew.mayor, content={"title": "Pont Neuf fermé"})
+    assert "Pont Neuf fermé" in agent.get(f"/room/{crew.room.pk}/handover/").text
 
 
 def test_a_plain_repost_does_not_reopen_a_denial(crew):

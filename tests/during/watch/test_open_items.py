@@ -13,7 +13,7 @@ from boucle.during.watch.enums import Origin
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.log.actions.submission import submit_entry
 from boucle.during.watch.log.handover.queries import load_handover
-from boucle.during.watch.models import Escalation
+from boucle.during.watch.models import Escalation, Signal
 from boucle.during.watch.open_items.actions import escalation
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.signals.actions import ingest, triage
@@ -163,6 +163,8 @@ def test_a_room_shows_the_emergencies_of_an_overlapping_crisis(crew):
     other = watch_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
     receive(other, DROWNING)
     receive(other, "Un lampadaire est éteint")
+    assert "lampadaire" in get(crew.phone, f"/room/{crew.room.pk}/")
+    Signal.objects.update(unread_since=None)
     wall = get(crew.phone, f"/room/{crew.room.pk}/")
     assert (DROWNING in wall, "lampadaire" in wall) == (True, False)
 

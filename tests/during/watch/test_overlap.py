@@ -70,7 +70,20 @@ def test_a_situation_report_mentions_the_requests_of_an_overlapping_crisis(crew)
     need, _secret = exchange.need(place)
     Contribution.objects.filter(pk=need.pk).update(situation=other)
     counted = {figure.name: figure.value for figure in figures.count_open_items(crew.room)}
-    assert (counted["open.need"], counted["open.other_need"]) == (0, 1)
+    assert (counted["open.need"], counted["open.other_need"]) == (1, 1)
+
+
+def test_a_handover_lists_and_marks_what_residents_sent_to_an_overlapping_crisis(crew, client):
+    place = crew.room.situation.territory
+    other = situations.situation(place, by=crew.mayor, name="Fuite de chlore")
+    need, _secret = exchange.need(place, "Des couvertures")
+    Contribution.objects.filter(pk=need.pk).update(situation=other)
+    report(place.slug, text="Arbre couché route de Genas", in_danger="no")
+    client.force_login(crew.mayor)
+    page = client.get(f"/room/{crew.room.pk}/handover/").text
+    assert "Des couvertures" in page and "Arbre couché" in page
+    assert page.count("rattaché à une autre crise") == 2
+    assert "rattaché à une autre crise" not in client.get(f"/room/{other.pk}/handover/").text
 
 
 def test_an_emergency_is_not_ended_without_saying_what_was_done(crew):

@@ -5,6 +5,7 @@ from pathlib import Path
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from boucle.during.exchange.enums import Sensitivity
 from boucle.during.exchange.policy.queries import find_phone
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
@@ -22,11 +23,13 @@ def render_slip_pdf(territory: Territory, url: str) -> bytes:
         "place": territory.name,
         "address": url.partition("://")[2],
         "themes": [theme.name for theme in situations_queries.list_root_themes()][:10],
+        "sensitivities": [*map(str, Sensitivity.labels), _("none of these")],
         "words": {
             "call": _("Call us: %(phone)s") % {"phone": phone} if phone else _("Call your town hall."),
             "scan": _("Or on the internet:"),
             "danger": _("Somebody is in danger? Call 112."),
             "need": _("What I need"),
+            "involves": _("Does the help involve any of these?"),
             "when": _("By which day, and at what time?"),
             "name": _("My first name"),
             "street": _("My address"),

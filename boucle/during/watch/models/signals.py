@@ -1,5 +1,7 @@
 """Sources, messages, the signals that group them, verification history and public notices."""
 
+from functools import cached_property
+
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
@@ -234,3 +236,8 @@ class Notice(models.Model):
 
     def __str__(self) -> str:
         return str(self.pk)
+
+    @cached_property
+    def is_disputed(self) -> bool:
+        """Whether this is a denial whose signal has since been reopened."""
+        return self.is_denial and self.signal is not None and self.signal.rung != VerificationLevel.DENIED

@@ -24,6 +24,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 
 MAX_URGENT_SHOWN = 50  # emergencies are shown beyond the limit of their group, up to this many
+NO_ROWS = Q(pk=None)
 
 
 @dataclass(frozen=True)
@@ -33,8 +34,16 @@ class ItemGroup:
     count: int
     urgent_count: int
     items: list[OpenItem]  # the most pressing of them
-    url: str  # the page that lists them all
     escalations: dict[str, Escalation]  # by item key
+    situation_id: int | None  # that the list was made for
+    other_count: int  # of `count`, those attached to another situation
+    other_urgent_count: int
+
+    @property
+    def url(self) -> str:
+        """The page that lists them all."""
+        query = {"situation": self.situation_id} if self.situation_id else {}
+        return f"{reverse('watch:open_items')}?{urlencode({**query, 'kind': self.kind})}"
 
     @property
     def urgent_rows(self) -> list[tuple[OpenItem, Escalation | None]]:
@@ -76,23 +85,21 @@ def list_open_items(
 ) -> list[ItemGroup]:
     """The kinds that have open items, those with emergencies first.
 
-    With `situation`, its items; for a real one, also those of its territory that are urgent or belong to no open
-    situation. Without, everything real.
+    With `situation`, its items; for a real one, also those of its territory that are urgent, shared between crises
+    or attached to no open situation. Without, everything real.
     With `user`, only where they may see everything."""
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:
         return []
-    query = {"situation": situation.pk} if situation else {}
     found = []
     for source in _list_sources():
         if kind in ("", source.kind):
             rows = _select_rows(source, situation, territory_ids)
-            counts = rows.aggregate(all=Count("pk"), urgent=Count("pk", filter=source.urgent or Q(pk=None)))
+            counts = _count_rows(rows, source, situation)
             if counts["all"]:
                 shown = rows[offset : offset + max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))]
                 found.append((source, counts, [source.build(row) for row in shown]))
     escalations = _load_escalations([item for _source, _counts, items in found for item in items])
-    url = reverse("watch:open_items")
     groups = [
         ItemGroup(
             kind=source.kind,
@@ -100,12 +107,25 @@ def list_open_items(
             count=counts["all"],
             urgent_count=counts["urgent"],
             items=items,
-            url=f"{url}?{urlencode({**query, 'kind': source.kind})}",
             escalations=escalations,
+            situation_id=situation.pk if situation else None,
+            other_count=counts["other"],
+            other_urgent_count=counts["other_urgent"],
         )
         for source, counts, items in found
     ]
     return sorted(groups, key=lambda group: not group.urgent_count)
+
+
+def _count_rows(rows: QuerySet[Any], source: ItemSource, situation: Situation | None) -> dict[str, int]:
+    path, is_urgent = source.situation_field, source.urgent or NO_ROWS
+    is_other = Q(**{f"{path}__isnull": False}) & ~Q(**{path: situation.pk}) if situation else NO_ROWS
+    return rows.aggregate(
+        all=Count("pk"),
+        urgent=Count("pk", filter=is_urgent),
+        other=Count("pk", filter=is_other),
+        other_urgent=Count("pk", filter=is_other & is_urgent),
+    )
 
 
 def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
@@ -142,9 +162,8 @@ def _select_rows(source: ItemSource, situation: Situation | None, territory_ids:
         return rows.filter(is_own)
     is_inside = Q(territories_queries.match_within([situation.territory_id], source.territory_field))
     is_left_over = is_real & Q(**{f"{path}__closed_at__isnull": False})
-    # Residents do not choose between two overlapping crises, so each room sees the emergencies of the other.
-    is_other_emergency = is_real & (source.urgent or Q(pk=None))
-    return rows.filter(is_own | (is_inside & (has_none | is_left_over | is_other_emergency)))
+    is_shared = is_real & ((source.urgent or NO_ROWS) | (source.shared or NO_ROWS))
+    return rows.filter(is_own | (is_inside & (has_none | is_left_over | is_shared)))
 
 
 def _load_escalations(items: list[OpenItem]) -> dict[str, Escalation]:

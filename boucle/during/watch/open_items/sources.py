@@ -46,6 +46,7 @@ def _signal_source() -> ItemSource:
         territory_field="room__situation__territory",
         situation_field="room__situation",
         urgent=queue.URGENT,
+        shared=queue.UNREAD,
         unattended=Q(attention_at__lte=clock.now()) & (queue.UNREAD | is_unanswered),
     )
 

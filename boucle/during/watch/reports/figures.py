@@ -13,7 +13,6 @@ from django.utils import formats, timezone, translation
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.exchange import queries as exchange_queries
 from boucle.during.watch import queries
 from boucle.during.watch.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
 from boucle.during.watch.log.handover import queries as handover_queries
@@ -25,10 +24,8 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
-from boucle.foundation.territories import queries as territories_queries
 
 GROUP_TITLES = {
     "open": _("Open items"),
@@ -138,21 +135,18 @@ def count_open_items(room: Room) -> Iterator[Figure]:
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
     page = f"{reverse('watch:open_items')}?situation={room.pk}"
     # Tasks, log entries and alerts answer an emergency: counting them would count it twice.
-    urgent = sum(group.urgent_count for kind, group in groups.items() if kind not in ("task", "log_entry", "alert"))
-    yield _build_figure("open.urgent", _("Open emergencies"), urgent, page)
+    people = [group for kind, group in groups.items() if kind not in ("task", "log_entry", "alert")]
+    yield _build_figure("open.urgent", _("Open emergencies"), sum(group.urgent_count for group in people), page)
+    if count := sum(group.other_urgent_count for group in people):
+        yield _build_figure("open.other_urgent", _("Of these emergencies, attached to another crisis"), count, page)
     requests = room.signals.filter(queue.OPEN, reading=MessageCategory.REQUEST).count()
     signals = f"{reverse('watch:signals', args=[room.pk])}?reading={MessageCategory.REQUEST.value}"
     yield _build_figure("open.request", _("Open signals that ask for help"), requests, signals)
-    for kind, label in (("need", _("Open mutual aid requests")), ("welfare_call", _("Vulnerable people to reach"))):
+    for kind, label in (("welfare_call", _("Vulnerable people to reach")), ("need", _("Open mutual aid requests"))):
         yield _build_figure(f"open.{kind}", label, groups[kind].count if kind in groups else 0, f"{page}&kind={kind}")
-    # Residents do not choose between overlapping crises, so the other one may hold requests that this one caused.
-    if room.situation.nature in PUBLIC_NATURES and not room.situation.is_closed:
-        inside = territories_queries.match_within([room.situation.territory_id], "contribution__territory")
-        needs = exchange_queries.select_open_needs().filter(inside, contribution__situation__nature__in=PUBLIC_NATURES)
-        others = needs.filter(contribution__situation__closed_at=None).exclude(contribution__situation=room.situation)
-        if count := others.count():
-            label = _("Open mutual aid requests attached to another crisis")
-            yield _build_figure("open.other_need", label, count, f"{reverse('watch:open_items')}?kind=need")
+    if "need" in groups and (count := groups["need"].other_count):
+        label = _("Of these requests, attached to another crisis")
+        yield _build_figure("open.other_need", label, count, f"{page}&kind=need")
 
 
 def _count_log_entries(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
@@ -197,8 +191,10 @@ def _count_tasks(room: Room, since: datetime, now: datetime) -> Iterator[Figure]
 
 
 def select_fiches(room: Room) -> QuerySet[Contribution]:
-    """Exclude never-public kinds: residents' reports are counted as signals, and needs separately."""
-    return room.situation.contributions.exclude(registry.match_hidden())
+    """Exclude never-public kinds: residents' reports are counted as signals, and needs separately.
+
+    Notices are left out too, as they are from the public directory."""
+    return room.situation.contributions.exclude(registry.match_hidden()).exclude(kind="notice")
 
 
 def count_fiches(room: Room) -> Iterator[Figure]:

@@ -10,13 +10,14 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.watch import rules as watch_rules
 from boucle.during.watch.enums import VerificationLevel
+from boucle.during.watch.models import Signal
 from boucle.during.watch.signals import queue
 from boucle.during.watch.signals.views.pages import get_signal_or_404
 from boucle.during.watch.verification import actions, notifications, queries, rules
 from boucle.during.watch.verification.forms import DecisionForm
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.during.watch.verification.notices.forms import NoticeForm
-from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -89,8 +90,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         )
 
     if form_actions.run_form_action(form, save):
-        can_publish_denial = rung == VerificationLevel.DENIED and watch_rules.can_publish(ctx.room, ctx.user)
-        return redirect("watch:write_notice" if can_publish_denial else "watch:signal", number, signal)
+        return _redirect_after_decision(ctx, found, rung)
     context: dict[str, Any] = {
         "signal": found,
         "form": form,
@@ -101,6 +101,13 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         "ticked": set(form["messages"].value() or ()),
     }
     return render_room(request, ctx, "watch/checking/decide.html", context, status=form_actions.get_form_status(form))
+
+
+def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> HttpResponseBase:
+    """Go straight to the notice form after a denial, or after withdrawing one: the public awaits an answer."""
+    is_awaited = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
+    can_publish = is_awaited and watch_rules.can_publish(ctx.room, ctx.user)
+    return redirect("watch:write_notice" if can_publish else "watch:signal", ctx.room.pk, signal.pk)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -34,8 +34,9 @@ def process_matches() -> int:
 
 def _notify_overdue() -> None:
     """Not after an alarm, when somebody else may read the requester's messages."""
-    late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", needs_review=False)
-    for need in late.filter(due_at__lte=clock.now()):
+    late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", due_at__lte=clock.now())
+    # A resident's report that no crisis room could take has no theme, and its author expects no volunteer.
+    for need in late.exclude(needs_review=True, contribution__theme=None):
         notifications.notify_overdue(need)
 
 

@@ -9,9 +9,11 @@ from django.db.models import Exists, F, OuterRef, QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.enums import OPEN_ENTRY_KINDS, EntryKind, Priority
-from boucle.during.watch.models import LogEntry, Room, Seat, Tick
+from boucle.during.watch.models import LogEntry, Notice, PublicAlert, Room, Seat, Tick
 from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
+from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock, text
 
 URGENT_WINDOW = timedelta(hours=6)  # older urgent entries are already known, or still listed as open
@@ -38,6 +40,8 @@ class Handover:
     asked: list[PendingTick]
     urgent: list[LogEntry]
     groups: list[ItemGroup]  # all other open items
+    alerts: list[PublicAlert]  # in force
+    notices: list[Notice]  # in force
     now: datetime
 
     @property
@@ -73,6 +77,8 @@ def load_handover(room: Room) -> Handover:
         asked=_list_pending_ticks(room),
         urgent=_list_recent_urgent(room, now, exclude=lines),
         groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
+        alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
+        notices=list(notices_queries.select_in_force().filter(signal__room=room)),
         now=now,
     )
 

@@ -9,7 +9,7 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import F, Q
 from django.urls import reverse
-from django.utils import translation
+from django.utils import formats, timezone, translation
 
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import queries
@@ -115,6 +115,7 @@ def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:
         user=user,
         context={
             "count": len(due),
+            "as_of": formats.date_format(timezone.localtime(clock.now()), "d/m H:i"),  # a mail outage may delay it
             "urgent_count": sum(item.is_urgent for _label, item, _round in due),
             "is_reminder": all(round_ > 1 for _label, _item, round_ in due),
             "kinds": list(Counter(label for label, _item, _round in due).items()),

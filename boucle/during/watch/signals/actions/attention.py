@@ -13,6 +13,7 @@ from boucle.during.watch.enums import CLAIM_DURATION, MessageCategory, Origin, U
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Check, Message, Signal
 from boucle.during.watch.signals.queue import MAX_SHOWN, UNREAD_ORDER
+from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
@@ -51,6 +52,7 @@ def reopen_denied(signal: Signal) -> None:
     signal.rung = VerificationLevel.REPORTED
     text = _("To check again, new information after the denial: “%(title)s”.") % {"title": signal.title}
     entries.create_entry(room=signal.room, draft=entries.EntryDraft(text, signal=signal))
+    notices_actions.invalidate_public_pages(signal)
 
 
 def flag_message(message: Message, signal: Signal, suggested: Classification) -> None:

@@ -25,6 +25,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import SYSTEM, NotAllowedError, Principal
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import actions as territories_actions
 
 DECIMALS = 3  # of a degree: about 100 m, a street rather than a house
 
@@ -144,6 +145,12 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
             signal.room, signal, _("Taken back in public: “%(title)s”.") % {"title": row.title}, user, role
         )
     return len(rows)
+
+
+def invalidate_public_pages(signal: Signal) -> None:
+    """A denial's public pages say whether its signal is being checked again, so they depend on the signal's level."""
+    if territory_ids := list(signal.notices.filter(is_denial=True).values_list("contribution__territory", flat=True)):
+        territories_actions.bump_revisions(territory_ids=territory_ids)
 
 
 def archive_expired_notices() -> int:
