@@ -2,6 +2,7 @@
 
 import logging
 from collections.abc import Sequence
+from enum import Enum, auto
 from pathlib import Path
 
 from django.conf import settings
@@ -9,6 +10,13 @@ from django.conf import settings
 from boucle.foundation.danger.engine import builtin, semantic
 
 logger = logging.getLogger(__name__)
+BORDERLINE_SCORE = -1.0
+
+
+class Grade(Enum):
+    CALM = auto()
+    BORDERLINE = auto()  # not flagged, but most missed emergencies score here, so it is read before the calm ones
+    DANGER = auto()
 
 
 def may_be_in_danger(text: str) -> bool:
@@ -16,8 +24,9 @@ def may_be_in_danger(text: str) -> bool:
     return builtin.score_text(text) > 0
 
 
-def detect_danger(texts: Sequence[str]) -> list[bool]:
-    return [may_be_in_danger(each) for each in texts]
+def grade_text(text: str) -> Grade:
+    score = builtin.score_text(text)
+    return Grade.DANGER if score > 0 else Grade.BORDERLINE if score > BORDERLINE_SCORE else Grade.CALM
 
 
 def get_model_folder() -> Path:

@@ -63,7 +63,7 @@ def hub(tiny_model: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 def test_without_the_model_only_the_builtin_detector_answers() -> None:
     assert not detector.has_model()
     assert detector.detect_with_model(["Il ne respire plus"]) is None
-    assert detector.detect_danger(["Il ne respire plus", "Du pain"]) == [True, False]
+    assert list(map(detector.may_be_in_danger, ["Il ne respire plus", "Du pain"])) == [True, False]
 
 
 def test_a_model_installed_from_a_folder_flags_messages(tiny_model: Path, data_folder: Path) -> None:

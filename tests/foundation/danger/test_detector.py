@@ -54,7 +54,11 @@ def test_an_everyday_message_is_not_flagged(message: str) -> None:
 def test_the_sample_reports_are_sorted_as_expected() -> None:
     rows = list(csv.DictReader((CASES / "room" / "urgency.csv").read_text("utf-8").splitlines()))
     flags = dict(
-        zip((row["message"] for row in rows), detector.detect_danger([row["message"] for row in rows]), strict=True)
+        zip(
+            (row["message"] for row in rows),
+            list(map(detector.may_be_in_danger, [row["message"] for row in rows])),
+            strict=True,
+        )
     )
     assert flags == {row["message"]: row["expected"] == "at once" for row in rows}
 

@@ -10,6 +10,7 @@ import numpy as np
 from boucle.during.watch.classification.engine import linear_model, place_names
 from boucle.during.watch.enums import MessageCategory, Topic, Urgency
 from boucle.foundation.danger import detector
+from boucle.foundation.danger.detector import Grade
 from boucle.foundation.territories.addresses import geocoder, lookups
 from boucle.foundation.territories.engine import names, points
 from boucle.foundation.territories.enums import Level
@@ -28,6 +29,7 @@ class Classification:
     topic: Topic
     urgency: Urgency
     certainty: float  # 0 to 1: margin over the next best type
+    is_borderline: bool = False  # the danger detector nearly flagged it
 
     def as_emergency(self) -> "Classification":
         """Return a copy with the highest urgency; an emergency is never shown as an offer or as noise."""
@@ -49,8 +51,11 @@ class GeocodedPlace:
 
 def classify_with_danger(messages: Sequence[str]) -> list[Classification]:
     """Classify texts, in order. Only the danger detector assigns the highest urgency."""
-    pairs = zip(classify_texts(messages), detector.detect_danger(messages), strict=True)
-    return [reading.as_emergency() if is_flagged else reading for reading, is_flagged in pairs]
+    pairs = zip(classify_texts(messages), map(detector.grade_text, messages), strict=True)
+    return [
+        reading.as_emergency() if grade == Grade.DANGER else replace(reading, is_borderline=grade == Grade.BORDERLINE)
+        for reading, grade in pairs
+    ]
 
 
 def classify_texts(messages: Sequence[str]) -> list[Classification]:

@@ -75,6 +75,7 @@ class Signal(models.Model):
     unread_since = models.DateTimeField(null=True, blank=True)  # when its oldest unread message arrived
     # When staff are notified unless somebody acts. Null only in situations closed before this column existed.
     attention_at = models.DateTimeField(null=True, blank=True)
+    is_borderline = models.BooleanField(default=False)  # the danger detector nearly flagged one of its messages
 
     last_seen_message: int | None = None  # set by views: the newest message id that the submitted page could show
 

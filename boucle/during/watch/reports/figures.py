@@ -10,6 +10,7 @@ from django.conf import settings
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils import formats, timezone, translation
+from django.utils.text import format_lazy
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -227,7 +228,9 @@ def _count_signals(room: Room) -> Iterator[Figure]:
     yield _build_figure("signals.unheld", _("Signals that nobody checks"), unclaimed, f"{page}?held=nobody")
     for topic, label in Topic.choices:
         number = sum(row[2] for row in counts if row[1] == topic)
-        yield _build_figure(f"topics.{topic}", label, number, f"{page}?topic={topic}")
+        yield _build_figure(
+            f"topics.{topic}", format_lazy(_("Signals about: {topic}"), topic=label), number, f"{page}?topic={topic}"
+        )
 
 
 def _collect_registered_facts(room: Room) -> Iterator[Figure]:

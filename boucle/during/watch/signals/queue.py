@@ -1,4 +1,4 @@
-"""The triage queue: emergencies, then unread messages, then the rest. Dismissed signals come last."""
+"""The triage queue: emergencies, then unread messages (the most worrying first), then the rest, dismissed ones last."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -24,12 +24,13 @@ OPEN = Q(ended_at=None, merged_into=None) & ~DISMISSED
 UNREAD = Q(unread_since__isnull=False)
 URGENT = Q(urgency=Urgency.HIGH)
 RANK = Case(
-    When(DISMISSED, then=5),
+    When(DISMISSED, then=6),
     When(URGENT & UNREAD, then=0),
     When(URGENT, then=1),
-    When(UNREAD, then=2),
-    When(reading=MessageCategory.NOISE, then=4),
-    default=3,
+    When(UNREAD & Q(is_borderline=True), then=2),
+    When(UNREAD, then=3),
+    When(reading=MessageCategory.NOISE, then=5),
+    default=4,
 )
 ORDER = (RANK, "-urgency", "-voices", "first_at", "id")
 CLAIM_LABELS = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}

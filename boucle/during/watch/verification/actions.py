@@ -3,8 +3,9 @@
 Each change creates a `Check` and a log entry. Lock the room first, then the signal.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -13,7 +14,7 @@ from boucle.during.watch import actions
 from boucle.during.watch.enums import CLAIM_DURATION, FirstHand, Origin, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
-from boucle.during.watch.models import Check, Room, Signal
+from boucle.during.watch.models import Check, Notice, Room, Signal
 from boucle.during.watch.signals.actions import attention, source_counts
 from boucle.during.watch.verification import locks, notifications, queries, rules
 from boucle.during.watch.verification.notices import actions as notices_actions
@@ -153,7 +154,23 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
     locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
     _set_level(locked, VerificationLevel.CHECKING, user=user, role=role, note=clean_reason)
     notices_actions.retract_notices(signal=locked, user=user, role=role)
+    notifications.notify_reporters(signal=locked)
     return locked
+
+
+@transaction.atomic
+def publish_replacing(
+    *, signal: Signal, user: User, content: dict[str, Any], replaced: Iterable[Notice], role: str = ""
+) -> Notice:
+    """Publish a signal's notice, and withdraw the notices of other signals that it contradicts."""
+    notice = notices_actions.publish_notice(signal=signal, user=user, content=content, role=role)
+    reason = _("Contradicted by “%(title)s”.") % {"title": notice.contribution.title}
+    for other in [each.signal for each in replaced if each.signal]:
+        if other.rung in queries.DECIDED_LEVELS:
+            retract_decision(signal=other, user=user, reason=reason, role=role)
+        else:
+            notices_actions.retract_notices(signal=locks.lock_signal(other, user), user=user, role=role)
+    return notice
 
 
 def release_expired_claims() -> int:

@@ -1,38 +1,56 @@
 """Email the outcome of a verification to the signal's reporters."""
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from boucle.during.watch import queries
 from boucle.during.watch.models import Signal
+from boucle.during.watch.verification.queries import DECIDED_LEVELS
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_ANSWER_LENGTH = 500
 
 
 def notify_reporters(*, signal: Signal, answer: str = "") -> int:
-    """Email each reporter who left an address, once per verification level; return how many.
+    """Email the signal's level to each reporter whose last email said something else; return how many.
 
-    Send nothing in an exercise: real people may have left real addresses.
+    A retraction only goes to those who were sent the decision. Send nothing in an exercise: real people may have left
+    real addresses.
     """
     if queries.is_exercise(signal.room):
         return 0
-    reported = Contribution.objects.filter(messages__signal=signal).select_related("territory", "author").distinct()
-    for contribution in reported:
-        messages_actions.cancel_unsent(prefix=f"signal-checked:{contribution.uid}:")
-    emails = [
-        messages_actions.notify_author(
-            contribution=contribution,
-            template=Template.SIGNAL_CHECKED,
-            dedupe=f"signal-checked:{contribution.uid}:{signal.rung}",
-            context={"rung": signal.rung},
-            once={"answer": text.clean(answer)[:MAX_ANSWER_LENGTH]},
-        )
-        for contribution in reported.order_by("id")
-    ]
-    return sum(email is not None for email in emails)
+    cancel_unsent(signal)
+    is_decided = signal.rung in DECIDED_LEVELS
+    count = 0
+    for contribution in _select_reported(signal).select_related("territory", "author"):
+        earlier = list(OutgoingEmail.objects.filter(dedupe__startswith=_build_key_prefix(contribution)).order_by("id"))
+        if earlier[-1].context["rung"] != signal.rung if earlier else is_decided:
+            email = messages_actions.notify_author(
+                contribution=contribution,
+                template=Template.SIGNAL_CHECKED,
+                dedupe=f"{_build_key_prefix(contribution)}{signal.rung}:{len(earlier)}",
+                context={"rung": signal.rung},
+                once={"answer": text.clean(answer)[:MAX_ANSWER_LENGTH]},
+            )
+            count += email is not None
+    return count
+
+
+def cancel_unsent(signal: Signal) -> None:
+    """After a mail outage, a decision must not arrive when it no longer holds."""
+    for contribution in _select_reported(signal):
+        messages_actions.cancel_unsent(prefix=_build_key_prefix(contribution))
+
+
+def _select_reported(signal: Signal) -> QuerySet[Contribution]:
+    return Contribution.objects.filter(messages__signal=signal).distinct().order_by("id")
+
+
+def _build_key_prefix(contribution: Contribution) -> str:
+    return f"signal-checked:{contribution.uid}:"
 
 
 def has_reporters(signal: Signal) -> bool:

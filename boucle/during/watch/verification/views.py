@@ -16,6 +16,7 @@ from boucle.during.watch.signals.views.pages import get_signal_or_404
 from boucle.during.watch.verification import actions, notifications, queries, rules
 from boucle.during.watch.verification.forms import DecisionForm
 from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.during.watch.verification.notices import contradictions
 from boucle.during.watch.verification.notices.forms import NoticeForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.lifecycle.views import form_actions
@@ -104,8 +105,10 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
 
 
 def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> HttpResponseBase:
-    """Go straight to the notice form after a denial, or after withdrawing one: the public awaits an answer."""
+    """Go straight to the notice form after a denial, or when the site says the opposite."""
+    signal.refresh_from_db(fields=["rung"])
     is_awaited = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
+    is_awaited = is_awaited or any(contradictions.list_opposite_notices(signal, ctx.user).values())
     can_publish = is_awaited and watch_rules.can_publish(ctx.room, ctx.user)
     return redirect("watch:write_notice" if can_publish else "watch:signal", ctx.room.pk, signal.pk)
 
@@ -121,10 +124,13 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
         messages.error(request, rules.get_unverified_error())
         return redirect("watch:signal", number, signal)
     notice = notices_actions.find_current(found)
-    form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice)
+    opposite = contradictions.list_opposite_notices(found, ctx.user)
+    form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice, opposite=opposite)
 
     def save() -> None:
-        notices_actions.publish_notice(signal=found, user=ctx.user, role=ctx.role, content=form.content())
+        actions.publish_replacing(
+            signal=found, user=ctx.user, role=ctx.role, content=form.content(), replaced=form.list_replaced()
+        )
 
     if form_actions.run_form_action(form, save):
         messages.success(request, _("Everybody can read it now."))

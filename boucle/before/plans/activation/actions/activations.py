@@ -21,6 +21,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
@@ -209,6 +210,7 @@ def end_activation(
         return locked
     for task in tasks_queries.list_situation_tasks(locked.situation).open().filter(pk__in=list(dropped)):
         tasks_actions.drop_task(task=task, by=user, reason=reason)
+    messages_actions.cancel_unsent(prefix=f"activated:{locked.pk}:")  # after a mail outage, it would no longer be true
     # If cancelled before its start, it ends at its start time.
     locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
     locked.save(update_fields=["ended_at", "ended_by"])

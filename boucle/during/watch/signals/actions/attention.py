@@ -13,6 +13,7 @@ from boucle.during.watch.enums import CLAIM_DURATION, MessageCategory, Origin, U
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Check, Message, Signal
 from boucle.during.watch.signals.queue import MAX_SHOWN, UNREAD_ORDER
+from boucle.during.watch.verification import notifications
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -20,8 +21,9 @@ from boucle.foundation.live import actions as live_actions
 
 # The detector misses some emergencies, so every message has a time by which somebody must have read it.
 READ_WITHIN, READ_WATCHED_WITHIN = timedelta(minutes=15), timedelta(hours=1)
+READ_BORDERLINE_WITHIN = timedelta(minutes=5)
 ANSWER_WITHIN = timedelta(hours=4)  # a request that was read and is not urgent
-FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since", "attention_at")
+FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since", "attention_at", "is_borderline")
 
 
 def register_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
@@ -31,6 +33,8 @@ def register_new_information(signal: Signal, suggested: Classification, origin: 
     is_raised = suggested.urgency > signal.urgency
     signal.urgency = max(signal.urgency, suggested.urgency)
     delay = READ_WATCHED_WITHIN if origin == Origin.WATCHED else READ_WITHIN
+    if suggested.is_borderline:
+        signal.is_borderline, delay = True, READ_BORDERLINE_WITHIN
     due_at = now if signal.urgency == Urgency.HIGH else now + delay
     if is_waiting and signal.attention_at and not (is_raised and signal.urgency == Urgency.HIGH):
         due_at = min(due_at, signal.attention_at)  # further messages must not postpone the escalation
@@ -53,6 +57,7 @@ def reopen_denied(signal: Signal) -> None:
     text = _("To check again, new information after the denial: “%(title)s”.") % {"title": signal.title}
     entries.create_entry(room=signal.room, draft=entries.EntryDraft(text, signal=signal))
     notices_actions.invalidate_public_pages(signal)
+    notifications.cancel_unsent(signal)
 
 
 def flag_message(message: Message, signal: Signal, suggested: Classification) -> None:

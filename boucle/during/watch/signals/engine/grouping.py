@@ -5,7 +5,13 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
-from boucle.during.watch.signals.engine.similarity import MERGE_THRESHOLD, IdfWeights, compute_similarity, is_duplicate
+from boucle.during.watch.signals.engine.similarity import (
+    MERGE_THRESHOLD,
+    SUGGEST_THRESHOLD,
+    IdfWeights,
+    compute_similarity,
+    is_duplicate,
+)
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 
 MAX_TOKEN_FREQUENCY = 100  # a token in more signals than this does not discriminate
@@ -50,8 +56,9 @@ class SignalIndex:
         return sorted(shared, key=lambda signal: (-shared[signal], signal))[:MAX_CANDIDATES]
 
     def find_match(self, features: TextFeatures) -> SignalMatch | None:
-        found = self.rank_matches(features, MERGE_THRESHOLD)
-        return found[0] if found else None
+        """A denied signal needs less resemblance: missing the witness who contradicts it costs more than a recheck."""
+        found = self.rank_matches(features, SUGGEST_THRESHOLD)
+        return next((each for each in found if each.score >= MERGE_THRESHOLD or each.signal in self.denied), None)
 
     def rank_matches(self, features: TextFeatures, least: float) -> list[SignalMatch]:
         ranked = []

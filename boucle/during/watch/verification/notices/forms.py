@@ -29,6 +29,21 @@ def _build_datetime_field(label: Any, help_text: Any = "") -> forms.DateTimeFiel
     )
 
 
+def _build_contradiction_field(other: Notice, *, is_required: bool) -> forms.ChoiceField:
+    label = (
+        _("The site says that this is false: “%(text)s”")
+        if other.is_denial
+        else _("The site says that this is true: “%(text)s”")
+    )
+    return forms.ChoiceField(
+        label=label % {"text": other.said or other.contribution.title},
+        choices=[("withdraw", _("This no longer holds: withdraw it")), ("keep", _("This still holds: keep it"))],
+        widget=forms.RadioSelect,
+        required=is_required,
+        error_messages={"required": _("Your notice may contradict this one: choose whether to withdraw it.")},
+    )
+
+
 class NoticeForm(AddressChoiceForm, PlaceForm):
     """Never prefilled with reporters' text: the publisher words the notice."""
 
@@ -65,7 +80,9 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         label=gettext_lazy("I have looked: this is no private person, number or home"), required=False
     )
 
-    def __init__(self, *args: Any, signal: Signal, notice: Notice | None, **options: Any) -> None:
+    def __init__(
+        self, *args: Any, signal: Signal, notice: Notice | None, opposite: dict[Notice, bool], **options: Any
+    ) -> None:
         options["initial"] = _build_initial(signal, notice)
         super().__init__(*args, **options)
         self.home = self.place = signal.room.situation.territory
@@ -80,6 +97,15 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         )
         if not self.is_denial:
             del self.fields["said"], self.fields["seen"]
+        self.opposite = opposite
+        for other, is_similar in opposite.items():
+            self.fields[f"keeps_{other.pk}"] = _build_contradiction_field(other, is_required=is_similar)
+
+    def list_contradiction_fields(self) -> list[forms.BoundField]:
+        return [self[f"keeps_{other.pk}"] for other in self.opposite]
+
+    def list_replaced(self) -> list[Notice]:
+        return [other for other in self.opposite if self.cleaned_data[f"keeps_{other.pk}"] == "withdraw"]
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data

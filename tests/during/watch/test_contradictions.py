@@ -1,0 +1,83 @@
+"""The site never says both that something is true and that it is false, and corrects what it has emailed."""
+
+from datetime import timedelta
+
+import pytest
+from django.core import mail
+from django.test import Client
+from django.urls import reverse
+
+from boucle.during.watch.enums import FirstHand, Origin, VerificationLevel
+from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.signals import queue
+from boucle.during.watch.verification import actions
+from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.foundation.core import clock
+from boucle.foundation.danger import detector
+from boucle.foundation.messages import jobs as messages_jobs
+from tests import scenes
+from tests.during.watch.test_attention import deny, receive
+from tests.factories import watch
+
+SEEN = actions.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
+RUMOUR = "On dit sur Facebook que le barrage de Sainte-Cécile a débordé, c'est vrai ?"
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    return watch.crew()
+
+
+def publish_denial(crew):
+    rumour = receive(crew, RUMOUR, Origin.RESIDENT, place="14 rue Basse")
+    deny(crew, rumour)
+    content = {"title": "Le barrage tient", "said": "Le barrage a débordé"}
+    return notices_actions.publish_notice(signal=rumour, user=crew.mayor, content=content)
+
+
+def test_a_witness_in_other_words_reopens_the_denied_rumour(crew):
+    denial = publish_denial(crew)
+    seen = receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
+    assert (seen, seen.rung) == (denial.signal, VerificationLevel.REPORTED)
+
+
+@pytest.mark.parametrize(("text", "must_choose"), [("Barrage débordé", True), ("La retenue passe par-dessus", False)])
+def test_publishing_offers_to_withdraw_a_denial_about_another_signal(crew, client, text, must_choose):
+    other = receive(crew, "Vu depuis le belvédère", Origin.FIELD)
+    Signal.objects.filter(pk=other.pk).update(title=text)
+    denial = publish_denial(crew)
+    actions.confirm_signal(signal=other, user=crew.mayor, evidence=SEEN)
+    client.force_login(crew.mayor)
+    url, data = reverse("watch:write_notice", args=[crew.room.pk, other.pk]), {"title": "Il déborde", "topic": "flood"}
+    assert "Le site affirme que ceci est faux" in client.get(url).text
+    if must_choose:
+        assert client.post(url, data).status_code == 422
+    assert client.post(url, {**data, f"keeps_{denial.pk}": "withdraw"}).status_code == 302
+    assert [each.contribution.title for each in Notice.objects.published()] == ["Il déborde"]
+
+
+@pytest.mark.parametrize("was_sent", [True, False])
+def test_a_retracted_denial_is_corrected_or_never_sent(crew, was_sent):
+    data = {"text": RUMOUR, "in_danger": "no", "email": "resident@example.org"}
+    Client().post(f"/t/{crew.room.situation.territory.slug}/report/", data)
+    messages_jobs.send_due()
+    mail.outbox.clear()
+    signal = Signal.objects.get()
+    deny(crew, signal)
+    if was_sent:
+        messages_jobs.send_due()
+    actions.retract_decision(signal=signal, user=crew.checker, reason="Erreur")
+    messages_jobs.send_due()
+    assert [each.subject.startswith("Rectificatif") for each in mail.outbox] == ([False, True] if was_sent else [])
+    deny(crew, signal)
+    messages_jobs.send_due()
+    assert "pas le cas" in mail.outbox[-1].subject
+
+
+def test_a_message_that_the_detector_nearly_flagged_is_read_first(crew, monkeypatch):
+    grades = {"Des phares sous la surface": detector.Grade.BORDERLINE}
+    monkeypatch.setattr(detector, "grade_text", lambda text: grades.get(text, detector.Grade.CALM))
+    receive(crew, "Il nous faut des sacs de sable aujourd'hui")
+    worrying = receive(crew, *grades)
+    assert queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows[0] == worrying
+    assert worrying.attention_at <= clock.now() + timedelta(minutes=5)
