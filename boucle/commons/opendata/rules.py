@@ -5,11 +5,12 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 
-class ImportRefusedError(Exception):
+class ImportRefusedError(NotAllowedError):
     """The file or its destination is unacceptable; the message is shown to the user."""
 
 

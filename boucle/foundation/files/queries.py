@@ -1,5 +1,6 @@
-"""Translate the notes of cell parsers."""
+"""Prepare parsed files for display: translated cell notes and sample values."""
 
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import Any
 
@@ -14,3 +15,8 @@ def format_cell_note(reading: ParsedCell[Any]) -> str:
         name: formats.date_format(value) if isinstance(value, date) else value for name, value in reading.values.items()
     }
     return gettext(reading.note) % values
+
+
+def collect_samples(rows: Sequence[Mapping[str, str]], columns: Iterable[str]) -> dict[str, list[str]]:
+    """Return the first few values of each column, to show beside its mapping."""
+    return {name: [cells[name][:60] for cells in rows if cells.get(name)][:3] for name in columns}

@@ -197,7 +197,7 @@ def test_invalid_rows_are_reported_with_their_line_and_the_others_imported(made:
 
 
 def test_a_file_without_its_columns_is_rejected_with_one_message() -> None:
-    assert "id" in read(dominos.inventory(), "réseau;genre\nx;y\n").refusal
+    assert "id" in read(dominos.inventory(), "réseau;genre\nx;y\n").error
 
 
 def test_a_dependencies_file_alone_links_existing_services(town: Inventory) -> None:

@@ -104,7 +104,7 @@ def test_an_export_can_be_reimported_after_a_spreadsheet_saved_it(made: Inventor
 def test_a_schedule_with_only_a_header_is_reported(made: Inventory) -> None:
     header = "event,day,season,tranche,service,from,to\n"
     contents = read(made, "", cuts=header)
-    assert (contents.refusal, list_problems(contents)) == ("", [(1, "This file holds no cut.", True)])
+    assert (contents.error, list_problems(contents)) == ("", [(1, "This file holds no cut.", True)])
     services, _lines = reading.parse_services(io.BytesIO(b"id,people\na,1\n"), [])
     plan = reading_plan.schedule(io.BytesIO(header.encode()), services)
     assert (len(plan.outages), [str(problem) for problem in plan.problems]) == (0, ["This file holds no cut."])

@@ -74,7 +74,7 @@ class ParsedFiles:
     needs: list[NewDependency] = field(default_factory=list)
     schedules: list[NewSchedule] = field(default_factory=list)
     problems: list[tuple[str, Problem]] = field(default_factory=list)  # (file name, problem)
-    refusal: str = ""
+    error: str = ""
     unchanged: int = 0
     unchanged_cuts: int = 0
 

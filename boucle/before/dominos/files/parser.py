@@ -54,7 +54,7 @@ def parse_files(
         if cuts is not None:
             schedule_parser.parse_cuts(inventory, services_by_code, cuts, file_contents)
     except errors.TranslatableError as error:
-        file_contents.refusal = _(error.message) % error.values
+        file_contents.error = _(error.message) % error.values
     return file_contents
 
 

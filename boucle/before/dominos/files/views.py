@@ -2,10 +2,11 @@
 
 import io
 import secrets
+from dataclasses import dataclass
 from typing import Any
 
 from django.core.cache import cache
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
@@ -16,7 +17,9 @@ from boucle.before.dominos.files.forms import UploadForm
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Inventory
+from boucle.commons.opendata.views.wizard import ImportWizard
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 
 UPLOAD_TTL_SECONDS = 60 * 60
@@ -29,69 +32,79 @@ FILE_LABELS = {
 MAX_ROWS_SHOWN = 200  # in the preview
 
 
+@dataclass
+class InventoryImport(ImportWizard[ParsedFiles]):
+    """Holds the files in the cache, under a `token` that only their uploader can use."""
+
+    inventory: Inventory
+    user: User
+    token: str
+    upload_template = "import"
+    preview_template = "import_check"
+
+    @property
+    def cache_key(self) -> str:
+        return f"dominos:import:{self.inventory.pk}:{self.user.pk}:{self.token}"
+
+    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
+        return UploadForm(data, uploads)
+
+    def accept_upload(self, form: UploadForm) -> HttpResponse:
+        uploads = {name: file for name in FILE_FIELDS if (file := form.cleaned_data[name])}
+        source = ", ".join(file.name for file in uploads.values())[:300]
+        contents = {name: file.read() for name, file in uploads.items()}
+        cache.set(self.cache_key, {**contents, "source": source}, UPLOAD_TTL_SECONDS)
+        return access.redirect_to("import_check", self.inventory, self.token)
+
+    def parse_cached_files(self) -> ParsedFiles:
+        cached = or_404(cache.get(self.cache_key))
+        services, needs, cuts = (io.BytesIO(cached[name]) if cached.get(name) else None for name in FILE_FIELDS)
+        return parser.parse_files(self.inventory, services, needs, cached["source"], cuts)
+
+    def is_confirmed(self, upload: ParsedFiles) -> bool:
+        return not upload.error
+
+    def build_preview_context(self, upload: ParsedFiles, form: Any) -> dict[str, Any]:
+        skipped = [(file, problem) for file, problem in upload.problems if not problem.is_kept]
+        warnings = [(file, problem) for file, problem in upload.problems if problem.is_kept]
+        return {
+            "parsed": upload,
+            "counts": _format_counts(upload),
+            "schedules": upload.schedules[:MAX_ROWS_SHOWN],
+            "schedules_more": max(0, len(upload.schedules) - MAX_ROWS_SHOWN),
+            "aside": [_format_problem(file, problem) for file, problem in skipped[:MAX_ROWS_SHOWN]],
+            "noted": [_format_problem(file, problem) for file, problem in warnings[:MAX_ROWS_SHOWN]],
+            "more": max(0, len(skipped) - MAX_ROWS_SHOWN),
+            "aside_count": len(skipped),
+        }
+
+    def save(self, upload: ParsedFiles, form: Any) -> HttpResponse:
+        form_actions.run_with_message(
+            self.request,
+            _("It is taken. The same files again change nothing."),
+            lambda: import_files(inventory=self.inventory, user=self.user, parsed=upload),
+        )
+        cache.delete(self.cache_key)
+        return access.redirect_to("keep", self.inventory)
+
+    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
+        return access.render_manage_page(self.request, self.inventory, template, context, status=status)
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 @access.require_sign_in
 def upload_files(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Upload service, dependency and schedule files for preview."""
     inventory, user = access.get_managed_inventory(request, slug)
-    form = UploadForm(form_actions.get_post_data(request), request.FILES if request.method == "POST" else None)
-    if form.is_bound and form.is_valid():
-        token = secrets.token_urlsafe(16)
-        cache.set(_build_cache_key(inventory, user, token), _read_uploads(form.cleaned_data), UPLOAD_TTL_SECONDS)
-        return access.redirect_to("import_check", inventory, token)
-    return access.render_manage_page(
-        request, inventory, "import", {"form": form}, status=form_actions.get_form_status(form)
-    )
-
-
-def _read_uploads(cleaned: dict[str, Any]) -> dict[str, Any]:
-    files = {name: cleaned[name].read() if cleaned[name] else None for name in FILE_FIELDS}
-    return {**files, "source": ", ".join(cleaned[name].name for name in FILE_FIELDS if cleaned[name])[:300]}
-
-
-def _build_cache_key(inventory: Inventory, user: User, token: str) -> str:
-    return f"dominos:import:{inventory.pk}:{user.pk}:{token}"
+    return InventoryImport(request, inventory, user, secrets.token_urlsafe(16)).handle_upload()
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @access.require_sign_in
 def preview_import(request: HttpRequest, slug: str, token: str) -> HttpResponseBase:
     """Preview what the uploaded files would change, and import them on POST. Uploads expire after an hour."""
-    inventory, user = access.get_managed_inventory(request, slug)
-    upload = cache.get(_build_cache_key(inventory, user, token))
-    if upload is None:
-        raise Http404
-    services, needs, cuts = (_open_upload(upload[name]) for name in FILE_FIELDS)
-    parsed = parser.parse_files(inventory, services, needs, upload["source"], cuts)
-    if request.method == "POST" and not parsed.refusal:
-        form_actions.run_with_message(
-            request,
-            _("It is taken. The same files again change nothing."),
-            lambda: _run_import(inventory, user, parsed),
-        )
-        cache.delete(_build_cache_key(inventory, user, token))
-        return access.redirect_to("keep", inventory)
-    return access.render_manage_page(
-        request, inventory, "import_check", {"read": parsed, **_build_preview_context(parsed)}
-    )
-
-
-def _open_upload(upload: bytes | None) -> io.BytesIO | None:
-    return None if upload is None else io.BytesIO(upload)
-
-
-def _build_preview_context(parsed: ParsedFiles) -> dict[str, Any]:
-    skipped = [(file, problem) for file, problem in parsed.problems if not problem.is_kept]
-    warnings = [(file, problem) for file, problem in parsed.problems if problem.is_kept]
-    return {
-        "counts": _format_counts(parsed),
-        "schedules": parsed.schedules[:MAX_ROWS_SHOWN],
-        "schedules_more": max(0, len(parsed.schedules) - MAX_ROWS_SHOWN),
-        "aside": [_format_problem(file, problem) for file, problem in skipped[:MAX_ROWS_SHOWN]],
-        "noted": [_format_problem(file, problem) for file, problem in warnings[:MAX_ROWS_SHOWN]],
-        "more": max(0, len(skipped) - MAX_ROWS_SHOWN),
-        "aside_count": len(skipped),
-    }
+    wizard = InventoryImport(request, *access.get_managed_inventory(request, slug), token)
+    return wizard.handle_review(wizard.parse_cached_files(), form_actions.get_post_data(request))
 
 
 def _format_counts(parsed: ParsedFiles) -> list[str]:
@@ -112,7 +125,3 @@ def _format_counts(parsed: ParsedFiles) -> list[str]:
 
 def _format_problem(file: str, item: Any) -> tuple[str, int, str]:
     return str(FILE_LABELS[file]), item.line, _(item.sentence) % item.values
-
-
-def _run_import(inventory: Inventory, user: User, parsed: ParsedFiles) -> None:
-    import_files(inventory=inventory, user=user, parsed=parsed)

@@ -21,6 +21,7 @@ from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.files import queries as files_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS = 2000
@@ -73,7 +74,8 @@ def import_entries(
     rows, header, notes = parse_file(file, section.content)
     mapping = dict(columns) if columns else engine.guess_fields(header, section.content)
     _validate_columns(type_, mapping)
-    report = ImportReport(is_trial, mapping, _list_samples(rows, header), notes=notes)
+    samples = files_queries.collect_samples([row.cells for row in rows], header)
+    report = ImportReport(is_trial, mapping, samples, notes=notes)
     row_importer = RowImporter(section, type_, mapping, rows, variety)
     report.variety = row_importer.cells.variety
     drafts = [draft for row in rows if (draft := row_importer.process_row(row, report)) is not None]
@@ -105,10 +107,6 @@ def _validate_columns(type_: EntryType, mapping: Mapping[str, str]) -> None:
             _("Say which column holds “%(field)s”: name it so in the first line, or choose it.")
             % {"field": type_.labels[first]}
         )
-
-
-def _list_samples(rows: Iterable[files.Row], header: Iterable[str]) -> dict[str, list[str]]:
-    return {name: [row.cells[name][:60] for row in rows if row.cells.get(name)][:3] for name in header}
 
 
 class RowImporter:

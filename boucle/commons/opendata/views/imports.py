@@ -1,11 +1,12 @@
-"""Import wizard: upload, mapping, dry run, import and report."""
+"""Import fiches from a file, and show each import's progress and report."""
 
 import uuid
 from collections.abc import Iterator
+from dataclasses import dataclass
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse, StreamingHttpResponse
+from django.http import Http404, HttpRequest, HttpResponse, QueryDict, StreamingHttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -14,8 +15,11 @@ from boucle.commons.opendata import actions, queries, rules
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.forms import MappingForm, UploadForm
 from boucle.commons.opendata.models import ImportRun
-from boucle.foundation.accounts.models import User
+from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import csv_writer, downloads
+from boucle.foundation.files import queries as files_queries
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -23,39 +27,51 @@ from boucle.foundation.territories.models import Territory
 
 METHODS = ["GET", "HEAD", "POST"]
 RUNNING_STAGES = (Stage.DRY_RUNNING, Stage.WAITING)
-MAX_ROWS_SHOWN = 100  # the CSV report has them all
 MAX_RECENT_RUNS = 10
+
+
+@dataclass
+class FicheImport(ImportWizard[ImportRun]):
+    """Stores the rows as an ImportRun; the worker does both the dry run and the import."""
+
+    territory: Territory
+    upload_template = "opendata/import.html"
+    preview_template = "opendata/import_columns.html"
+
+    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
+        return UploadForm(data, uploads, territory=self.territory)
+
+    def accept_upload(self, form: UploadForm) -> HttpResponse:
+        upload, user = form.cleaned_data["file"], current_user.get_member(self.request)
+        options = {name: form.cleaned_data[name] for name in ("situation", "kind", "sheet")}
+        run = actions.create_run(file=upload.file, name=upload.name, territory=self.territory, user=user, **options)
+        return redirect("opendata:import_run", self.territory.slug, run.uid)
+
+    def build_mapping_form(self, upload: ImportRun, data: QueryDict | None) -> MappingForm:
+        return MappingForm(data, run=upload)
+
+    def preview(self, upload: ImportRun, form: MappingForm) -> HttpResponse:
+        return self.save(upload, form, is_dry_run=True) if form.is_valid() else super().preview(upload, form)
+
+    def build_preview_context(self, upload: ImportRun, form: MappingForm) -> dict[str, Any]:
+        samples = files_queries.collect_samples([row.cells for row in queries.list_sample_rows(upload)], upload.columns)
+        return {**_build_report_context(upload), "columns": form.list_columns(samples)}
+
+    def save(self, upload: ImportRun, form: MappingForm, *, is_dry_run: bool = False) -> HttpResponse:
+        actions.save_choices(run=upload, choices=form.choices())
+        (actions.start_dry_run if is_dry_run else actions.start_import)(run=upload)
+        return redirect("opendata:import_run", self.territory.slug, upload.uid)
+
+    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
+        runs = ImportRun.objects.filter(territory=self.territory)[:MAX_RECENT_RUNS]
+        return render(self.request, template, {"runs": runs, **context}, status=status)
 
 
 @login_required
 @require_http_methods(METHODS)
 def upload_file(request: HttpRequest, slug: str) -> HttpResponse:
     """Upload a file and parse it into an import run. No fiche is created yet."""
-    territory = require_import_territory(request, slug)
-    form = UploadForm(request.POST if request.method == "POST" else None, request.FILES or None, territory=territory)
-    if request.method == "POST" and form.is_valid():
-        try:
-            run = _create_run_from_form(form, territory, request)
-            return redirect("opendata:import_run", slug=slug, uid=run.uid)
-        except rules.ImportRefusedError as error:
-            form.add_error("file", str(error))
-    runs = ImportRun.objects.filter(territory=territory)[:MAX_RECENT_RUNS]
-    status = 422 if form.errors else 200
-    return render(request, "opendata/import.html", {"form": form, "runs": runs}, status=status)
-
-
-def _create_run_from_form(form: UploadForm, territory: Territory, request: HttpRequest) -> ImportRun:
-    cleaned = form.cleaned_data
-    assert isinstance(request.user, User), "login_required lets nobody else in"
-    return actions.create_run(
-        file=cleaned["file"].file,
-        name=cleaned["file"].name or "",
-        territory=territory,
-        situation=cleaned["situation"],
-        kind=cleaned["kind"],
-        user=request.user,
-        sheet=cleaned["sheet"],
-    )
+    return FicheImport(request, require_import_territory(request, slug)).handle_upload()
 
 
 @login_required
@@ -67,25 +83,7 @@ def run_detail(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
         return render(request, "opendata/import_progress.html", _build_progress_context(run))
     if run.stage in (Stage.DONE, Stage.STOPPED):
         return render(request, "opendata/import_report.html", _build_report_context(run))
-    form = MappingForm(request.POST if request.method == "POST" else None, run=run)
-    if request.method == "POST" and form.is_valid():
-        try:
-            return _save_and_start(request, run, form)
-        except rules.ImportRefusedError as error:
-            form.add_error(None, str(error))
-    context = {**_build_report_context(run), "form": form, "columns": form.list_columns(_list_samples(run))}
-    return render(request, "opendata/import_columns.html", context, status=422 if form.errors else 200)
-
-
-def _save_and_start(request: HttpRequest, run: ImportRun, form: MappingForm) -> HttpResponse:
-    actions.save_choices(run=run, choices=form.choices())
-    (actions.start_import if "go" in request.POST else actions.start_dry_run)(run=run)
-    return redirect("opendata:import_run", slug=run.territory.slug, uid=run.uid)
-
-
-def _list_samples(run: ImportRun) -> dict[str, list[str]]:
-    rows = queries.list_sample_rows(run)
-    return {name: [row.cells[name][:60] for row in rows if row.cells.get(name)][:3] for name in run.columns}
+    return FicheImport(request, run.territory).handle_review(run, form_actions.get_post_data(request))
 
 
 @login_required

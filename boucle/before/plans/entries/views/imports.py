@@ -1,11 +1,13 @@
-"""Import wizard: upload or paste a list, preview it, then save. The data is reposted at each step, not stored."""
+"""Import a section's entries from an uploaded or pasted list."""
 
 import io
+from contextlib import suppress
+from dataclasses import dataclass
 from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
@@ -18,10 +20,11 @@ from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Section
 from boucle.commons.opendata.enums import Outcome
+from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.files import forms as files_forms
 from boucle.foundation.files.engine import csv_text
+from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_LIST_BYTES = 1_000_000  # small, because it is reposted at each step
@@ -32,11 +35,10 @@ CONTACT_LABELS = {
     "contact_phone": gettext_lazy("Their telephone"),
     "contact_email": gettext_lazy("Their email address"),
 }
-MAX_PREVIEW_ROWS = 100
 
 
 def _build_file_field(max_bytes: int) -> forms.FileField:
-    return files_forms.SpreadsheetField(
+    return SpreadsheetField(
         max_bytes=max_bytes,
         label=gettext_lazy("The file"),
         help_text=gettext_lazy("A spreadsheet (xlsx, xls, ods) or CSV. A line names the columns."),
@@ -56,7 +58,7 @@ class UploadForm(forms.Form):
             self.add_error("file", _("Choose a file, or paste a list."))
         return data
 
-    def text(self) -> str:
+    def read_text(self) -> str:
         file = self.cleaned_data["file"]
         if not file:
             return str(self.cleaned_data["pasted"])
@@ -70,8 +72,84 @@ class NationalUploadForm(UploadForm):
     file = _build_file_field(MAX_NATIONAL_FILE_BYTES)
 
 
-def _get_column_targets(type_: EntryType) -> dict[str, Any]:
-    return {"": _("left out"), **type_.labels, **(CONTACT_LABELS if type_.has_contact else {})}
+@dataclass
+class EntryImport(ImportWizard[str]):
+    """The list is reposted as CSV text at each step and never stored, because it holds private phone numbers."""
+
+    section: Section
+    user: User
+    type: EntryType
+    upload_template = "import"
+    preview_template = "tried"
+
+    @property
+    def is_national(self) -> bool:
+        return self.section.content == Content.RISKS
+
+    @property
+    def varieties(self) -> list[tuple[str, Any]]:
+        fields: dict[str, Any] = {field.name: field for field in self.type.model._meta.get_fields()}
+        return list(fields["variety"].flatchoices) if "variety" in self.type.labels else []
+
+    @property
+    def targets(self) -> dict[str, Any]:
+        return {"": _("left out"), **self.type.labels, **(CONTACT_LABELS if self.type.has_contact else {})}
+
+    def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
+        return (NationalUploadForm if self.is_national else UploadForm)(data, uploads)
+
+    def accept_upload(self, form: UploadForm) -> HttpResponse:
+        return self.handle_review(form.read_text(), QueryDict())
+
+    def build_mapping_form(self, upload: str, data: QueryDict | None) -> ColumnMappingForm:
+        header: list[str] = []
+        if data and not self.is_national:
+            with suppress(NotAllowedError):  # raised again, and shown, by the import
+                header = importer.parse_file(io.BytesIO(upload.encode()), self.type.content)[1]
+        return ColumnMappingForm(data, mapping=dict.fromkeys(header, ""), targets=self.targets)
+
+    def build_preview_context(self, upload: str, form: ColumnMappingForm) -> dict[str, Any]:
+        report = self.run_import(upload, form, is_trial=True)
+        rows = [row for row in report.rows if row.sentence and not row.is_outside_plan]
+        form = ColumnMappingForm(mapping=report.columns, targets=self.targets)
+        return {
+            "report": report,
+            "taken": report.count(Outcome.IMPORTED),
+            "rows": [(row.line, row.title, row.outcome.label, row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
+            "row_count": len(rows),
+            "elsewhere": sum(row.is_outside_plan for row in report.rows),
+            "form": form,
+            "varieties": self.varieties,
+            "columns": form.list_columns(report.samples),
+            "text": risk_import.drop_other_communes(upload, report) if self.is_national else upload,
+        }
+
+    def save(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
+        count = self.run_import(upload, form, is_trial=False).count(Outcome.IMPORTED)
+        message = ngettext("%(count)s line came in.", "%(count)s lines came in.", count)
+        messages.success(self.request, message % {"count": count})
+        return detail.redirect_to_entries(self.section)
+
+    def run_import(self, text: str, form: ColumnMappingForm, *, is_trial: bool) -> ImportReport:
+        section, user, file = self.section, self.user, io.BytesIO(text.encode())
+        if self.is_national:
+            return risk_import.import_risks(section=section, user=user, file=file, is_trial=is_trial)
+        columns = form.get_mapping() if form.is_valid() else None
+        variety = self.request.POST.get("variety", "")
+        variety = variety if variety in dict(self.varieties) else ""
+        return importer.import_entries(
+            section=section, user=user, file=file, columns=columns, variety=variety, is_trial=is_trial
+        )
+
+    def render_error(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
+        """Go back to the upload form, with the list pasted in it for correction."""
+        upload_form = UploadForm({"pasted": upload[:MAX_LIST_BYTES]})
+        upload_form.add_error(None, forms.ValidationError(list(form.non_field_errors())))
+        return self.render_step(self.upload_template, {"form": upload_form})
+
+    def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
+        context |= {"type": self.type, "is_national": self.is_national}
+        return detail.render_entries_page(self.request, self.section, template, context, status=status)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -84,101 +162,7 @@ def import_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     section, user, type_ = detail.get_editable_section(request, reference)
     if section.content != Content.RISKS and section.content not in engine.HEADERS:
         raise Http404
-    form = _build_upload_form(request, section)
+    wizard = EntryImport(request, section, user, type_)
     if "text" in request.POST:
-        return _handle_import_step(request, section, user, type_, request.POST["text"])
-    if form.is_bound and form.is_valid():
-        try:
-            return _handle_import_step(request, section, user, type_, form.text())
-        except NotAllowedError as error:
-            form.add_error("file", str(error))
-    return _render_upload_page(request, section, type_, form)
-
-
-def _build_upload_form(request: HttpRequest, section: Section) -> UploadForm:
-    is_first = request.method == "POST" and "text" not in request.POST
-    form_class = NationalUploadForm if section.content == Content.RISKS else UploadForm
-    return form_class(request.POST if is_first else None, request.FILES or None)
-
-
-def _render_upload_page(request: HttpRequest, section: Section, type_: EntryType, form: UploadForm) -> HttpResponse:
-    context = {"form": form, "type": type_, "is_national": section.content == Content.RISKS}
-    return detail.render_entries_page(
-        request, section, "import", context, status=detail.INVALID_FORM_STATUS if form.errors else 200
-    )
-
-
-def _handle_import_step(
-    request: HttpRequest, section: Section, user: User, type_: EntryType, text: str
-) -> HttpResponse:
-    is_trial = "go" not in request.POST
-    try:
-        report = _run_import(request, section, user, type_, text, is_trial)
-    except NotAllowedError as error:
-        error_form = UploadForm({"pasted": text[:MAX_LIST_BYTES]})
-        error_form.is_valid()
-        error_form.add_error(None, str(error))
-        return _render_upload_page(request, section, type_, error_form)
-    if is_trial:
-        return _render_preview(request, section, type_, text, report)
-    count = report.count(Outcome.IMPORTED)
-    message = ngettext("%(count)s line came in.", "%(count)s lines came in.", count)
-    messages.success(request, message % {"count": count})
-    return detail.redirect_to_entries(section)
-
-
-def _run_import(
-    request: HttpRequest, section: Section, user: User, type_: EntryType, text: str, is_trial: bool
-) -> ImportReport:
-    file = io.BytesIO(text.encode())
-    if section.content == Content.RISKS:
-        return risk_import.import_risks(section=section, user=user, file=file, is_trial=is_trial)
-    columns = _get_posted_mapping(request, type_, file)
-    variety = request.POST.get("variety", "")
-    known = dict(_get_type_choices(type_))
-    return importer.import_entries(
-        section=section,
-        user=user,
-        file=file,
-        columns=columns,
-        variety=variety if variety in known else "",
-        is_trial=is_trial,
-    )
-
-
-def _get_type_choices(type_: EntryType) -> list[tuple[str, Any]]:
-    fields: dict[str, Any] = {field.name: field for field in type_.model._meta.get_fields()}
-    return list(fields["variety"].flatchoices) if "variety" in type_.labels else []
-
-
-def _get_posted_mapping(request: HttpRequest, type_: EntryType, file: io.BytesIO) -> dict[str, str] | None:
-    if "text" not in request.POST:
-        return None
-    header = importer.parse_file(file, type_.content)[1]
-    file.seek(0)
-    form = files_forms.ColumnMappingForm(
-        request.POST, mapping=dict.fromkeys(header, ""), targets=_get_column_targets(type_)
-    )
-    return form.get_mapping() if form.is_valid() else None
-
-
-def _render_preview(
-    request: HttpRequest, section: Section, type_: EntryType, text: str, report: ImportReport
-) -> HttpResponse:
-    is_national = section.content == Content.RISKS
-    rows = [row for row in report.rows if row.sentence and not row.is_outside_plan]
-    form = files_forms.ColumnMappingForm(mapping=report.columns, targets=_get_column_targets(type_))
-    context: dict[str, Any] = {
-        "type": type_,
-        "report": report,
-        "taken": report.count(Outcome.IMPORTED),
-        "rows": [(row.line, row.title, row.outcome.label, row.sentence) for row in rows[:MAX_PREVIEW_ROWS]],
-        "row_count": len(rows),
-        "elsewhere": sum(row.is_outside_plan for row in report.rows),
-        "is_national": is_national,
-        "form": form,
-        "varieties": _get_type_choices(type_),
-        "columns": form.list_columns(report.samples),
-        "text": risk_import.drop_other_communes(text, report) if is_national else text,
-    }
-    return detail.render_entries_page(request, section, "tried", context)
+        return wizard.handle_review(request.POST["text"], request.POST)
+    return wizard.handle_upload()
