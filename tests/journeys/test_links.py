@@ -13,6 +13,7 @@ from playwright.sync_api import Page, Response
 from pytest_django.fixtures import Settings
 from pytest_django.live_server_helper import LiveServer
 
+from boucle.before.dominos.models import Schedule
 from boucle.demo import preparedness, seed
 from boucle.demo.consultations import consent, short_rounds
 from boucle.during.watch.models import Signal
@@ -191,3 +192,11 @@ def test_every_link_of_every_crisis_room_email_works(page: Page, live_server: Li
     written = list(emails.send_room_emails())
     assert {one.kind for one in written} >= ROOM_LETTERS
     assert [problem for one in written for link in one.links for problem in follow(page, one.kind, link)] == []
+
+
+@pytest.mark.usefixtures("demo", "db")
+def test_every_public_run_page_weighs_under_50_kb() -> None:
+    """These are the demo's heaviest public pages."""
+    client = Client(headers={"accept-language": "fr"})
+    runs = Schedule.objects.values_list("inventory__slug", "slug")
+    assert max(len(client.get(reverse("dominos:run", args=run)).sent_content) for run in runs) < 50_000  # type: ignore[attr-defined]  # see tests/whitespace.py
