@@ -6,7 +6,6 @@ from typing import Any
 from uuid import UUID
 
 from django.db import transaction
-from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries, rules
@@ -16,11 +15,11 @@ from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
-SLUG_LENGTH = 60
 RESERVED_SLUGS = ("new",)
 
 
@@ -46,9 +45,10 @@ def create_plan(
     name = text.clean_line(name)[:120]
     if not name:
         raise NotAllowedError(_("Give the plan a name."))
+    taken = [*RESERVED_SLUGS, *Plan.objects.values_list("slug", flat=True)]
     plan = Plan.objects.create(
         territory=territory,
-        slug=_find_free_slug(name),
+        slug=build_unique_slug(name, taken, default="plan"),
         name=name,
         introduction=text.clean(introduction),
         form_key=form_key,
@@ -58,13 +58,6 @@ def create_plan(
     )
     plan.shared_with.set(shared_with)
     return plan
-
-
-def _find_free_slug(name: str) -> str:
-    base = slugify(name.replace("’", " ").replace("'", " "))[: SLUG_LENGTH - 5].strip("-") or "plan"
-    taken = {*RESERVED_SLUGS, *Plan.objects.filter(slug__startswith=base).values_list("slug", flat=True)}
-    numbered = (f"{base}-{number}" for number in range(2, len(taken) + 3))
-    return next(slug for slug in (base, *numbered) if slug not in taken)
 
 
 @transaction.atomic

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.db.models import Prefetch, Q, QuerySet
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -54,12 +54,7 @@ def list_notes() -> KindQuerySet[Note]:
 
 
 def find_note(reference: str) -> Note | None:
-    contribution = lifecycle_queries.find_by_reference(reference)
-    return (
-        list_notes().filter(pk=contribution.pk).first()
-        if contribution is not None and contribution.kind == "note"
-        else None
-    )
+    return find_note_of_contribution(lifecycle_queries.find_by_reference(reference))
 
 
 def find_note_of_contribution(contribution: Contribution | None) -> Note | None:
@@ -77,27 +72,16 @@ def list_communes(plan: Plan) -> QuerySet[Territory]:
     return _list_plan_territories(plan).filter(level=Level.COMMUNE).order_by("name", "code")
 
 
-def build_section_url(plan: Plan, reference: str) -> str:
-    return _reverse_or_empty("plans:section", reference) or build_law_url(plan)
+def build_section_url(reference: str) -> str:
+    return reverse("plans:section", args=[reference])
 
 
 def build_plan_url(plan: Plan) -> str:
-    return _reverse_or_empty("plans:plan", plan.slug) or build_law_url(plan)
-
-
-def build_scenarios_url(plan: Plan) -> str:
-    return _reverse_or_empty("plans:scenarios", plan.slug) or build_law_url(plan)
+    return reverse("plans:plan", args=[plan.slug])
 
 
 def build_law_url(plan: Plan) -> str:
     return reverse("plans:law", args=[plan.slug])
-
-
-def _reverse_or_empty(route: str, argument: str) -> str:
-    try:
-        return reverse(route, args=[argument])
-    except NoReverseMatch:
-        return ""
 
 
 def serialize_section(contribution: Contribution) -> dict[str, Any]:

@@ -1,22 +1,20 @@
 """Lookups, permission checks and rendering shared by the plan views."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
 
 from boucle.before.plans import queries, rules
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -27,17 +25,8 @@ TABS = (
     ("scenarios", gettext_lazy("Scenarios")),
     ("papers", gettext_lazy("On paper")),
     ("ways", gettext_lazy("Ways of planning")),
-)  # each is shown only if its route exists
+)
 STAFF_ONLY_TABS = ("scenarios",)
-
-View = Callable[..., HttpResponseBase]
-
-
-@dataclass(frozen=True)
-class PlanTab:
-    label: Any  # lazy
-    url: str
-    is_current: bool
 
 
 def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
@@ -78,20 +67,11 @@ def render_plan_page(
     return layout.render_page(request, template, context, status=status)
 
 
-def list_tabs(request: HttpRequest, plan: Plan, is_staff: bool | None = None) -> list[PlanTab]:
+def list_tabs(request: HttpRequest, plan: Plan, is_staff: bool | None = None) -> list[layout.PageTab]:
     is_staff = rules.is_staff(plan, request.user) if is_staff is None else is_staff
-    urls = [(label, _build_tab_url(route, plan)) for route, label in TABS if is_staff or route not in STAFF_ONLY_TABS]
-    current_url = max(
-        (url for _label, url in urls if url and request.path.startswith(url)), key=len, default=urls[0][1]
-    )
-    return [PlanTab(label, url, url == current_url) for label, url in urls if url]
-
-
-def _build_tab_url(route: str, plan: Plan) -> str:
-    try:
-        return reverse(f"plans:{route}", args=[plan.slug])
-    except NoReverseMatch:
-        return ""
+    shown = [(route, label) for route, label in TABS if is_staff or route not in STAFF_ONLY_TABS]
+    links = [(label, reverse(f"plans:{route}", args=[plan.slug])) for route, label in shown]
+    return layout.build_tabs(request, links, default=links[0][1])
 
 
 @dataclass(frozen=True)
@@ -102,14 +82,8 @@ class FormPage:
     back: str
 
 
-def require_sign_in(view: View) -> View:
-    return never_cache(login_required(view))
-
-
 def get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
-    plan = queries.find_plan(slug)
-    if plan is None:
-        raise Http404
+    plan = or_404(queries.find_plan(slug))
     rules.check_manage(plan, request.user)
     layout.set_nearest_page_context(request, plan.territory)
     return plan, current_user.get_member(request)
@@ -130,9 +104,7 @@ def get_writable_section(request: HttpRequest, reference: str) -> tuple[Section,
 
 
 def _get_section_and_user(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    section = queries.find_section(reference)
-    if section is None:
-        raise Http404
+    section = or_404(queries.find_section(reference))
     layout.set_nearest_page_context(request, section.plan.territory)
     return section, current_user.get_member(request)
 
@@ -152,3 +124,7 @@ def flash_saved(request: HttpRequest) -> None:
 
 def redirect_to_section(section: Section) -> HttpResponse:
     return redirect("plans:section", section.contribution.reference)
+
+
+def set_plan_context(request: HttpRequest, plan: Plan) -> None:
+    layout.set_nearest_page_context(request, plan.territory)

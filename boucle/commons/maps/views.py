@@ -3,7 +3,7 @@
 from typing import Any, NamedTuple
 
 import orjson
-from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
@@ -11,6 +11,7 @@ from boucle.commons.maps.queries import background
 from boucle.commons.search.lists import clusters, filters, parser
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.params import parse_int
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
@@ -87,7 +88,5 @@ def _serialize_commune_cluster(
 @require_safe
 def outline_detail(request: HttpRequest, slug: str) -> HttpResponse:
     """Return the borders of a territory's communes as JSON, for the interactive map."""
-    place = territories_queries.find_by_slug(slug)
-    if place is None:
-        raise Http404
+    place = or_404(territories_queries.find_by_slug(slug))
     return page_cache.mark_public(JsonResponse(background.serialize_background(place)), place, seconds=DAY_SECONDS)

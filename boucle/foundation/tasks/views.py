@@ -7,7 +7,7 @@ from uuid import UUID
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import NoReverseMatch, reverse
 from django.utils.http import url_has_allowed_host_and_scheme
@@ -19,6 +19,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -186,9 +187,7 @@ def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wan
 
 
 def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
-    task = queries.find_by_uid(uid)
-    if task is None:
-        raise Http404
+    task = or_404(queries.find_by_uid(uid))
     rules.check_see(task, request.user)
     layout.set_page_context(request, task.territory, task.situation)
     return task

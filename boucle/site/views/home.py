@@ -1,6 +1,6 @@
 """The site's and the territories' home pages."""
 
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
@@ -9,6 +9,7 @@ from boucle.during.initiatives.queries import listing
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
@@ -34,9 +35,7 @@ def site_home(request: HttpRequest) -> HttpResponse:
 @require_safe
 def territory_home(request: HttpRequest, slug: str) -> HttpResponse:
     """Show a territory's home page."""
-    place = layout.find_covered_territory(slug)
-    if place is None:
-        raise Http404
+    place = or_404(layout.find_covered_territory(slug))
     return _render_home(request, place)
 
 
@@ -79,7 +78,4 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
 def _resolve_situation(place: Territory, slug: str) -> Situation | None:
     if not slug:
         return situations_queries.get_current_situation(place)
-    situation = situations_queries.find_by_slug(place, slug) if "\x00" not in slug else None
-    if situation is None:
-        raise Http404
-    return situation
+    return or_404(situations_queries.find_by_slug(place, slug) if "\x00" not in slug else None)

@@ -127,7 +127,7 @@ def test_every_code_of_the_published_extract_is_in_the_list() -> None:
         types = {line.split(b",")[0].decode() for line in file.read().splitlines()[1:]}
     assert types == set(risk_import.GASPAR_CODES["codes"])
     with (SHARED / "gaspar-risques-ain-extrait.csv").open("rb") as file:
-        rows = list(risk_import.FrenchRiskParser().rows(file))
+        rows = risk_import.parse_gaspar_file(file)
     assert (len(rows), {row.problem for row in rows}) == (149, {""})
 
 
@@ -143,8 +143,6 @@ def test_belgium_is_reported_as_having_no_national_list(section: Section) -> Non
     section.plan.territory.refresh_from_db()
     with pytest.raises(NotAllowedError, match="La Belgique ne publie pas de liste nationale"):
         run_import(section)
-    with pytest.raises(risk_import.NoNationalFileError):
-        risk_import.BelgianRiskParser().rows(io.BytesIO(b""))
     Territory.objects.filter(pk=section.plan.territory_id).update(country="CH")
     section.plan.territory.refresh_from_db()
     with pytest.raises(NotAllowedError, match="ne connaît pas de liste nationale"):

@@ -20,7 +20,9 @@ from boucle.before.dominos.models import Challenge, Dependency, Service
 from boucle.before.dominos.models.challenge import Fate
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
 from boucle.before.dominos.queries import figures
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
@@ -61,7 +63,7 @@ class ChallengeForm(GuardedForm):
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
         if not self.errors:
-            cleaned["kept"] = _serialize_value(self, self.figure, cleaned)
+            cleaned["value"] = _serialize_value(self, self.figure, cleaned)
         return cleaned
 
 
@@ -117,53 +119,30 @@ class AnswerForm(forms.Form):
 def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
     """Challenge a public figure, named by `?figure=` and, for a dependency, `supplier=`."""
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
-    service = inventory_queries.find_service(inventory, code, is_whole=False)
-    if service is None:
-        raise Http404
+    service = or_404(inventory_queries.find_service(inventory, code, is_whole=False))
     service.inventory = inventory
     row, figure = _get_figure_or_404(request, service)
     visitor = guard_rules.get_visitor(request)
     form = ChallengeForm(request.POST if request.method == "POST" else None, figure=figure, visitor=visitor)
-    context = {
-        "inventory": inventory,
-        "service": service,
-        "row": row,
-        "form": form,
-        **_build_figure_context(row, figure),
-    }
+    shown = next(each for each in figures.list_figures(row, row.provenances.order_by("pk")) if each.figure == figure)
+    context = {"inventory": inventory, "service": service, "row": row, "form": form, "told": shown}
+    if request.method == "POST":
+        guard_actions.record_submission(network=visitor.network)
+    status = STATUS_THROTTLED if visitor.is_blocked else STATUS_INVALID
+    if form.is_valid():
+        cleaned = form.cleaned_data
+        content = {"text": cleaned["text"], "value": cleaned["value"], "source": cleaned["source"]}
+        try:
+            proposed = actions.submit_challenge(row=row, figure=figure, form_key=cleaned["key"], **content)
+        except NotAllowedError as error:
+            form.add_error(None, str(error))
+        else:
+            follow_url = reverse("dominos:follow_challenge", args=[proposed.secret]) if proposed.secret else ""
+            context |= {"contribution": proposed.contribution, "follow_url": follow_url}
+            return page_cache.mark_private(render(request, "dominos/contested.html", context))
     context["must_prove"] = visitor.is_busy
-    if request.method != "POST":
-        return page_cache.mark_private(render(request, "dominos/contest.html", context))
-    guard_actions.record_submission(network=visitor.network)
-    if not form.is_valid():
-        status = STATUS_THROTTLED if visitor.is_blocked else STATUS_INVALID
-        return page_cache.mark_private(render(request, "dominos/contest.html", context, status=status))
-    return _submit_form(request, row, figure, form, context)
-
-
-def _submit_form(
-    request: HttpRequest,
-    row: Service | Dependency,
-    figure: Figure,
-    form: ChallengeForm,
-    context: dict[str, Any],
-) -> HttpResponseBase:
-    cleaned = form.cleaned_data
-    try:
-        proposed = actions.submit_challenge(
-            row=row,
-            figure=figure,
-            text=cleaned["text"],
-            value=cleaned["kept"],
-            source=cleaned["source"],
-            form_key=cleaned["key"],
-        )
-    except NotAllowedError as error:
-        form.add_error(None, str(error))
-        return page_cache.mark_private(render(request, "dominos/contest.html", context, status=STATUS_INVALID))
-    follow_url = reverse("dominos:follow_challenge", args=[proposed.secret]) if proposed.secret else ""
-    context |= {"contribution": proposed.contribution, "follow_url": follow_url}
-    return page_cache.mark_private(render(request, "dominos/contested.html", context))
+    response = render(request, "dominos/contest.html", context, status=status if form.is_bound else 200)
+    return page_cache.mark_private(response)
 
 
 def _get_figure_or_404(request: HttpRequest, service: Service) -> tuple[Service | Dependency, Figure]:
@@ -173,16 +152,9 @@ def _get_figure_or_404(request: HttpRequest, service: Service) -> tuple[Service 
     if figure in SERVICE_FIGURES:
         return service, Figure(figure)
     dependencies = service.needs.select_related("supplier").filter(supplier__code=supplier, supplier__is_open=True)
-    dependency = dependencies.first()
-    if dependency is None:
-        raise Http404
+    dependency = or_404(dependencies.first())
     dependency.service = service
     return dependency, Figure(figure)
-
-
-def _build_figure_context(row: Service | Dependency, figure: Figure) -> dict[str, Any]:
-    sourced_figures = figures.list_figures(row, row.provenances.order_by("pk"))
-    return {"told": next(sourced_figure for sourced_figure in sourced_figures if sourced_figure.figure == figure)}
 
 
 @never_cache
@@ -246,7 +218,7 @@ def _build_challenge_context(challenge: Challenge) -> dict[str, Any]:
 
 
 @require_safe
-@access.require_sign_in
+@current_user.require_sign_in
 def challenge_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List an inventory's pending and published challenges, for its coordinators."""
     inventory, _user = access.get_managed_inventory(request, slug)
@@ -256,7 +228,7 @@ def challenge_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def answer_challenge(request: HttpRequest, slug: str, reference: str) -> HttpResponseBase:
     """Accept or decline a challenge, with a reason."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -269,10 +241,5 @@ def answer_challenge(request: HttpRequest, slug: str, reference: str) -> HttpRes
     ):
         messages.success(request, _("It is answered: whoever brought it reads why."))
         return access.redirect_to("challenges", inventory)
-    context = {
-        "row": challenge,
-        "form": form,
-        "former": figures.format_figure(challenge.figure, challenge.former),
-        "value": figures.format_figure(challenge.figure, challenge.value),
-    }
+    context = {**_build_challenge_context(challenge), "form": form}
     return access.render_manage_page(request, inventory, "answer", context, status=form_actions.get_form_status(form))

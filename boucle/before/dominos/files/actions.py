@@ -52,7 +52,12 @@ def _import_services(parsed: ParsedFiles, user: User, counts: ImportCounts) -> N
     Service.objects.bulk_update(changed, SERVICE_FIELDS, batch_size=BATCH_SIZE)
     counts.new_services, counts.changed_services = len(new), len(changed)
     for service in [*new, *changed]:
-        record_provenance(service, parsed.former.get(service.code), _get_service_source(parsed, service.code), user)
+        record_provenance(
+            service,
+            parsed.former.get(service.code),
+            parsed.sources.get(service.code) or FigureSource(parsed.source),
+            user,
+        )
 
 
 def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
@@ -108,7 +113,3 @@ def _import_cuts(inventory: Inventory, parsed: ParsedFiles, user: User, counts: 
 
 def _get_dependency_key(dependency: Dependency) -> tuple[Any, ...]:
     return (dependency.service_id, dependency.supplier_id, dependency.group)
-
-
-def _get_service_source(parsed: ParsedFiles, code: str) -> FigureSource:
-    return parsed.sources.get(code) or FigureSource(parsed.source)

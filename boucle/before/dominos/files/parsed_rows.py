@@ -107,9 +107,8 @@ def parse_dependencies_file(services_by_code: dict[str, Service], file: BinaryIO
         try:
             file_contents.needs.append(_build_dependency(services, arrays, row, groups, extra, file_contents.source))
         except errors.TranslatableError as error:
-            problems.append(
-                Problem(_get_dependency_line(services, arrays, row, groups, extra), error.message, error.values)
-            )
+            line = extra[_get_dependency_key(services, arrays, row, groups)][0]
+            problems.append(Problem(line, error.message, error.values))
     file_contents.problems += [
         ("dependencies", problem) for problem in sorted(problems, key=lambda problem: problem.line)
     ]
@@ -134,12 +133,6 @@ def _get_dependency_key(services: Services, arrays: Dependencies, row: int, grou
     group = int(arrays.group[row])
     service, supplier = services.ids[arrays.service[row]], services.ids[arrays.supplier[row]]
     return service, supplier, groups[group] if group >= 0 else ""
-
-
-def _get_dependency_line(
-    services: Services, arrays: Dependencies, row: int, groups: list[str], extra: ExtraCells
-) -> int:
-    return extra[_get_dependency_key(services, arrays, row, groups)][0]
 
 
 def _build_dependency(

@@ -19,6 +19,7 @@ from boucle.before.dominos.inventory import access
 from boucle.before.dominos.models import Inventory
 from boucle.commons.opendata.views.wizard import ImportWizard
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -92,7 +93,7 @@ class InventoryImport(ImportWizard[ParsedFiles]):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def upload_files(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Upload service, dependency and schedule files for preview."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -100,7 +101,7 @@ def upload_files(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def preview_import(request: HttpRequest, slug: str, token: str) -> HttpResponseBase:
     """Preview what the uploaded files would change, and import them on POST. Uploads expire after an hour."""
     wizard = InventoryImport(request, *access.get_managed_inventory(request, slug), token)

@@ -1,28 +1,25 @@
 """Lookups, permission checks and rendering shared by the inventory views."""
 
-from collections.abc import Callable
-from dataclasses import dataclass
 from typing import Any
 
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext_lazy
-from django.views.decorators.cache import never_cache
 
 from boucle.before.dominos import rules
 from boucle.before.dominos.inventory import queries
 from boucle.before.dominos.models import Inventory, Schedule
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations.views import layout
 
 READER_ROUTES = (
     "run", "ranking", "services", "service", "services_csv", "needs_csv", "measures_csv", "schedule_csv",
     "timeline_csv", "moment",
 )  # fmt: skip
-View = Callable[..., HttpResponseBase]
 MANAGE_TABS: tuple[tuple[str, Any], ...] = (
     ("keep", gettext_lazy("Where it stands")),
     ("keep_services", gettext_lazy("Services")),
@@ -35,9 +32,7 @@ MANAGE_TABS: tuple[tuple[str, Any], ...] = (
 
 
 def _get_inventory_or_404(request: HttpRequest, slug: str) -> Inventory:
-    inventory = queries.find_inventory(slug)
-    if inventory is None:
-        raise Http404
+    inventory = or_404(Inventory.objects.select_related("territory").filter(slug=slug).first())
     layout.set_nearest_page_context(request, inventory.territory)
     return inventory
 
@@ -53,9 +48,7 @@ def get_readable_inventory(request: HttpRequest, slug: str, *, is_whole: bool) -
 
 
 def get_schedule_or_404(inventory: Inventory, slug: str) -> Schedule:
-    schedule = queries.find_schedule(inventory, slug)
-    if schedule is None:
-        raise Http404
+    schedule = or_404(queries.find_schedule(inventory, slug))
     schedule.inventory = inventory
     return schedule
 
@@ -85,35 +78,18 @@ def set_cache_policy(
     return page_cache.mark_public_if_anonymous(request, response, inventory.territory)
 
 
-@dataclass(frozen=True)
-class ManageTab:
-    label: Any  # lazy
-    url: str
-    is_current: bool
-
-
-def require_sign_in(view: View) -> View:
-    return never_cache(login_required(view))
-
-
 def get_managed_inventory(request: HttpRequest, slug: str) -> tuple[Inventory, User]:
     inventory = _get_inventory_or_404(request, slug)
     rules.check_manage(inventory, request.user)
-    assert isinstance(request.user, User)
-    return inventory, request.user
+    return inventory, current_user.get_member(request)
 
 
 def render_manage_page(
     request: HttpRequest, inventory: Inventory, template: str, extra_context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
-    context = {"inventory": inventory, "parts": _list_tabs(request, inventory), **extra_context}
+    links = [(label, reverse(f"dominos:{route}", args=[inventory.slug])) for route, label in MANAGE_TABS]
+    context = {"inventory": inventory, "parts": layout.build_tabs(request, links), **extra_context}
     return render(request, f"dominos/keep/{template}.html", context, status=status)
-
-
-def _list_tabs(request: HttpRequest, inventory: Inventory) -> list[ManageTab]:
-    found = [(label, reverse(f"dominos:{route}", args=[inventory.slug])) for route, label in MANAGE_TABS]
-    current_url = max((url for _label, url in found if request.path.startswith(url)), key=len, default="")
-    return [ManageTab(label, url, url == current_url) for label, url in found]
 
 
 def redirect_to(route: str, inventory: Inventory, *args: Any) -> HttpResponse:

@@ -8,7 +8,6 @@ from uuid import UUID
 from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.db.models import F
-from django.utils.text import slugify
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos import rules
@@ -22,11 +21,11 @@ from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text, tiles
+from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
-SLUG_LENGTH = 60
 SERVICE_FIELDS = (
     "name", "kind", "network", "place", "lat", "lon", "people", "vulnerability", "tranche", "restart", "is_vital",
     "is_open",
@@ -48,7 +47,7 @@ def create_inventory(
         return result
     return Inventory.objects.create(
         territory=territory,
-        slug=_find_free_slug(_clean_name(name)),
+        slug=build_unique_slug(_clean_name(name), Inventory.objects.values_list("slug", flat=True), default="dominos"),
         name=_clean_name(name),
         introduction=text.clean(introduction),
         form_key=form_key,
@@ -62,21 +61,6 @@ def _clean_name(name: str) -> str:
     if not name:
         raise NotAllowedError(_("Give the inventory a name."))
     return name
-
-
-def _find_free_slug(name: str) -> str:
-    base = make_slug(name) or "dominos"
-    taken = set(Inventory.objects.filter(slug__startswith=base).values_list("slug", flat=True))
-    return pick_free_slug(base, taken)
-
-
-def make_slug(name: str) -> str:
-    return slugify(name.replace("’", " ").replace("'", " "))[: SLUG_LENGTH - 5].strip("-")
-
-
-def pick_free_slug(base: str, taken: set[str]) -> str:
-    numbered = (f"{base}-{number}" for number in range(2, len(taken) + 3))
-    return next(slug for slug in (base, *numbered) if slug not in taken)
 
 
 @transaction.atomic
@@ -145,7 +129,7 @@ def save_service(
     service.by_rule = ""
     validate_row(service)
     service.save()
-    record_provenance(service, previous, figure_source or _build_manual_source(user), user)
+    record_provenance(service, previous, figure_source or _build_manual_source(), user)
     bump_revision(inventory)
     return service
 
@@ -168,7 +152,7 @@ def save_gate(
     check_own_services(inventory, service, *suppliers)
     fields["group"] = text.clean_line(fields.get("group", ""))[:40]
     result = [
-        _save_dependency(service, supplier, figure_source or _build_manual_source(user), user, fields)
+        _save_dependency(service, supplier, figure_source or _build_manual_source(), user, fields)
         for supplier in suppliers
     ]
     _check_gates(service)
@@ -207,7 +191,7 @@ def _check_gates(service: Service) -> None:
             raise NotAllowedError(_("A gate that needs %(need)s suppliers has %(size)s only.") % values)
 
 
-def _build_manual_source(user: User) -> FigureSource:
+def _build_manual_source() -> FigureSource:
     return FigureSource(_("written by hand"), Confidence.ESTIMATED, clock.today())
 
 

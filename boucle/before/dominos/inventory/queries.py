@@ -26,10 +26,6 @@ MAX_CACHED_TOWNS = 16
 MAX_CHALLENGES = 20
 
 
-def find_inventory(slug: str) -> Inventory | None:
-    return Inventory.objects.select_related("territory").filter(slug=slug).first()
-
-
 def list_inventories(territory: Territory, *, drafts: bool = False) -> QuerySet[Inventory]:
     near = Q(territory__outward__outside=territory) | Q(territory__inward__inside=territory)
     inventories = Inventory.objects.filter(near).select_related("territory")
@@ -113,9 +109,7 @@ def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Depen
     remaining = [
         dependency for dependency in dependencies if dependency.service_id in rows and dependency.supplier_id in rows
     ]
-    sizes: dict[tuple[int, str, str], int] = {}
-    for dependency in remaining:
-        sizes[_get_gate_key(dependency)] = sizes.get(_get_gate_key(dependency), 0) + 1
+    sizes = Counter(map(_get_gate_key, remaining))
     for dependency in remaining:
         dependency.need = min(dependency.need, sizes[_get_gate_key(dependency)])
     return remaining
@@ -193,10 +187,6 @@ def list_challenges(inventory: Inventory) -> list[Challenge]:
     )
     hidden = Q(dependency__supplier__is_open=False)
     return list(challenges.exclude(hidden).select_related("contribution", "service")[:MAX_CHALLENGES])
-
-
-def list_service_sources(service: Service) -> list[Provenance]:
-    return list(service.provenances.order_by("pk"))
 
 
 def list_dependency_sources(dependency_rows: list[Dependency]) -> dict[int, list[Provenance]]:

@@ -81,6 +81,5 @@ def _validate_change(inventory: Inventory, planned_change: MeasureChange) -> Non
 @transaction.atomic
 def remove_measure(*, measure: Measure, user: User) -> None:
     rules.check_manage(measure.inventory, user)
-    inventory = measure.inventory
     measure.delete()
-    bump_revision(inventory)
+    bump_revision(measure.inventory)

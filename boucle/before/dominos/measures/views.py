@@ -1,7 +1,8 @@
 """Pages of an inventory's mitigation measures."""
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
@@ -11,11 +12,12 @@ from boucle.before.dominos.measures.forms import MeasureForm
 from boucle.before.dominos.models import Inventory, Measure
 from boucle.before.dominos.queries import formatting
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle.views import form_actions
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def measure_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List an inventory's measures and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -51,12 +53,10 @@ def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
 
 
 @require_POST
-@access.require_sign_in
+@current_user.require_sign_in
 def delete_measure(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
     """Delete a measure."""
     inventory, user = access.get_managed_inventory(request, slug)
-    measure = inventory.measures.filter(pk=pk).first()
-    if measure is None:
-        raise Http404
+    measure = get_object_or_404(inventory.measures, pk=pk)
     form_actions.run_with_message(request, _("It is removed."), lambda: remove_measure(measure=measure, user=user))
     return access.redirect_to("measures", inventory)

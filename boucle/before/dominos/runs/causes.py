@@ -26,19 +26,20 @@ class Explanation:
     figure: Figure
 
 
-def _pick_lost_service(run: Run, affected_services: list[AffectedService], code: str) -> AffectedService | None:
+def _pick_lost_service(affected_services: list[AffectedService], code: str) -> AffectedService | None:
     lost = [affected for affected in affected_services if affected.wave > 0]
     named = next((affected for affected in lost if affected.service.code == code), None)
     return named or max(lost, key=lambda affected: (affected.wave > 1, affected.person_hours), default=None)
 
 
 def explain_loss(run: Run, affected_services: list[AffectedService], code: str = "") -> Explanation | None:
-    affected = _pick_lost_service(run, affected_services, code)
+    affected = _pick_lost_service(affected_services, code)
     if affected is None:
         return None
     main = why.chain(run.losses, affected.row)[::-1]
     branch, fork = _find_branch(run, affected_services, main)
-    links = _map_link_dependencies(run, [*pairwise(main), *zip([main[fork], *branch], branch, strict=False)])
+    pairs = [*pairwise(main), *zip([main[fork], *branch], branch, strict=False)]
+    links = _map_link_dependencies(run, pairs)
     sources = _find_autonomy_sources([dependency for dependency in links.values() if dependency is not None])
     chart = ChainDiagram(_build_boxes(run, main, links), _build_boxes(run, [main[fork], *branch], links)[1:], fork)
     heading = _("Why is “%(name)s” lost at %(time)s?")
@@ -54,12 +55,7 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
             title=_("Chain of causes"),
             description=_describe_chain(run, main),
             picture=chart,
-            table=_build_causes_table(
-                run,
-                [*pairwise(main), *zip([main[fork], *branch], branch, strict=False)],
-                links,
-                sources,
-            ),
+            table=_build_causes_table(run, pairs, links, sources),
         ),
     )
 

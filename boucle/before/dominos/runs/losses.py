@@ -296,7 +296,7 @@ def _sort_amounts(amounts: dict[str, float]) -> list[tuple[str, float]]:
     return sorted(amounts.items(), key=lambda one: (-one[1], one[0]))
 
 
-def list_explainable(run: Run, affected_services: list[AffectedService]) -> list[tuple[str, str]]:
+def list_explainable(affected_services: list[AffectedService]) -> list[tuple[str, str]]:
     return [(affected.service.code, affected.service.name) for affected in affected_services if affected.wave > 0][
         :MAX_TABLE_ROWS
     ]

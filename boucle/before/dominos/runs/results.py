@@ -22,6 +22,7 @@ from boucle.before.dominos.runs.simulation import Run
 MAX_PAIRED_SERVICES = 30  # the costliest single losses
 MAX_STORED_ROWS = 20
 CONTINGENCY_MINUTES = 4 * 60  # outage length in the N-1 and N-2 rankings
+RANKING_HORIZON = CONTINGENCY_MINUTES + simulation.TAIL_MINUTES
 MIN_PERSON_HOURS = 1.0  # less is rounding error
 QUANTILES = (0.05, 0.95)
 STEPS = ("bands", "measures", "single", "pairs", "tornado", "deadlocks")
@@ -43,11 +44,11 @@ def _compute_steps(schedule_run: Run, computation: Computed) -> Iterator[tuple[s
     )
     yield "bands", _compute_bands(schedule_run, samples)
     yield "measures", _compare_measures(schedule_run, computation, samples)
-    alone = ranking.single(schedule_run.town.model, _get_ranking_horizon(), length=CONTINGENCY_MINUTES)
+    alone = ranking.single(schedule_run.town.model, RANKING_HORIZON, length=CONTINGENCY_MINUTES)
     yield "single", [_serialize_case(schedule_run.town, case) for case in alone[:MAX_STORED_ROWS] if case.person_hours]
     among = np.array([case.services[0] for case in alone[:MAX_PAIRED_SERVICES]], np.int64)
     both = (
-        ranking.pairs(schedule_run.town.model, _get_ranking_horizon(), length=CONTINGENCY_MINUTES, among=among)
+        ranking.pairs(schedule_run.town.model, RANKING_HORIZON, length=CONTINGENCY_MINUTES, among=among)
         if len(among) > 1
         else []
     )
@@ -62,10 +63,6 @@ def _compute_steps(schedule_run: Run, computation: Computed) -> Iterator[tuple[s
     yield "tornado", _compute_tornado(schedule_run)
     left = deadlocks.after(schedule_run.town.model, schedule_run.losses.down_at(schedule_run.horizon - 1))
     yield "deadlocks", _serialize_deadlocks(schedule_run.town, left)
-
-
-def _get_ranking_horizon() -> int:
-    return CONTINGENCY_MINUTES + simulation.TAIL_MINUTES
 
 
 def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
@@ -202,12 +199,5 @@ def find_results(schedule: Schedule, *, is_whole: bool) -> Results:
         schedule.computed.filter(is_whole=is_whole, revision=schedule.inventory.revision).order_by("-pk")[:8]
     )
     done = next((computation for computation in computations if computation.stage == Stage.DONE), None)
-    waiting = next(
-        (
-            computation
-            for computation in computations
-            if computation.stage in (Stage.WAITING, Stage.RUNNING, Stage.FAILED)
-        ),
-        None,
-    )
+    waiting = next((computation for computation in computations if computation.stage != Stage.DONE), None)
     return Results(done, waiting if waiting and (done is None or waiting.pk > done.pk) else None)

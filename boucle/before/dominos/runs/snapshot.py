@@ -1,7 +1,7 @@
 """The state of a run at one minute (lost, on reserve, next to fail), and its SVG map."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 import numpy as np
 from django.utils.translation import gettext as _
@@ -11,10 +11,10 @@ from boucle.before.dominos.models import Service
 from boucle.before.dominos.queries import formatting
 from boucle.before.dominos.runs import simulation
 from boucle.before.dominos.runs.simulation import Run
+from boucle.commons.maps.queries import background
 from boucle.foundation.core import tiles
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import outlines
-from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MAX_NAMES = 6
@@ -155,9 +155,10 @@ def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
     placed = [row for row, service in enumerate(services) if service.lat is not None and service.lon is not None]
     if not placed:
         return None
-    box = _compute_bounding_box([(float(services[row].lat or 0), float(services[row].lon or 0)) for row in placed])
+    points = [(float(services[row].lat or 0), float(services[row].lon or 0)) for row in placed]
+    box = _compute_bounding_box(points)
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
-    positions = dict(zip(placed, _project_services(view, run, placed), strict=True))
+    positions = dict(zip(placed, background.project_points(view, points), strict=True))
     affected = [(row, "lost") for row in snapshot.lost] + [(row, "standing") for row in snapshot.on_reserve]
     marks = [
         MapMark(number, *positions[row], state, services[row].name, services[row].code)
@@ -166,7 +167,7 @@ def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
         )
     ]
     busy = {row for row, _state in affected}
-    communes = _list_communes(run.schedule.inventory.territory)
+    communes = background.list_largest_communes(run.schedule.inventory.territory)[:MAX_BORDERS]
     return SnapshotMap(
         WIDTH,
         HEIGHT,
@@ -190,11 +191,6 @@ def _compute_bounding_box(points: Sequence[tuple[float, float]]) -> tiles.Box:
     return tiles.Box(min(lats) - tall, min(lons) - wide, max(lats) + tall, max(lons) + wide)
 
 
-def _project_services(view: outlines.Viewport, run: Run, rows: Sequence[int]) -> list[tuple[float, float]]:
-    points = np.array([[run.town.services[row].lon, run.town.services[row].lat] for row in rows], float)
-    return [(round(float(x), 1), round(float(y), 1)) for x, y in view.project(points)]
-
-
 def _spread_marks(marks: list[MapMark]) -> list[MapMark]:
     map_marks: list[MapMark] = []
     for map_mark in marks:
@@ -206,16 +202,8 @@ def _spread_marks(marks: list[MapMark]) -> list[MapMark]:
             x, y = (
                 (x + 2 * MARK_RADIUS, y) if x + 3 * MARK_RADIUS < WIDTH else (float(MARK_RADIUS), y + 2 * MARK_RADIUS)
             )
-        map_marks.append(
-            MapMark(map_mark.number, round(x, 1), round(y, 1), map_mark.state, map_mark.name, map_mark.code)
-        )
+        map_marks.append(replace(map_mark, x=round(x, 1), y=round(y, 1)))
     return map_marks
-
-
-def _list_communes(territory: Territory) -> list[Territory]:
-    if territory.level == Level.COMMUNE:
-        return [territory]
-    return list(territories_queries.list_communes(territory).order_by("-population", "code")[:MAX_BORDERS])
 
 
 def _place_commune_labels(view: outlines.Viewport, communes: Sequence[Territory]) -> list[tuple[str, float, float]]:

@@ -68,7 +68,7 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
         "map": snapshot.build_snapshot_map(run, state),
         "cost": losses.format_cost(run, band),
         "why": causes.explain_loss(run, affected_services, code),
-        "askable": losses.list_explainable(run, affected_services),
+        "askable": losses.list_explainable(affected_services),
         "vital": losses.list_breaks(run),
         "shares": [
             figure

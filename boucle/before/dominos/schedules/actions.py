@@ -9,10 +9,11 @@ from django.utils.translation import gettext as _
 from boucle.before.dominos import rules
 from boucle.before.dominos.engine import schedule as dominos_schedule
 from boucle.before.dominos.inventory import queries
-from boucle.before.dominos.inventory.actions import bump_revision, make_slug, pick_free_slug
+from boucle.before.dominos.inventory.actions import bump_revision
 from boucle.before.dominos.models import Cut, Inventory, Schedule, Service
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 RESERVED_SLUGS = frozenset({"services", "keep", "whole", "challenge", "ranking", "files", "new"})
@@ -26,20 +27,16 @@ def create_schedule(*, inventory: Inventory, user: User, name: str, day: date, s
     name = text.clean_line(name)[:120]
     if not name:
         raise NotAllowedError(_("Give the schedule a name."))
+    taken = [*RESERVED_SLUGS, *inventory.schedules.values_list("slug", flat=True)]
     created = Schedule.objects.create(
         inventory=inventory,
-        slug=_find_free_schedule_slug(inventory, name),
+        slug=build_unique_slug(name, taken, default="horaire"),
         name=name,
         day=day,
         season=text.clean_line(season)[:60],
     )
     bump_revision(inventory)
     return created
-
-
-def _find_free_schedule_slug(inventory: Inventory, name: str) -> str:
-    taken = {*RESERVED_SLUGS, *(inventory.schedules.values_list("slug", flat=True))}
-    return pick_free_slug(make_slug(name) or "horaire", taken)
 
 
 @transaction.atomic
@@ -125,6 +122,5 @@ def _create_day_schedule(
 @transaction.atomic
 def remove_schedule(*, schedule: Schedule, user: User) -> None:
     rules.check_manage(schedule.inventory, user)
-    inventory = schedule.inventory
     schedule.delete()
-    bump_revision(inventory)
+    bump_revision(schedule.inventory)

@@ -13,11 +13,12 @@ from boucle.before.dominos.runs import results
 from boucle.before.dominos.schedules.actions import add_cut, add_rotation, create_schedule, remove_schedule
 from boucle.before.dominos.schedules.forms import ComputeForm, CutForm, RotationForm, ScheduleForm
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle.views import form_actions
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List an inventory's schedules, and create one by hand or several from a rotation."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -42,7 +43,7 @@ def schedule_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def schedule_detail(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Show a schedule's cuts and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -72,7 +73,7 @@ def _add_cut_from_form(inventory: Inventory, schedule: Schedule, user: User, for
 
 
 @require_POST
-@access.require_sign_in
+@current_user.require_sign_in
 def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Delete a schedule."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -82,7 +83,7 @@ def delete_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpRespo
 
 
 @require_POST
-@access.require_sign_in
+@current_user.require_sign_in
 def recompute_schedule(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Queue a computation with another seed or number of draws. `whole=1` includes private services."""
     inventory, user = access.get_managed_inventory(request, slug)

@@ -4,8 +4,8 @@ from typing import Any
 
 from django.conf import settings
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import render
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -26,7 +26,9 @@ from boucle.before.plans import rules
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.sections import tree
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -37,15 +39,15 @@ ACTIVE_STATES = (State.PROPOSED, State.PUBLISHED)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def attach_to_section(request: HttpRequest, slug: str, schedule: str) -> HttpResponseBase:
     """Attach a run to one of the plan sections that the user may edit."""
     inventory, row, user = _load_schedule(request, slug, schedule)
     sections = _list_writable_sections(inventory, user)
     if request.method == "POST":
-        section = next((candidate for candidate in sections if str(candidate.pk) == request.POST.get("section")), None)
-        if section is None:
-            raise Http404
+        section = or_404(
+            next((candidate for candidate in sections if str(candidate.pk) == request.POST.get("section")), None)
+        )
         created: list[Attachment] = []
         if form_actions.run_with_message(
             request,
@@ -66,8 +68,7 @@ def attach_to_section(request: HttpRequest, slug: str, schedule: str) -> HttpRes
 def _load_schedule(request: HttpRequest, slug: str, schedule: str) -> tuple[Inventory, Schedule, User]:
     """Needs only read access to the inventory: permission comes from the section."""
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
-    assert isinstance(request.user, User)
-    return inventory, access.get_schedule_or_404(inventory, schedule), request.user
+    return inventory, access.get_schedule_or_404(inventory, schedule), current_user.get_member(request)
 
 
 def _list_writable_sections(inventory: Inventory, user: User) -> list[Section]:
@@ -86,15 +87,13 @@ def _list_writable_sections(inventory: Inventory, user: User) -> list[Section]:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def attachment_detail(request: HttpRequest, slug: str, schedule: str, pk: int) -> HttpResponseBase:
     """Carry an attached run's secondary risks and measures into the plan, or detach it."""
     inventory, row, user = _load_schedule(request, slug, schedule)
-    attachment = (
-        row.attachments.select_related("section__plan__territory", "section__contribution").filter(pk=pk).first()
+    attachment = get_object_or_404(
+        row.attachments.select_related("section__plan__territory", "section__contribution"), pk=pk
     )
-    if attachment is None:
-        raise Http404
     rules.check_write(attachment.section, user)
     if request.method == "POST":
         if "detach" in request.POST:

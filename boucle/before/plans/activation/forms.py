@@ -31,7 +31,8 @@ MAX_EXERCISE_MINUTES = 14 * 24 * 60
 
 
 class ActivateForm(forms.Form):
-    nature = forms.ChoiceField(
+    nature = forms.TypedChoiceField(
+        coerce=Nature,
         label=gettext_lazy("What it is"),
         choices=[(choice.value, choice.label) for choice in ALLOWED_NATURES],
         widget=forms.RadioSelect,
@@ -202,12 +203,8 @@ class ScenarioForm(forms.Form):
         field.queryset = Measure.objects.filter(queries.ACTIVE_MEASURES, section__plan=plan)
         self.fields["name"].error_messages["required"] = _("Give the scenario a name: what happens, and where.")
 
-    def chosen(self) -> set[str]:
-        value = self["measures"].value() or []
-        return {str(getattr(each, "pk", each)) for each in value}
-
     def sections(self) -> list[tuple[Section, list[tuple[Measure, bool]]]]:
-        selected = self.chosen()
+        selected = {str(getattr(each, "pk", each)) for each in self["measures"].value() or []}
         return [
             (section, [(measure, str(measure.pk) in selected) for measure in rows]) for section, rows in self.offered
         ]

@@ -86,8 +86,12 @@ def list_active_measures(scenario: Scenario) -> QuerySet[Measure]:
 
 def list_measure_choices(plan: Plan) -> list[tuple[Section, list[Measure]]]:
     measures = Measure.objects.filter(ACTIVE_MEASURES, section__plan=plan).select_related("section__contribution")
+    return group_by_section(measures.order_by("section__position", "section", "position", "id"))
+
+
+def group_by_section(measures: Iterable[Measure]) -> list[tuple[Section, list[Measure]]]:
     groups: dict[int, tuple[Section, list[Measure]]] = {}
-    for measure in measures.order_by("section__position", "section", "position", "id"):
+    for measure in measures:
         groups.setdefault(measure.section_id, (measure.section, []))[1].append(measure)
     return list(groups.values())
 

@@ -4,8 +4,6 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import date
 
-from django.db.models import QuerySet
-
 from boucle.before.plans import rules
 from boucle.before.plans.activation.queries import get_exercise_url
 from boucle.before.plans.models import Exercise
@@ -19,18 +17,15 @@ class Rehearsal:
     url: str  # empty except for its organisers
 
 
-def _list_exercises_for_lessons(lessons: Collection[int]) -> QuerySet[Exercise]:
-    """Return the exercises that test these lessons, including surprise exercises."""
-    return Exercise.objects.filter(lessons__in=lessons).select_related("plan").distinct().order_by("on", "pk")
-
-
 def list_rehearsals(lessons: Collection[int], user: accounts_queries.AnyUser) -> list[Rehearsal]:
     """Return the exercises testing these lessons that the user may know about, by date.
 
     Announced exercises of public plans are visible to all. A plan's crisis staff see all of its exercises, and only
     they get a URL. One query, plus one permission check per plan.
     """
-    exercises = list(_list_exercises_for_lessons(lessons))
+    exercises = list(
+        Exercise.objects.filter(lessons__in=lessons).select_related("plan").distinct().order_by("on", "pk")
+    )
     plans = {exercise.plan_id: exercise.plan for exercise in exercises}
     staff_plan_ids = {number for number, plan in plans.items() if rules.is_staff(plan, user)}
     rehearsals = [

@@ -64,8 +64,8 @@ def _format_headline(placed_subjects: Sequence[placements.PlacedSubject]) -> str
     }
 
 
-def _format_people_count(summary: engine.Summary | None) -> str:
-    number = summary.people if summary else 0
+def _format_people_count(summary: engine.Summary) -> str:
+    number = summary.people
     return ngettext("%(number)s person", "%(number)s people", number) % {"number": number}
 
 

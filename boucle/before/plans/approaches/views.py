@@ -19,6 +19,7 @@ from boucle.before.plans import rules, views
 from boucle.before.plans.approaches import actions, charts, placements
 from boucle.before.plans.models import Plan
 from boucle.before.plans.models.placement import AXIS_LIMIT
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
@@ -103,18 +104,17 @@ def approach_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Compare the four planning approaches, chart people's placements, and save one's own."""
     plan = views.get_readable_plan(request, slug)
     token = _get_participant_token(request)
-    form = _build_placement_form(plan, token, request)
+    mine = placements.get_own_placements(plan, token)
+    form = PlacementForm(form_actions.get_post_data(request), subjects=placements.list_subjects(), mine=mine)
     if not form.is_bound:
-        return page_cache.mark_private(_render_approaches(request, plan, form))
+        return _render_approaches(request, plan, form)
     visitor = guard_rules.get_visitor(request)
     guard_actions.record_submission(network=visitor.network)
     if visitor.is_blocked:
         message = _("A great many forms came from your network this hour. Send it again in an hour.")
-        return page_cache.mark_private(
-            _render_approaches(request, plan, form, message=message, status=RATE_LIMITED_STATUS)
-        )
+        return _render_approaches(request, plan, form, message=message, status=RATE_LIMITED_STATUS)
     if not form.is_valid():
-        return page_cache.mark_private(_render_approaches(request, plan, form, status=INVALID_FORM_STATUS))
+        return _render_approaches(request, plan, form, status=INVALID_FORM_STATUS)
     return _handle_placements(request, plan, form, token or secrets.token_urlsafe(16))
 
 
@@ -123,21 +123,11 @@ def _get_participant_token(request: HttpRequest) -> str:
     return str(signed_cookie)
 
 
-def _build_placement_form(plan: Plan, token: str, request: HttpRequest) -> PlacementForm:
-    return PlacementForm(
-        form_actions.get_post_data(request),
-        subjects=placements.list_subjects(),
-        mine=placements.get_own_placements(plan, token),
-    )
-
-
 def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, token: str) -> HttpResponseBase:
     try:
         actions.save_placements(plan=plan, voice=token, points=form.points())
     except NotAllowedError as error:
-        return page_cache.mark_private(
-            _render_approaches(request, plan, form, message=str(error), status=INVALID_FORM_STATUS)
-        )
+        return _render_approaches(request, plan, form, message=str(error), status=INVALID_FORM_STATUS)
     response = redirect(f"{request.path}?kept=1#places")
     response.set_signed_cookie(
         COOKIE_NAME,
@@ -172,11 +162,11 @@ def _render_approaches(
         "is_kept": "kept" in request.GET and not form.is_bound,
         "may_keep": request.user.is_authenticated and rules.can_manage(plan, request.user),
     }
-    return views.render_plan_page(request, "plans/ways.html", context, status=status)
+    return page_cache.mark_private(views.render_plan_page(request, "plans/ways.html", context, status=status))
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def choose_approach(request: HttpRequest, slug: str) -> HttpResponse:
     """Set a plan's planning approach, optionally creating a draft section from its steps."""
     plan, user = views.get_managed_plan(request, slug)

@@ -8,7 +8,7 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import connection, transaction
-from django.db.models import Max, QuerySet
+from django.db.models import Max
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
@@ -75,7 +75,7 @@ def _renumber_ranks(entry: Entry) -> None:
     """Renumber a directory's call order; the person who held the entry's rank moves to the next one."""
     if not isinstance(entry, Person):
         return
-    ranked = list(_list_section_people(entry).filter(rank__isnull=False))
+    ranked = list(Person.objects.filter(section=entry.section_id).filter(rank__isnull=False))
     ranked.sort(key=lambda person: (person.rank, person.pk != entry.pk, person.position, person.pk))
     _renumber_entries(ranked, "rank")
     entry.rank = next((person.rank for person in ranked if person.pk == entry.pk), entry.rank)
@@ -84,9 +84,9 @@ def _renumber_ranks(entry: Entry) -> None:
 def _swap_with_neighbour(entry: Entry, *, is_up: bool) -> bool:
     name = "rank" if isinstance(entry, Person) and entry.rank is not None else "position"
     ordered: list[Entry] = list(
-        _list_section_people(entry).filter(rank__isnull=entry.rank is None)
+        Person.objects.filter(section=entry.section_id).filter(rank__isnull=entry.rank is None)
         if isinstance(entry, Person)
-        else _list_sibling_entries(entry)
+        else type(entry)._default_manager.filter(section=entry.section_id)
     )
     index = next(position for position, each in enumerate(ordered) if each.pk == entry.pk)
     target = index - 1 if is_up else index + 1
@@ -95,14 +95,6 @@ def _swap_with_neighbour(entry: Entry, *, is_up: bool) -> bool:
     ordered[index], ordered[target] = ordered[target], ordered[index]
     _renumber_entries(ordered, name)
     return True
-
-
-def _list_section_people(entry: Entry) -> QuerySet[Person]:
-    return Person.objects.filter(section=entry.section_id)
-
-
-def _list_sibling_entries(entry: Entry) -> QuerySet[Entry]:
-    return type(entry)._default_manager.filter(section=entry.section_id)
 
 
 def _renumber_entries(ordered: Sequence[Entry], name: str) -> None:
@@ -133,9 +125,8 @@ def add_entry(
 
     Raises if the user cannot edit the section, it holds another content type, or a constraint fails.
     """
-    check_can_edit(section, user)
+    _lock_for_edit(section, user)
     access.check_section_content(section, model)
-    _lock_section(section)
     created = model._default_manager.filter(form_key=form_key).first() if form_key else None
     if created is not None:
         return created
@@ -156,9 +147,8 @@ def add_entries(
     *, section: Section, user: User | None, model: type[Entry], drafts: Sequence[EntryDraft]
 ) -> list[Entry]:
     """Bulk-append imported entries in order. The caller removes duplicates."""
-    check_can_edit(section, user)
+    _lock_for_edit(section, user)
     access.check_section_content(section, model)
-    _lock_section(section)
     type_ = types.BY_MODEL[model]
     first = _get_next_position(section, model)
     created = [
@@ -202,8 +192,7 @@ def update_entry(
 
     Raises StaleEntryError if the entry changed since the form was opened.
     """
-    check_can_edit(entry.section, user)
-    _lock_section(entry.section)
+    _lock_for_edit(entry.section, user)
     entry = _reload_entry(entry)
     access.check_version(entry, seen)
     before = _snapshot_entry(entry)
@@ -226,8 +215,7 @@ def update_entry(
 @transaction.atomic
 def remove_entry(*, entry: Entry, user: User, seen: int | None = None) -> None:
     """Delete an entry and its contact, saving its last values in the history. A no-op if already gone."""
-    check_can_edit(entry.section, user)
-    _lock_section(entry.section)
+    _lock_for_edit(entry.section, user)
     reloaded = type(entry)._default_manager.filter(pk=entry.pk).first()
     if reloaded is None:
         return
@@ -248,8 +236,7 @@ def remove_entry(*, entry: Entry, user: User, seen: int | None = None) -> None:
 
 @transaction.atomic
 def move_entry(*, entry: Entry, user: User, is_up: bool) -> bool:
-    check_can_edit(entry.section, user)
-    _lock_section(entry.section)
+    _lock_for_edit(entry.section, user)
     entry = _reload_entry(entry)
     if not _swap_with_neighbour(entry, is_up=is_up):
         return False
@@ -264,8 +251,9 @@ def check_can_edit(section: Section, user: User | None) -> None:
         rules.check_write(section, user)
 
 
-def _lock_section(section: Section) -> None:
-    """Serialise writes to the order and versions of a section's entries. SQLite already does."""
+def _lock_for_edit(section: Section, user: User | None) -> None:
+    """Check write permission, then lock the section against concurrent edits (SQLite has one writer anyway)."""
+    check_can_edit(section, user)
     if connection.features.has_select_for_update:
         Section.objects.select_for_update().values_list("pk").get(pk=section.pk)
 
@@ -287,17 +275,12 @@ def _save_entry(entry: Entry) -> None:
 
 def _update_contact(entry: Entry, details: ContactDetails) -> bool:
     contact: Contact | None = entry.contact  # type: ignore[attr-defined]  # the caller checked has_contact
-    if contact is not None and not details:
-        entry.contact = None  # type: ignore[attr-defined]  # as above
-        contact.delete()
-        return True
-    if contact is None and not details:
-        return False
-    if contact is not None and (contact.name, contact.phone, contact.email) == (
-        details.name,
-        details.phone,
-        details.email,
-    ):
+    if not details:
+        if contact is not None:
+            entry.contact = None  # type: ignore[attr-defined]  # as above
+            contact.delete()
+        return contact is not None
+    if contact and all(getattr(contact, name) == getattr(details, name) for name in ("name", "phone", "email")):
         return False
     entry.contact = _save_directory_contact(details, contact)  # type: ignore[attr-defined]  # as above
     return True
@@ -313,16 +296,14 @@ def _save_directory_contact(details: ContactDetails, contact: Contact | None) ->
 
 @transaction.atomic
 def verify_entry(*, entry: Entry, user: User) -> None:
-    check_can_edit(entry.section, user)
-    _lock_section(entry.section)
+    _lock_for_edit(entry.section, user)
     _mark_verified([_reload_entry(entry)], user)
     actions.invalidate_pages(entry.section.plan)
 
 
 @transaction.atomic
 def verify_entries(*, section: Section, user: User) -> int:
-    check_can_edit(section, user)
-    _lock_section(section)
+    _lock_for_edit(section, user)
     type_ = types.BY_CONTENT.get(section.content)
     if type_ is None:
         raise NotAllowedError(_("This section is text only: it has no lines."))

@@ -157,10 +157,8 @@ class RowImporter:
 
     def apply_visibility(self, data: dict[str, str]) -> dict[str, str]:
         """Make the entry public by default, unless its type or the law forbids it."""
-        return {**data, "is_open": "on"} if self.type.is_public_by_default and not self.is_confidential(data) else data
-
-    def is_confidential(self, data: Mapping[str, str]) -> bool:
-        return data.get("variety") in NEVER_OPEN_STAKES
+        is_public = self.type.is_public_by_default and data.get("variety") not in NEVER_OPEN_STAKES
+        return {**data, "is_open": "on"} if is_public else data
 
 
 def _fold_values(values: Iterable[Any]) -> tuple[str, ...]:

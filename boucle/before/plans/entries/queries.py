@@ -105,7 +105,7 @@ def _get_entry_queryset(section: Section, type_: EntryType, *, is_staff: bool) -
     return (
         entries.none()
         if type_.is_never_public
-        else select_related_columns(_filter_public(entries), type_, is_staff=False)
+        else select_related_columns(entries.filter(is_open=True), type_, is_staff=False)
     )
 
 
@@ -115,17 +115,13 @@ def select_related_columns(entries: QuerySet[Entry], type_: EntryType, *, is_sta
     return entries.select_related(*relations, *(["contact"] if is_staff and type_.has_contact else []))
 
 
-def _filter_public(entries: QuerySet[Entry]) -> QuerySet[Entry]:
-    return entries.filter(is_open=True)
-
-
 def _build_row(type_: EntryType, entry: Entry, is_staff: bool) -> EntryRow:
     contact = getattr(entry, "contact", None) if is_staff and type_.has_contact else None
-    return EntryRow(entry, [_build_cell(type_, entry, name) for name in type_.columns], contact)
-
-
-def _build_cell(type_: EntryType, entry: Entry, name: str) -> Cell:
-    return Cell(type_.labels[name], format_value(entry, name), _is_number_field(type_, name))
+    return EntryRow(
+        entry,
+        [Cell(type_.labels[name], format_value(entry, name), _is_number_field(type_, name)) for name in type_.columns],
+        contact,
+    )
 
 
 def format_value(entry: Entry, name: str) -> str:
@@ -197,17 +193,18 @@ def find_plan(slug: str) -> Plan | None:
 
 
 def list_public_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
-    return _filter_published(_filter_public(list_all_entries(model, plan))).exclude(section__plan__opened_at=None)
+    return (
+        list_all_entries(model, plan)
+        .filter(is_open=True)
+        .filter(section__contribution__state=State.PUBLISHED)
+        .exclude(section__plan__opened_at=None)
+    )
 
 
 def list_all_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
     """Return all entries in plan order. For crisis staff only."""
     entries: QuerySet[Entry] = model._default_manager.filter(section__plan=plan)
     return entries.select_related("section__contribution").order_by(*SECTION_ORDERING, *_get_ordering(model))
-
-
-def _filter_published(entries: QuerySet[Entry]) -> QuerySet[Entry]:
-    return entries.filter(section__contribution__state=State.PUBLISHED)
 
 
 def list_people(plan: Plan) -> QuerySet[Person]:

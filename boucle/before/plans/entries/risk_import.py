@@ -1,10 +1,10 @@
 """Import the risks of a plan's communes from the national register (GASPAR in France). Idempotent."""
 
 import json
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, BinaryIO, Protocol
+from typing import Any, BinaryIO
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -31,6 +31,7 @@ GASPAR_HEADERS: dict[str, tuple[str, ...]] = {
     "code": ("num risque", "numero risque", "code risque"),
     "label": ("lib risque long", "lib risque", "libelle risque long", "libelle risque", "risque"),
 }
+GASPAR_SOURCE = "Géorisques, GASPAR"  # credited next to each risk
 INSEE_CODE_LENGTH = 5
 
 
@@ -47,40 +48,18 @@ class RiskRow:
     problem: str = ""
 
 
-class NoNationalFileError(Exception):
-    """The country publishes no risk register."""
-
-
-class MissingRiskColumnsError(Exception):
-    """The file lacks the columns of the national register."""
-
-
-class NationalRiskParser(Protocol):
-    country: str
-    source: str  # credited next to each risk
-
-    def rows(self, file: BinaryIO) -> Iterator[RiskRow]:
-        """Yield the file's rows in order. Raises if it is unreadable, lacks columns, or the country has no register."""
-
-
-class BelgianRiskParser:
-    country = "BE"
-    source = ""
-
-    def rows(self, file: BinaryIO) -> Iterator[RiskRow]:
-        raise NoNationalFileError
-
-
-class FrenchRiskParser:
-    country = "FR"
-    source = "Géorisques, GASPAR"
-
-    def rows(self, file: BinaryIO) -> Iterator[RiskRow]:
+def parse_gaspar_file(file: BinaryIO) -> list[RiskRow]:
+    """Raises NotAllowedError if the file is unreadable or lacks the register's columns."""
+    try:
         table = files.read_table(file, known=[name for names in GASPAR_HEADERS.values() for name in names])
         columns = _map_gaspar_columns(table.columns)
-        if not {"commune", "code"} <= set(columns):
-            raise MissingRiskColumnsError
-        return (_parse_gaspar_row(row, columns) for row in table.rows)
+        if {"commune", "code"} <= set(columns):
+            return [_parse_gaspar_row(row, columns) for row in table.rows]
+    except files.UnreadableFileError as error:
+        raise NotAllowedError(_(error.message) % error.values) from error
+    raise NotAllowedError(
+        _("This is no GASPAR file: it needs the columns cod_commune and num_risque. Download it from Géorisques.")
+    )
 
 
 def _map_gaspar_columns(header: Sequence[str]) -> dict[str, str]:
@@ -113,9 +92,6 @@ def resolve_risk_code(code: str, label: str) -> tuple[str, str]:
     return label, candidates[0] if label and candidates else ("other" if label and code.isdecimal() else "")
 
 
-PARSERS: Mapping[str, NationalRiskParser] = {each.country: each for each in (FrenchRiskParser(), BelgianRiskParser())}
-
-
 def get_risk_section(plan: Plan) -> Section:
     sections = plan.sections.filter(content=Content.RISKS).select_related("contribution", "plan__territory")
     section = sections.order_by("parent", "position", "pk").first()
@@ -131,37 +107,21 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_tria
     Raises if the country has no register or the file is not that register.
     """
     actions.check_can_edit(section, user)
-    parser = _get_national_parser(section.plan)
-    try:
-        rows = list(parser.rows(file))
-    except NoNationalFileError as error:
-        raise NotAllowedError(_get_no_register_message()) from error
-    except MissingRiskColumnsError as error:
-        raise NotAllowedError(
-            _("This is no GASPAR file: it needs the columns cod_commune and num_risque. Download it from Géorisques.")
-        ) from error
-    except files.UnreadableFileError as error:
-        raise NotAllowedError(_(error.message) % error.values) from error
+    if section.plan.territory.country == "BE":
+        message = _(
+            "Belgium publishes no national list of the risks of each municipality: write them here one by one, from"
+            " your own inventory of risks."
+        )
+        raise NotAllowedError(message)
+    if section.plan.territory.country != "FR":
+        raise NotAllowedError(_("Boucle knows no national list of risks for this country: write them one by one."))
+    rows = parse_gaspar_file(file)
     reader = RiskImporter(section, rows)
     report = ImportReport(is_trial)
-    drafts = [reader.build_draft(row, parser.source) for row in rows if reader.accept_row(row, report)]
+    drafts = [reader.build_draft(row) for row in rows if reader.accept_row(row, report)]
     if not is_trial:
         actions.add_entries(section=section, user=user, model=Risk, drafts=drafts)
     return report
-
-
-def _get_national_parser(plan: Plan) -> NationalRiskParser:
-    national_risks = PARSERS.get(plan.territory.country)
-    if national_risks is None:
-        raise NotAllowedError(_("Boucle knows no national list of risks for this country: write them one by one."))
-    return national_risks
-
-
-def _get_no_register_message() -> str:
-    return _(
-        "Belgium publishes no national list of the risks of each municipality: write them here one by one, from your"
-        " own inventory of risks."
-    )
 
 
 def drop_other_communes(text: str, report: ImportReport) -> str:
@@ -212,6 +172,6 @@ class RiskImporter:
             return _("“%(code)s” is no code of the list of risks.") % {"code": row.code[:20]}
         return ""
 
-    def build_draft(self, row: RiskRow, source: str) -> actions.EntryDraft:
+    def build_draft(self, row: RiskRow) -> actions.EntryDraft:
         fields = {"territory": self.here[row.commune], "code": row.code[:20], "label": row.label[:160]}
-        return actions.EntryDraft({**fields, "hazard": row.hazard, "source": source})
+        return actions.EntryDraft({**fields, "hazard": row.hazard, "source": GASPAR_SOURCE})

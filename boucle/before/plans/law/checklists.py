@@ -30,13 +30,9 @@ def load_regimes() -> Mapping[str, LegalRegime]:
     return {regime.code: regime for regime in legal_lists}
 
 
-def _find_regime(code: str) -> LegalRegime | None:
-    return load_regimes().get(code)
-
-
 def find_checklist(code: str, since: date) -> Checklist | None:
     """Return the checklist of the version starting on `since`, or None if the regime or version is unknown."""
-    regime = _find_regime(code)
+    regime = load_regimes().get(code)
     version = regime.version(since) if regime else None
     return regime.at(version) if regime and version else None
 
@@ -48,7 +44,7 @@ def find_newer_version(regime: LegalRegime, since: date) -> Version | None:
 
 
 def get_checklist_error(code: str, since: date) -> str:
-    regime = _find_regime(code)
+    regime = load_regimes().get(code)
     if regime is None:
         codes = ", ".join(each.upper() for each in load_regimes())
         message = _("No legal list is called “%(code)s” here. Those known: %(known)s.")

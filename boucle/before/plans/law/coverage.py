@@ -137,7 +137,7 @@ def _build_answer(plan: Plan, point: Any) -> Answer:
     cited = CoveringSection(
         reference=contribution.reference,
         title=contribution.title,
-        url=queries.build_section_url(plan, contribution.reference),
+        url=queries.build_section_url(contribution.reference),
         is_whole=is_whole,
         is_draft=is_draft,
         is_empty=is_empty,

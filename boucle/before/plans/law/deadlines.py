@@ -149,7 +149,7 @@ def _list_review_events(plan: Plan) -> Iterator[Event]:
                 on=contribution.review_on,
                 title=_("Review: %(title)s") % {"title": contribution.title},
                 text="\n".join(part for part in (plan.name, section.holder) if part),
-                url=queries.build_section_url(plan, contribution.reference),
+                url=queries.build_section_url(contribution.reference),
                 stamp=contribution.verified_at or plan.created_at,
             )
 

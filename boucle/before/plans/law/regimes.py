@@ -165,13 +165,9 @@ def compare_checklists(old: Checklist, new: Checklist) -> ChecklistDiff:
         [
             RewordedPoint(before[code], point)
             for code, point in now.items()
-            if code in before and _is_reworded(before, point)
+            if code in before and (before[point.code].title != point.title)
         ],
     )
-
-
-def _is_reworded(before: Mapping[str, Point], point: Point) -> bool:
-    return before[point.code].title != point.title
 
 
 class InvalidRegimeError(ValueError):

@@ -5,7 +5,7 @@ from typing import Any
 from django.conf import settings
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -20,9 +20,9 @@ from boucle.before.plans.models import Plan, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.situations.views import layout
 
 ALL_VERDICTS = frozenset(Verdict)
 CALENDAR_CONTENT_TYPE = "text/calendar; charset=utf-8"
@@ -96,12 +96,12 @@ def _set_cache_headers(response: HttpResponse, plan: Plan, *, is_staff: bool) ->
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def choose_checklists(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's checklists and adopt another. A new version of a current one is compared first."""
     plan, user = _get_managed_plan(request, slug)
     form = ChecklistForm(form_actions.get_post_data(request), plan=plan)
-    if form.is_bound and form.is_valid():
+    if form.is_valid():
         code, since = form.cleaned_data["chosen"]
         if plan.regimes.filter(code=code).exists():
             return redirect("plans:law_version", plan.slug, code, since.isoformat())
@@ -115,7 +115,7 @@ def choose_checklists(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def compare_checklist_version(request: HttpRequest, slug: str, code: str, since: str) -> HttpResponseBase:
     """Show what another version of a checklist changes, and adopt it on POST."""
     plan, user = _get_managed_plan(request, slug)
@@ -144,7 +144,7 @@ def compare_checklist_version(request: HttpRequest, slug: str, code: str, since:
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
     """Stop following a checklist; the sections' tags are retained."""
     plan, user = _get_managed_plan(request, slug)
@@ -154,7 +154,7 @@ def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBa
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_milestones(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's milestones with the resulting deadlines, and record a new one."""
     plan, user = _get_managed_plan(request, slug)
@@ -171,7 +171,7 @@ def edit_milestones(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def delete_milestone(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Delete a milestone recorded by mistake."""
     plan, user = _get_managed_plan(request, slug)
@@ -183,7 +183,7 @@ def delete_milestone(request: HttpRequest, slug: str, number: int) -> HttpRespon
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_section_points(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Choose the checklist points that a section covers. Likely chapters are expanded."""
     section, user = _get_editable_section(request, reference)
@@ -202,24 +202,21 @@ def _save_points(section: Section, user: User, form: PointsForm) -> None:
 
 def _get_plan_or_404(slug: str) -> Plan:
     plans = Plan.objects.select_related("territory").prefetch_related("regimes", "milestones", "exercises")
-    plan = plans.filter(slug=slug).first()
-    if plan is None:
-        raise Http404
-    return plan
+    return get_object_or_404(plans, slug=slug)
 
 
 def _get_readable_plan(request: HttpRequest, slug: str) -> Plan:
     plan = _get_plan_or_404(slug)
     if not rules.can_read(plan, request.user):
         raise Http404
-    _set_plan_context(request, plan)
+    views.set_plan_context(request, plan)
     return plan
 
 
 def _get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
     plan = _get_plan_or_404(slug)
     rules.check_manage(plan, request.user)
-    _set_plan_context(request, plan)
+    views.set_plan_context(request, plan)
     return plan, current_user.get_member(request)
 
 
@@ -227,16 +224,10 @@ def _get_editable_section(request: HttpRequest, reference: str) -> tuple[Section
     sections = Section.objects.select_related("contribution", "plan__territory").prefetch_related(
         "plan__regimes", "points"
     )
-    section = sections.filter(contribution__reference=reference).first() if reference.isalnum() else None
-    if section is None:
-        raise Http404
+    section = or_404(sections.filter(contribution__reference=reference).first() if reference.isalnum() else None)
     rules.check_write(section, request.user)
-    _set_plan_context(request, section.plan)
+    views.set_plan_context(request, section.plan)
     return section, current_user.get_member(request)
-
-
-def _set_plan_context(request: HttpRequest, plan: Plan) -> None:
-    layout.set_nearest_page_context(request, plan.territory)
 
 
 def _render_law_page(

@@ -129,15 +129,11 @@ class Paper:
 
     @property
     def audience(self) -> str:
-        return _get_staff_notice() if self.is_staff else _("Public version")
+        return _("For the crisis staff: do not publish") if self.is_staff else _("Public version")
 
     @property
     def address(self) -> str:
         return f"{settings.ORIGIN}{self.url}"
-
-
-def _get_staff_notice() -> str:
-    return _("For the crisis staff: do not publish")
 
 
 def render_pdf(document: Paper) -> bytes:

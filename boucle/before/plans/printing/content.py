@@ -131,13 +131,8 @@ def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool
 
 
 def _get_readable_entries(plan: Plan, type_: types.EntryType, *, is_staff: bool) -> QuerySet[Entry]:
-    if is_staff:
-        return entries_queries.list_all_entries(type_.model, plan)
-    return (
-        entries_queries.list_public_entries(type_.model, plan).none()
-        if type_.is_never_public
-        else entries_queries.list_public_entries(type_.model, plan)
-    )
+    entries = (entries_queries.list_all_entries if is_staff else entries_queries.list_public_entries)(type_.model, plan)
+    return entries.none() if type_.is_never_public and not is_staff else entries
 
 
 def _group_measures_by_section(sections: Sequence[Section]) -> defaultdict[int, list[Measure]]:

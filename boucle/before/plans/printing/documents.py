@@ -39,7 +39,7 @@ def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]
 
 def build_section_document(whole_plan: PlanContent, placed: NumberedSection) -> Paper:
     part = printing_parts.build_section_part(placed)
-    url = queries.build_section_url(whole_plan.plan, placed.section.contribution.reference)
+    url = queries.build_section_url(placed.section.contribution.reference)
     return Paper(
         "pages",
         title=f"{part.number} {part.title}",
@@ -54,7 +54,7 @@ def _remove_title(part: Part) -> Part:
 
 def build_card_document(whole_plan: PlanContent, placed: NumberedSection, card: Card) -> Paper:
     part = Part("", number=placed.number, blocks=(printing_parts.build_card_block(card),))
-    url = queries.build_section_url(whole_plan.plan, placed.section.contribution.reference)
+    url = queries.build_section_url(placed.section.contribution.reference)
     return Paper("card", title=card.title, parts=(part,), **_get_plan_metadata(whole_plan, url))
 
 

@@ -58,10 +58,10 @@ def _list_blocks(placed: NumberedSection) -> Iterator[Block]:
         yield blocks.Prose(Markdown(placed.staff_text), is_staff=True)
 
 
-def _build_measures_table(measures: Iterable[Measure], caption: str = "") -> blocks.Table:
+def _build_measures_table(measures: Iterable[Measure]) -> blocks.Table:
     head = (_("Measure"), _("Role"), _("When"))
     body = tuple((format_measure(measure), measure.role, format_timing(measure)) for measure in measures)
-    return blocks.Table(caption or _("To do when the plan is activated"), head, body, is_ticked=True)
+    return blocks.Table(_("To do when the plan is activated"), head, body, is_ticked=True)
 
 
 def format_measure(measure: Measure) -> str:

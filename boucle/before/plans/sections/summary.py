@@ -7,12 +7,13 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils.formats import date_format, number_format
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
-from boucle.before.plans.models import Measure, Plan, Section, StaffText
+from boucle.before.plans.models import Plan, Section, StaffText
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.sections.tree import PlanTree, SectionNode
 from boucle.foundation.core import clock
@@ -53,7 +54,7 @@ def format_plan_summary(tree: PlanTree, changed: list[ChangedSection]) -> str:
         return _("No section yet.")
     total = ngettext("%(count)s section.", "%(count)s sections.", number) % {"count": _spell_number(number)}
     last = changed[0] if changed else None
-    parts = [_capitalise(total), _format_status_counts(tree), _format_last_change(last)]
+    parts = [capfirst(total), _format_status_counts(tree), _format_last_change(last)]
     return " ".join(each for each in parts if each)
 
 
@@ -62,7 +63,7 @@ def _format_status_counts(tree: PlanTree) -> str:
     if counts[Mark.CURRENT] == len(tree.nodes) > 1:
         return _("All are up to date.")
     parts = [_format_status_count(mark, counts[mark]) for mark in Mark if counts[mark]]
-    return _capitalise(", ".join(parts)) + "."
+    return capfirst(", ".join(parts)) + "."
 
 
 def _format_status_count(mark: Mark, number: int) -> str:
@@ -81,10 +82,6 @@ def _format_last_change(last: ChangedSection | None) -> str:
         return ""
     day = date_format(last.transition.at, "j F")
     return _("Section %(number)s changed on %(day)s.") % {"number": last.node.number, "day": day}
-
-
-def _capitalise(text: str) -> str:
-    return text[:1].upper() + text[1:]
 
 
 def _spell_number(number: int) -> str:
@@ -144,10 +141,6 @@ def list_linked_contributions(section: Section, besides: Collection[str] = ()) -
     return [
         linked_contribution for linked_contribution in linked_contributions if linked_contribution.url not in besides
     ]
-
-
-def list_measures(section: Section) -> list[Measure]:
-    return list(section.measures.filter(is_retired=False))
 
 
 def find_staff_text(section: Section) -> StaffText | None:

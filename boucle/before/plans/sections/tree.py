@@ -10,7 +10,6 @@ from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import engine
-from boucle.commons.moderation import engine as moderation_engine
 from boucle.commons.moderation.queries import changes
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
@@ -163,7 +162,3 @@ def compare_versions(before: SectionVersion, after: SectionVersion) -> VersionCh
 
 def find_last_change(section_versions: Sequence[SectionVersion]) -> VersionChange | None:
     return compare_versions(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None
-
-
-def compare_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
-    return moderation_engine.diff_texts(before, after)

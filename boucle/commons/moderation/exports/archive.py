@@ -21,7 +21,9 @@ BATCH_SIZE = 2000
 
 def stream(rows: QuerySet[ArchiveRow], extension: str) -> Iterator[bytes]:
     contents = rows.values_list("content", flat=True).iterator(chunk_size=BATCH_SIZE)
-    return {"csv": _stream_csv, "geojson": _stream_geojson, "json": _stream_json}[extension](contents)
+    if extension == "geojson":
+        return _stream_json({"type": "FeatureCollection"}, "features", map(_build_feature, contents))
+    return _stream_csv(contents) if extension == "csv" else _stream_json({}, "items", contents)
 
 
 def _stream_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
@@ -29,10 +31,12 @@ def _stream_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
     return csv_writer.stream_rows(chain([names], ([content.get(name) for name in names] for content in contents)))
 
 
-def _stream_geojson(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    head = {"type": "FeatureCollection", "licence": geojson.LICENCE_URL, "attribution": geojson.get_attribution()}
-    yield orjson.dumps(head)[:-1] + b',"features":['
-    yield from _stream_json_items(_build_feature(content) for content in contents)
+def _stream_json(head: dict[str, str], key: str, items: Iterable[dict[str, Any]]) -> Iterator[bytes]:
+    """Stream one JSON object: `head`, the licence, then `items` as a list under `key`."""
+    head = {**head, "licence": geojson.LICENCE_URL, "attribution": geojson.get_attribution()}
+    yield orjson.dumps({**head, key: []}).removesuffix(b"]}")
+    for index, item in enumerate(items):
+        yield (b"," if index else b"") + orjson.dumps(item)
     yield b"]}\n"
 
 
@@ -41,17 +45,3 @@ def _build_feature(content: dict[str, Any]) -> dict[str, Any]:
     lat, lon = content.get("lat"), content.get("lon")
     geometry = None if lat is None else {"type": "Point", "coordinates": [lon, lat]}
     return {"type": "Feature", "id": content["id"], "geometry": geometry, "properties": properties}
-
-
-def _stream_json(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    head = {"licence": geojson.LICENCE_URL, "attribution": geojson.get_attribution()}
-    yield orjson.dumps(head)[:-1] + b',"items":['
-    yield from _stream_json_items(contents)
-    yield b"]}\n"
-
-
-def _stream_json_items(items: Iterable[dict[str, Any]]) -> Iterator[bytes]:
-    separator = b""
-    for item in items:
-        yield separator + orjson.dumps(item)
-        separator = b","

@@ -1,6 +1,5 @@
 """Forms to activate a situation and edit its texts, phase and end review."""
 
-from collections.abc import Iterable
 from typing import Any, cast
 from uuid import UUID, uuid4
 
@@ -11,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.commons.moderation.actions.situation import Invitee
+from boucle.commons.moderation.queries import dashboard
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.situations import queries
@@ -146,14 +146,10 @@ class ActivateForm(TextsForm):
         return self.cleaned_data["form_key"] or uuid4()
 
     def clean_guests(self) -> list[Invitee]:
-        themes = _flatten_themes(queries.get_theme_tree())
+        themes = [theme for branch in queries.get_theme_tree() for theme in dashboard.flatten_branch(branch)]
         themes_by_name = {text.fold(name): theme for theme in themes for name in (theme.name_fr, theme.name_en)}
         lines = [line for line in self.cleaned_data["guests"].splitlines() if line.strip()]
         return [_parse_invitee(line, themes_by_name) for line in lines]
-
-
-def _flatten_themes(branches: Iterable[queries.Branch]) -> list[Theme]:
-    return [theme for branch in branches for theme in (branch.theme, *_flatten_themes(branch.children))]
 
 
 def _parse_invitee(line: str, themes_by_name: dict[str, Theme]) -> Invitee:

@@ -1,7 +1,7 @@
 """Field-by-field display values and diffs of a contribution."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.conf.locale import LANG_INFO
@@ -55,17 +55,9 @@ class Changes:
 
 def compute_changes(contribution: Contribution) -> Changes:
     before, after, since, number = _load_contents(contribution)
-    names = _load_names(before, after)
-    fields = tuple(
-        _build_field(contribution.kind, name, value, names) for name, value in _merge_coordinates(after).items()
-    )
-    if not since:
-        return Changes(tuple(field for field in fields if field.value), (), "", number)
-    old = _merge_coordinates(before)
-    changed = tuple(
-        _diff_field(field, _format_value(contribution.kind, field.name, old.get(field.name), names)) for field in fields
-    )
-    return Changes(fields, tuple(field for field in changed if field.pieces), since, number)
+    diffs = diff_contents(contribution.kind, before if since else after, after)
+    fields = tuple(replace(diff, pieces=()) for diff in diffs if since or diff.value)
+    return Changes(fields, tuple(diff for diff in diffs if diff.pieces), since, number)
 
 
 def _load_contents(contribution: Contribution) -> tuple[dict[str, Any], dict[str, Any], str, int]:
@@ -96,11 +88,11 @@ def _load_names(*contents: Mapping[str, Any]) -> dict[tuple[str, Any], str]:
 
 
 def _build_field(kind: str, name: str, value: Any, names: Mapping[tuple[str, Any], str]) -> FieldDiff:
-    return FieldDiff(name, _get_field_label(kind, name), _format_value(kind, name, value, names))
-
-
-def _get_field_label(kind: str, name: str) -> Any:
-    return registry.get_kind(kind).labels.get(name) or SHARED_LABELS.get(name) or name
+    return FieldDiff(
+        name,
+        registry.get_kind(kind).labels.get(name) or SHARED_LABELS.get(name) or name,
+        _format_value(kind, name, value, names),
+    )
 
 
 def _format_value(kind: str, name: str, value: Any, names: Mapping[tuple[str, Any], str]) -> str:

@@ -83,7 +83,7 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
     decided = delays.list_recent_decisions(scope)
     recent = [decision for decision in decided if decision.is_recent]
     communes, amounts = dashboard_places.compare_communes(scope, is_whole=is_whole)
-    contributions = list(stats.select_stuck(scope)[: MAX_STUCK_SHOWN + 1])
+    contributions = list(stats.select_stuck(scope)[:MAX_STUCK_SHOWN])
     return Dashboard(
         scope=scope,
         counts=counts,
@@ -91,8 +91,8 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
         delay=summarize_delays(None, recent),
         before=summarize_delays(None, [decision for decision in decided if not decision.is_recent]),
         by_theme=_summarize_delays_by_theme(recent, roots),
-        stuck=_build_stuck_items(contributions[:MAX_STUCK_SHOWN], scope.territory),
-        stuck_total=_count_stuck(scope, contributions),
+        stuck=_build_stuck_items(contributions, scope.territory),
+        stuck_total=stats.select_stuck(scope).count(),
         flow=dashboard_flow.compute_flow(scope, counts.to_decide),
         communes=communes.shown,
         communes_total=communes.total,
@@ -104,22 +104,12 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
     )
 
 
-def _count_stuck(scope: Scope, contributions: Sequence[Contribution]) -> int:
-    """Always run the count, so that the number of queries is constant."""
-    total = stats.select_stuck(scope).count()
-    return max(total, len(contributions))
-
-
 def map_root_themes(tree: Sequence[situations_queries.Branch]) -> dict[int, Theme]:
-    themes: dict[int, Theme] = {}
-    for branch in tree:
-        for theme in _flatten_branch(branch):
-            themes[theme.pk] = branch.theme
-    return themes
+    return {theme.pk: branch.theme for branch in tree for theme in flatten_branch(branch)}
 
 
-def _flatten_branch(branch: situations_queries.Branch) -> list[Theme]:
-    return [branch.theme, *(theme for child in branch.children for theme in _flatten_branch(child))]
+def flatten_branch(branch: situations_queries.Branch) -> list[Theme]:
+    return [branch.theme, *(theme for child in branch.children for theme in flatten_branch(child))]
 
 
 def summarize_delays(theme: Theme | None, decided: Sequence[Decision]) -> DelayStats:

@@ -111,7 +111,7 @@ def _list_similar_items(contribution: Contribution, user: User, *, can_merge: bo
         situation=contribution.situation,
         include_waiting=True,
     )
-    ids = [_get_contribution_id(similar_contribution) for similar_contribution in similar_contributions]
+    ids = [similar.row.id for similar in similar_contributions]
     contributions = Contribution.objects.select_related("territory", "theme")
     visible = contributions.filter(pk__in=ids).filter(
         accounts_queries.build_permission_filter(user, Right.SEE) | Q(state=State.PUBLISHED)
@@ -127,14 +127,6 @@ def _list_similar_items(contribution: Contribution, user: User, *, can_merge: bo
         for id_, similar_contribution in zip(ids, similar_contributions, strict=True)
         if id_ in by_id
     ]
-
-
-def _get_contribution_id(similar_contribution: similarity.Similar) -> int:
-    return (
-        similar_contribution.row.pk
-        if isinstance(similar_contribution.row, Contribution)
-        else similar_contribution.row.id
-    )
 
 
 def _is_mergeable(contribution: Contribution, other: Contribution) -> bool:

@@ -119,13 +119,11 @@ def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
     condition = Q(held_by=user, held_until__gt=clock.now())
     for territory, theme in _list_assigned_scopes(accounts_queries.list_scopes(user) if scopes is None else scopes):
         condition |= (
-            Q(asked_territory=territory, asked_theme=theme) if theme else _match_assigned_without_theme(territory)
+            Q(asked_territory=territory, asked_theme=theme)
+            if theme
+            else Q(asked_territory=territory, asked_theme__isnull=True)
         )
     return condition
-
-
-def _match_assigned_without_theme(territory: int) -> Q:
-    return Q(asked_territory=territory, asked_theme__isnull=True)
 
 
 def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:

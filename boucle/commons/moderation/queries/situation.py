@@ -1,6 +1,5 @@
 """A situation's contents, closing preview, report and archive."""
 
-from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -139,7 +138,3 @@ def select_archive(situation: Situation) -> QuerySet[ArchiveRow]:
     """The closing snapshot, minus fiches withdrawn or erased since."""
     gone = Contribution.objects.filter(Q(erased_at__isnull=False) | Q(state=State.WITHDRAWN)).values("uid")
     return ArchiveRow.objects.filter(situation=situation).exclude(uid__in=gone).order_by("id")
-
-
-def load_themes_by_slug(slugs: Sequence[str]) -> dict[str, Theme]:
-    return {theme.slug: theme for theme in situations_queries.list_themes_by_slug(slugs)}

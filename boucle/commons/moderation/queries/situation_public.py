@@ -82,7 +82,10 @@ class ClosingSummary:
 
 def build_closing_summary(situation: Situation) -> ClosingSummary:
     report = situation.report
-    named = moderation_situation.load_themes_by_slug([slug for slug, _amount in report.get("themes", ())])
+    named = {
+        theme.slug: theme
+        for theme in situations_queries.list_themes_by_slug([slug for slug, _amount in report.get("themes", ())])
+    }
     remaining = 0 if situation.settled_at else moderation_situation.count_remaining(situation)
     return ClosingSummary(
         report=report,

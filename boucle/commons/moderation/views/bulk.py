@@ -47,7 +47,7 @@ def _apply_and_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -
         reason=form.cleaned_data["reason"],
     )
     done = [outcome for outcome in outcomes if not outcome.refusal]
-    context = _build_page_context(request) | {
+    context = workspace.set_subpage_context(request) | {
         "verb": form.cleaned_data["verb"],
         "done": done,
         "refused": [outcome for outcome in outcomes if outcome.refusal],
@@ -79,7 +79,7 @@ def _render_bulk(
     user = current_user.get_member(request)
     queue = moderation_queue.build_queue(user, workspace.get_tab(request))
     references = queue.page(after=request.GET.get("apres", ""), size=MAX_ITEMS)
-    context = _build_page_context(request) | {
+    context = workspace.set_subpage_context(request) | {
         "form": form,
         "queue": queue,
         "tabs": [
@@ -90,8 +90,3 @@ def _render_bulk(
         "chosen": {_parse_choice(each)[0] for each in chosen or []},
     }
     return render(request, "moderation/bulk.html", context, status=status)
-
-
-def _build_page_context(request: HttpRequest) -> dict[str, object]:
-    workspace.set_page_context(request, current_user.get_member(request))
-    return {"part": workspace.get_tab(request), "suffix": workspace.build_tab_query(workspace.get_tab(request))}

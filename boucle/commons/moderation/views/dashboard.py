@@ -1,8 +1,5 @@
 """A territory's dashboard, its CSV downloads and its coordinator actions."""
 
-from typing import Any
-
-from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
@@ -18,9 +15,9 @@ from boucle.commons.moderation.queries.stats import Scope
 from boucle.commons.moderation.views import dashboard_charts, dashboard_labels, dashboard_tables, situation_context
 from boucle.foundation.core import clock, csv_writer, downloads
 from boucle.foundation.lifecycle import queries as lifecycle_queries
-from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -116,9 +113,10 @@ def assign_fiche(request: HttpRequest, slug: str, reference: str) -> HttpRespons
         "title": contribution.title,
         "name": to,
     }
-    return _run_and_redirect(
-        request, territory, lambda: dashboard_unblock.assign(contribution=contribution, by=user, to=to), success_message
+    form_actions.run_with_message(
+        request, success_message, lambda: dashboard_unblock.assign(contribution=contribution, by=user, to=to)
     )
+    return redirect(reverse("moderation:dashboard", args=[territory.slug]) + "#bloque")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -138,21 +136,12 @@ def send_reminder(request: HttpRequest, slug: str, reference: str) -> HttpRespon
         }
         return render(request, "moderation/dashboard_remind.html", context)
     success_message = _("A reminder is on its way about “%(title)s”.") % {"title": contribution.title}
-    return _run_and_redirect(
-        request, territory, lambda: dashboard_unblock.remind(contribution=contribution, by=user), success_message
+    form_actions.run_with_message(
+        request, success_message, lambda: dashboard_unblock.remind(contribution=contribution, by=user)
     )
+    return redirect(reverse("moderation:dashboard", args=[territory.slug]) + "#bloque")
 
 
 def _get_fiche_or_404(territory: Territory, reference: str) -> Contribution:
     contributions = Contribution.objects.filter(territory__outward__outside=territory)
     return get_object_or_404(contributions.select_related("territory", "theme", "situation"), reference=reference)
-
-
-def _run_and_redirect(request: HttpRequest, territory: Territory, action: Any, success_message: str) -> HttpResponse:
-    try:
-        action()
-    except rules.NotAllowedError as error:
-        messages.error(request, str(error))
-    else:
-        messages.success(request, success_message)
-    return redirect(reverse("moderation:dashboard", args=[territory.slug]) + "#bloque")

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.formats import number_format
 from django.utils.http import urlencode
 from django.utils.text import get_text_list
@@ -138,8 +138,5 @@ def build_appeal(searched: str, territory: Territory) -> dict[str, str]:
         "Say so in five minutes, without an account."
     ) % {"place": territory.name, "words": searched}
     query = urlencode({"q": title})
-    try:
-        url = reverse("initiatives:propose", args=[territory.slug])
-    except NoReverseMatch:
-        return {"title": title, "text": text, "address": "", "plain_address": ""}
+    url = reverse("initiatives:propose", args=[territory.slug])
     return {"title": title, "text": text, "address": f"{url}?{query}", "plain_address": url}

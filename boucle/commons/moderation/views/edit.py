@@ -74,16 +74,6 @@ def _render_edit_form(
     request: HttpRequest, contribution: Contribution, form: Any, *, error: str = "", status: int = 200
 ) -> HttpResponse:
     last = queries.get_last_transition(contribution)
-    user = current_user.get_member(request)
-    workspace.set_page_context(request, user)
-    context = {
-        "row": contribution,
-        "form": form,
-        "refusal": error,
-        "seen": last.number if last else 0,
-        "part": workspace.get_tab(request),
-        "suffix": workspace.build_tab_query(workspace.get_tab(request)),
-        "back": workspace.build_item_url(contribution, workspace.get_tab(request)),
-        "exercise": contribution.nature in workspace.EXERCISE_NATURES,
-    }
+    context = {"form": form, "refusal": error, "seen": last.number if last else 0}
+    context |= workspace.set_subpage_context(request, contribution)
     return render(request, "moderation/edit.html", context, status=status)

@@ -31,17 +31,6 @@ def merge_items(request: HttpRequest, reference: str, other: str) -> HttpRespons
     if survivor is None:
         return _render_merge(request, contribution, near, error=_("Choose which of the two stays."), status=422)
     duplicate = near if survivor.pk == contribution.pk else contribution
-    return _apply_merge(request, contribution, near, survivor, duplicate)
-
-
-def _apply_merge(
-    request: HttpRequest,
-    contribution: Contribution,
-    near: Contribution,
-    survivor: Contribution,
-    duplicate: Contribution,
-) -> HttpResponse:
-
     try:
         lifecycle_actions.merge(
             contribution=duplicate,
@@ -66,19 +55,13 @@ def _render_merge(
     chosen: str = "",
     status: int = 200,
 ) -> HttpResponse:
-    user = current_user.get_member(request)
-    workspace.set_page_context(request, user)
     last = {each.reference: queries.get_last_transition(each) for each in (contribution, near)}
     context = {
-        "row": contribution,
+        **workspace.set_subpage_context(request, contribution),
         "near": near,
         "choices": [(each, last[each.reference]) for each in (contribution, near)],
         "fields": changes.diff_contributions(contribution, near),
         "refusal": error,
         "chosen": chosen,
-        "suffix": workspace.build_tab_query(workspace.get_tab(request)),
-        "part": workspace.get_tab(request),
-        "back": workspace.build_item_url(contribution, workspace.get_tab(request)),
-        "exercise": contribution.nature in workspace.EXERCISE_NATURES,
     }
     return render(request, "moderation/merge.html", context, status=status)

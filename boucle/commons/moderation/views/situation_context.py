@@ -2,12 +2,13 @@
 
 from typing import Any
 
-from django.http import Http404, HttpRequest
+from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
@@ -27,10 +28,7 @@ def get_own_situation_or_404(territory: Territory, slug: str) -> Situation:
 
 
 def get_visible_situation_or_404(territory: Territory, slug: str) -> Situation:
-    situation = queries.find_by_slug(territory, slug)
-    if situation is None:
-        raise Http404
-    return situation
+    return or_404(queries.find_by_slug(territory, slug))
 
 
 def set_situation_context(request: HttpRequest, situation: Situation | None) -> dict[str, Any]:

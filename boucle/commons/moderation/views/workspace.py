@@ -126,3 +126,14 @@ def set_page_context(request: HttpRequest, user: User) -> None:
     scope = accounts_queries.list_scopes(user).first()
     if scope is not None and getattr(request, "territory", None) is None:
         layout.set_page_context(request, territories_queries.find_nearest_open(scope.territory), None)
+
+
+def set_subpage_context(request: HttpRequest, contribution: Contribution | None = None) -> dict[str, Any]:
+    """Set the layout of a page that is reached from the queue, and return its links back to the queue."""
+    set_page_context(request, current_user.get_member(request))
+    tab = get_tab(request)
+    context: dict[str, Any] = {"part": tab, "suffix": build_tab_query(tab)}
+    if contribution is not None:
+        is_exercise = contribution.nature in EXERCISE_NATURES
+        context |= {"row": contribution, "back": build_item_url(contribution, tab), "exercise": is_exercise}
+    return context

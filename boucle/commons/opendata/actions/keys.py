@@ -1,6 +1,6 @@
 """Create and revoke API keys, and enforce their hourly rate limit."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from django.db import IntegrityError, connection, transaction
 from django.utils.translation import gettext as _
@@ -53,11 +53,7 @@ def count_call(*, key: ApiKey) -> None:
         cursor.execute(INCREMENT_CALLS_SQL, [key.pk, connection.ops.adapt_datetimefield_value(hour)])
         [counted] = cursor.fetchone()
     if counted > key.per_hour:
-        raise rules.RateLimitError(_seconds_until(hour + HOUR, now))
-
-
-def _seconds_until(deadline: datetime, now: datetime) -> int:
-    return max(1, round((deadline - now).total_seconds()))
+        raise rules.RateLimitError(max(1, round(((hour + HOUR) - now).total_seconds())))
 
 
 def purge_old_calls() -> int:

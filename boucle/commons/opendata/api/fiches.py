@@ -4,7 +4,7 @@ import uuid
 from typing import Any
 
 from django.conf import settings
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
@@ -18,6 +18,7 @@ from boucle.commons.opendata.exports import columns, json_page
 from boucle.commons.opendata.queries import records
 from boucle.commons.search.lists import parser
 from boucle.foundation.core import ids
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
@@ -68,17 +69,13 @@ def _parse_kind(value: str) -> str:
     operation_id="fiche",
 )
 def fiche(request: HttpRequest, identifier: str) -> Any:
-    contribution = _find_by_identifier(identifier)
-    if contribution is None:
-        raise Http404
+    contribution = or_404(_find_by_identifier(identifier))
     survivor = lifecycle_queries.resolve_merged(contribution)
     if survivor.pk != contribution.pk:
         response = HttpResponse(status=301)
         response["Location"] = reverse("opendata:api-1:fiche", args=[str(survivor.uid)])
         return response
-    record = records.get_record(contribution)
-    if record is None:
-        raise Http404
+    record = or_404(records.get_record(contribution))
     return columns.serialize_record(record)
 
 

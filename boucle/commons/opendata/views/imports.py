@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.http import Http404, HttpRequest, HttpResponse, QueryDict, StreamingHttpResponse
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponse, QueryDict, StreamingHttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -18,6 +18,7 @@ from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import csv_writer, downloads
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
@@ -145,9 +146,7 @@ def stop_or_delete_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpR
 
 
 def require_import_territory(request: HttpRequest, slug: str) -> Territory:
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
+    territory = or_404(territories_queries.find_by_slug(slug))
     rules.check_import(request.user, territory)
     layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     return territory
@@ -155,7 +154,4 @@ def require_import_territory(request: HttpRequest, slug: str) -> Territory:
 
 def _get_run_or_404(request: HttpRequest, slug: str, uid: uuid.UUID) -> ImportRun:
     territory = require_import_territory(request, slug)
-    run = ImportRun.objects.select_related("territory", "situation").filter(territory=territory, uid=uid).first()
-    if run is None:
-        raise Http404
-    return run
+    return get_object_or_404(ImportRun.objects.select_related("territory", "situation"), territory=territory, uid=uid)

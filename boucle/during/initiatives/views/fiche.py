@@ -17,6 +17,7 @@ from boucle.during.initiatives import enums
 from boucle.during.initiatives.queries import fiche, fields, hours, json_ld
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
@@ -66,10 +67,7 @@ def fiche_card(request: HttpRequest, reference: str) -> HttpResponse:
 
 
 def _get_fiche_or_404(reference: str) -> Contribution:
-    contribution = fiche.find_by_reference(reference)
-    if contribution is None:
-        raise Http404
-    return contribution
+    return or_404(fiche.find_by_reference(reference))
 
 
 def _is_gone(contribution: Contribution) -> bool:
@@ -162,9 +160,7 @@ def fiche_photo(request: HttpRequest, reference: str) -> HttpResponse:
         contribution.state in {State.PUBLISHED, State.ARCHIVED} or _can_see(request, contribution)
     ):
         raise Http404
-    photo = contribution.initiative.photos.filter(key=contribution.initiative.photo_key).first()
-    if photo is None:
-        raise Http404
+    photo = or_404(contribution.initiative.photos.filter(key=contribution.initiative.photo_key).first())
     response = HttpResponse(bytes(photo.image), content_type="image/webp")
     if contribution.is_public:
         response["Cache-Control"] = f"public, max-age={PHOTO_MAX_AGE_SECONDS}, immutable"

@@ -1,7 +1,6 @@
 """Resolve the situation that a URL names."""
 
-from django.http import Http404
-
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -11,7 +10,4 @@ def get_requested_situation(territory: Territory, slug: str) -> Situation | None
     """Return the situation with this slug, or the current one if the slug is empty. Raise Http404 if unknown."""
     if not slug:
         return situations_queries.get_current_situation(territory)
-    situation = situations_queries.find_by_slug(territory, slug) if "\x00" not in slug else None
-    if situation is None:
-        raise Http404
-    return situation
+    return or_404(situations_queries.find_by_slug(territory, slug) if "\x00" not in slug else None)

@@ -16,6 +16,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import parse_int
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -77,9 +78,9 @@ def _run_command(request: HttpRequest, contribution: Contribution, user: User) -
         if report is not None:
             actions.mark_report_handled(report=report, user=user)
             return _("The report is marked as seen to.")
-    claim = Claim.objects.filter(pk=key, contribution=contribution).first() if verb in {"approve", "refuse"} else None
-    if claim is None:
-        raise Http404
+    claim = or_404(
+        Claim.objects.filter(pk=key, contribution=contribution).first() if verb in {"approve", "refuse"} else None
+    )
     if verb == "approve":
         actions.approve_claim(claim=claim, user=user)
         return _("The fiche is theirs: the email with their private link is queued.")

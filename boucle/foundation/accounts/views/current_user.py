@@ -1,8 +1,14 @@
-"""Typed access to `request.user`."""
+"""The signed-in user of a request."""
 
-from django.http import HttpRequest
+from collections.abc import Callable
+
+from django.contrib.auth.decorators import login_required
+from django.http import HttpRequest, HttpResponseBase
+from django.views.decorators.cache import never_cache
 
 from boucle.foundation.accounts.models import User
+
+View = Callable[..., HttpResponseBase]
 
 
 def get_member(request: HttpRequest) -> User:
@@ -12,3 +18,8 @@ def get_member(request: HttpRequest) -> User:
 
 def get_member_or_none(request: HttpRequest) -> User | None:
     return request.user if isinstance(request.user, User) else None
+
+
+def require_sign_in(view: View) -> View:
+    """Require a signed-in user, and keep the response out of every cache."""
+    return never_cache(login_required(view))

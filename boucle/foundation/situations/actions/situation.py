@@ -9,16 +9,15 @@ from uuid import UUID
 
 from django.contrib.auth.base_user import AbstractBaseUser
 from django.db import IntegrityError, transaction
-from django.utils.text import slugify
 
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.situations import queries, rules
 from boucle.foundation.situations.enums import Phase
 from boucle.foundation.situations.models import Situation, Template
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
-SLUG_LENGTH = 60
 REVIEW_AFTER_REOPENING = timedelta(days=7)
 RESERVED_SLUG = "new"  # the creation page's URL
 MULTILINE_FIELDS = ("introduction",)
@@ -58,7 +57,7 @@ def activate(
 
 @transaction.atomic
 def _insert_situation(situation: Situation, themes: list[Any]) -> Situation:
-    situation.slug = _build_unique_slug(situation)
+    situation.slug = _pick_slug(situation)
     situation.full_clean(exclude=UNVALIDATED_FIELDS)
     situation.save(force_insert=True)
     situation.themes.set(themes)
@@ -66,11 +65,9 @@ def _insert_situation(situation: Situation, themes: list[Any]) -> Situation:
     return situation
 
 
-def _build_unique_slug(situation: Situation) -> str:
-    base = slugify(situation.name.replace("’", " ").replace("'", " "))[: SLUG_LENGTH - 5].strip("-") or "situation"
-    taken = {RESERVED_SLUG, *Situation.objects.filter(territory=situation.territory_id).values_list("slug", flat=True)}
-    numbered = (f"{base}-{number}" for number in range(2, len(taken) + 3))
-    return next(slug for slug in (base, *numbered) if slug not in taken)
+def _pick_slug(situation: Situation) -> str:
+    taken = Situation.objects.filter(territory=situation.territory_id).values_list("slug", flat=True)
+    return build_unique_slug(situation.name, [RESERVED_SLUG, *taken], default="situation")
 
 
 def _set_fields(situation: Situation, fields: dict[str, Any]) -> None:

@@ -1,5 +1,7 @@
 """Set the territory and situation that the page layout shows."""
 
+from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Any, cast
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -19,6 +21,19 @@ class PageRequest(HttpRequest):
     territory: Territory | None
     situation: Situation | None
     home: Territory | None  # target of the layout's links; looked up if no view set it
+
+
+@dataclass(frozen=True)
+class PageTab:
+    label: Any  # lazy
+    url: str
+    is_current: bool
+
+
+def build_tabs(request: HttpRequest, links: Sequence[tuple[Any, str]], default: str = "") -> list[PageTab]:
+    """Turn (label, URL) pairs into tabs. The current one is the longest URL that begins the request's path."""
+    current = max((url for _label, url in links if request.path.startswith(url)), key=len, default=default)
+    return [PageTab(label, url, url == current) for label, url in links]
 
 
 def get_open_territory_or_404(slug: str) -> Territory:

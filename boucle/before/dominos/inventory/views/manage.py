@@ -2,8 +2,8 @@
 
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import render
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, render
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
@@ -18,6 +18,8 @@ from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.before.dominos.queries import figures, formatting
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -28,15 +30,12 @@ PAGE_SIZE = 100
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def create_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create an inventory in a territory that the user coordinates."""
-    place = territories_queries.find_by_slug(slug)
-    if place is None:
-        raise Http404
+    place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
-    assert isinstance(request.user, User)
-    user = request.user
+    user = current_user.get_member(request)
     layout.set_nearest_page_context(request, place)
     form = InventoryForm(form_actions.get_post_data(request))
     created: list[Inventory] = []
@@ -51,18 +50,22 @@ def create_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show an inventory's summary, and edit its name and introduction."""
     inventory, user = access.get_managed_inventory(request, slug)
     initial = {"name": inventory.name, "introduction": inventory.introduction}
     form = InventoryForm(form_actions.get_post_data(request), initial=initial)
     if form_actions.run_form_action(
-        form, lambda: actions.update_inventory(inventory=inventory, user=user, **_get_description_fields(form))
+        form,
+        lambda: actions.update_inventory(
+            inventory=inventory, user=user, **{name: form.cleaned_data[name] for name in ("name", "introduction")}
+        ),
     ):
         messages.success(request, _("It is saved."))
         return access.redirect_to("keep", inventory)
     town = queries.get_town(inventory, is_whole=True)
+    supplied = {dependency.service_id for dependency in town.needs}
     context = {
         "form": form,
         "town": town,
@@ -71,7 +74,7 @@ def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
         "alone": [
             service
             for service in town.services
-            if service.kind not in (Kind.FEEDER, Kind.SUBSTATION) and service.pk not in _get_supplied_service_ids(town)
+            if service.kind not in (Kind.FEEDER, Kind.SUBSTATION) and service.pk not in supplied
         ][:20],
         "loops": list_black_start_deadlocks(town),
         "schedule_count": inventory.schedules.count(),
@@ -80,16 +83,8 @@ def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
     return access.render_manage_page(request, inventory, "desk", context, status=form_actions.get_form_status(form))
 
 
-def _get_description_fields(form: InventoryForm) -> dict[str, str]:
-    return {name: form.cleaned_data[name] for name in ("name", "introduction")}
-
-
-def _get_supplied_service_ids(town: queries.Town) -> set[int]:
-    return {dependency.service_id for dependency in town.needs}
-
-
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def open_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Preview what would become public, then publish the inventory."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -108,7 +103,7 @@ def open_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_POST
-@access.require_sign_in
+@current_user.require_sign_in
 def close_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Restrict an inventory to crisis staff again."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -121,15 +116,13 @@ def close_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_service_or_404(inventory: Inventory, code: str) -> Service:
-    service = queries.find_service(inventory, code, is_whole=True)
-    if service is None:
-        raise Http404
+    service = or_404(queries.find_service(inventory, code, is_whole=True))
     service.inventory = inventory
     return service
 
 
 @require_safe
-@access.require_sign_in
+@current_user.require_sign_in
 def manage_services(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List all of an inventory's services, private ones included."""
     inventory, _user = access.get_managed_inventory(request, slug)
@@ -139,7 +132,7 @@ def manage_services(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def create_service(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a service, prefilled with the typical values of `?kind=`."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -147,16 +140,7 @@ def create_service(request: HttpRequest, slug: str) -> HttpResponseBase:
     form = forms.ServiceForm(
         form_actions.get_post_data(request), inventory=inventory, initial=forms.build_typical_initial(kind)
     )
-    if form_actions.run_form_action(
-        form,
-        lambda: actions.save_service(
-            inventory=inventory,
-            user=user,
-            code=form.cleaned_data["code"],
-            figure_source=form.get_figure_source(),
-            **form.get_model_fields(),
-        ),
-    ):
+    if form_actions.run_form_action(form, lambda: _save_service(form, user)):
         messages.success(request, _("It is added. What does it depend on?"))
         return access.redirect_to("needs", inventory, form.cleaned_data["code"])
     context = {"form": form, "kinds": Kind.choices, "kind": kind}
@@ -164,22 +148,13 @@ def create_service(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def edit_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
     """Edit a service."""
     inventory, user = access.get_managed_inventory(request, slug)
     service = _get_service_or_404(inventory, code)
     form = forms.ServiceForm(form_actions.get_post_data(request), inventory=inventory, service=service)
-    if form_actions.run_form_action(
-        form,
-        lambda: actions.save_service(
-            inventory=inventory,
-            user=user,
-            code=service.code,
-            figure_source=form.get_figure_source(),
-            **form.get_model_fields(),
-        ),
-    ):
+    if form_actions.run_form_action(form, lambda: _save_service(form, user)):
         messages.success(request, _("It is saved."))
         return access.redirect_to("needs", inventory, service.code)
     return access.render_manage_page(
@@ -192,7 +167,7 @@ def edit_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
     """List a service's dependencies and add one."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -225,7 +200,7 @@ def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpRespons
 
 
 @require_POST
-@access.require_sign_in
+@current_user.require_sign_in
 def delete_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
     """Delete a service and its dependencies."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -237,15 +212,13 @@ def delete_service(request: HttpRequest, slug: str, code: str) -> HttpResponseBa
 
 
 @require_POST
-@access.require_sign_in
+@current_user.require_sign_in
 def delete_dependency(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
     """Delete a dependency."""
     inventory, user = access.get_managed_inventory(request, slug)
-    dependency = (
-        Dependency.objects.select_related("service__inventory").filter(pk=pk, service__inventory=inventory).first()
+    dependency = get_object_or_404(
+        Dependency.objects.select_related("service__inventory"), pk=pk, service__inventory=inventory
     )
-    if dependency is None:
-        raise Http404
     form_actions.run_with_message(
         request, _("It is removed."), lambda: actions.delete_dependency(dependency=dependency, user=user)
     )
@@ -253,7 +226,7 @@ def delete_dependency(request: HttpRequest, slug: str, pk: int) -> HttpResponseB
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@access.require_sign_in
+@current_user.require_sign_in
 def library_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Preview (GET) or apply (POST) the library rules selected by `rule`."""
     inventory, user = access.get_managed_inventory(request, slug)
@@ -278,3 +251,10 @@ def library_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
         "more": max(0, len(additions) - MAX_ADDITIONS_SHOWN),
     }
     return access.render_manage_page(request, inventory, "library", context)
+
+
+def _save_service(form: forms.ServiceForm, user: User) -> None:
+    code, source = form.cleaned_data["code"], form.get_figure_source()
+    actions.save_service(
+        inventory=form.inventory, user=user, code=code, figure_source=source, **form.get_model_fields()
+    )

@@ -4,7 +4,7 @@ from typing import Any
 
 from django.core.paginator import Paginator
 from django.db.models import Q
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
@@ -17,6 +17,7 @@ from boucle.before.dominos.queries.figures import SourcedFigure
 from boucle.before.dominos.runs import losses, simulation
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations.views import layout
 
 MAX_INVENTORIES = 100
@@ -79,9 +80,7 @@ def service_list(request: HttpRequest, slug: str, is_whole: bool) -> HttpRespons
 def service_detail(request: HttpRequest, slug: str, code: str, is_whole: bool) -> HttpResponseBase:
     """Show a service's figures, sources, dependencies and challenges."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
-    service = queries.find_service(inventory, code, is_whole=is_whole)
-    if service is None:
-        raise Http404
+    service = or_404(queries.find_service(inventory, code, is_whole=is_whole))
     return access.render_reader_page(
         request,
         inventory,
@@ -99,7 +98,7 @@ def _build_service_context(inventory: Inventory, service: Service, is_whole: boo
     ]
     return {
         "service": service,
-        "figures": figures.list_figures(service, queries.list_service_sources(service)),
+        "figures": figures.list_figures(service, list(service.provenances.order_by("pk"))),
         "needs": lines,
         "feeds": _list_visible_dependencies(service.feeds, "service", is_whole),
         "challenges": [

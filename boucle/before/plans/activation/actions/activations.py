@@ -116,7 +116,7 @@ def activate_scenario(
     """
     plan = scenario.plan
     rules.check_manage(plan, user)
-    Scenario.objects.select_for_update(of=("self",)).get(pk=scenario.pk)  # serialises a double submission
+    lock_scenario(scenario)  # serialises a double submission
     result = queries.find_activation_by_key(form_key)
     if result is not None:
         return result
@@ -257,12 +257,8 @@ def get_debrief_version(debrief: Debrief | None) -> str:
 def _validate_debrief(activation: Activation, debrief: Debrief) -> None:
     if not debrief.expected or not debrief.happened:
         raise NotAllowedError(_("Say what was expected, and what happened."))
-    if not _get_start_date(activation) <= debrief.held_on <= clock.today():
+    if not timezone.localdate(activation.started_at) <= debrief.held_on <= clock.today():
         raise NotAllowedError(_("The debrief was held between the day it began and today: check its date."))
-
-
-def _get_start_date(activation: Activation) -> date:
-    return timezone.localdate(activation.started_at)
 
 
 @transaction.atomic

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import formats, timezone, translation
 
 from boucle.before.plans.activation.recipients import list_crisis_staff, list_people
-from boucle.before.plans.models import Activation, Measure, Plan, Recipient
+from boucle.before.plans.models import Activation, Measure, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
@@ -23,10 +23,6 @@ from boucle.foundation.tasks.models import Task
 
 MAX_TASKS_PER_EMAIL = 30
 MeasureTasks = Sequence[tuple[Measure, Task]]
-
-
-def _build_public_path(plan: Plan) -> str:
-    return reverse("plans:plan", args=[plan.slug]) if plan.is_public else "/"
 
 
 @transaction.atomic
@@ -60,7 +56,13 @@ def _assign_and_alert(
     activation: Activation, email_context: dict[str, Any], contact: Contact, own_tasks: list[Task]
 ) -> OutgoingEmail:
     tasks_actions.assign_to_contact(tasks=own_tasks, contact=contact)
-    path = tasks_queries.build_contact_path(contact) if own_tasks else _build_public_path(activation.scenario.plan)
+    path = (
+        tasks_queries.build_contact_path(contact)
+        if own_tasks
+        else (
+            reverse("plans:plan", args=[activation.scenario.plan.slug]) if activation.scenario.plan.is_public else "/"
+        )
+    )
     once: dict[str, Any] = {"private_path": path, "is_link": True}
     return _send_alert(activation, email_context, own_tasks, once, contact=contact)
 

@@ -3,13 +3,13 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.before.plans import rules, views
+from boucle.before.plans import rules
 from boucle.before.plans.activation import board, charts, queries
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation.actions import activations
@@ -17,6 +17,7 @@ from boucle.before.plans.activation.forms import DebriefForm, EndActivationForm
 from boucle.before.plans.models import Activation, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.params import parse_int
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.enums import Nature
@@ -26,7 +27,7 @@ from boucle.foundation.territories import queries as territories_queries
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def board_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show an activation's tasks by role. `?role=` filters them; htmx requests get only the live fragment."""
     activation = _get_activation_or_404(request, number)
@@ -71,7 +72,7 @@ def _build_live_board_context(
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
     """Record that a person was notified of the activation by phone, or undo it."""
     activation = _get_activation_or_404(request, number)
@@ -100,7 +101,7 @@ def _build_static_board_context(request: HttpRequest, activation: Activation, is
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
     """End an activation, dropping the selected open tasks, then redirect to the debrief form."""
     activation = get_managed_activation(request, number)
@@ -147,7 +148,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     """Edit a debrief, with the activation's statistics next to the form."""
     activation = get_managed_activation(request, number)
@@ -176,7 +177,7 @@ def _save_debrief(request: HttpRequest, activation: Activation, form: DebriefFor
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a printable blank debrief form, with roles and timings for a half-day meeting."""
     activation = _get_activation_or_404(request, number)
@@ -186,31 +187,21 @@ def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_activation_page(request, "debrief_empty", context)
 
 
-def get_plan_or_404(request: HttpRequest, slug: str, *, is_kept: bool = False) -> Plan:
-    """Return the plan; the user must be on its staff or, with `is_kept`, manage it."""
-    plan = Plan.objects.select_related("territory").filter(slug=slug).first()
-    if plan is None:
-        raise Http404
-    if is_kept:
-        rules.check_manage(plan, request.user)
-    else:
-        rules.check_staff(plan, request.user)
+def get_plan_or_404(request: HttpRequest, slug: str, *, must_manage: bool = False) -> Plan:
+    """Return the plan; the user must be on its staff or, with `must_manage`, manage it."""
+    plan = get_object_or_404(Plan.objects.select_related("territory"), slug=slug)
+    (rules.check_manage if must_manage else rules.check_staff)(plan, request.user)
     layout.set_nearest_page_context(request, plan.territory)
     return plan
 
 
 def get_scenario_or_404(plan: Plan, number: int) -> Scenario:
-    scenario = queries.find_scenario(plan, number)
-    if scenario is None:
-        raise Http404
-    return scenario
+    return or_404(queries.find_scenario(plan, number))
 
 
 def _get_activation_or_404(request: HttpRequest, number: int) -> Activation:
     """Return the activation and set its situation's layout, which gives exercises a ribbon and watermark."""
-    activation = board.find_activation(number)
-    if activation is None:
-        raise Http404
+    activation = or_404(board.find_activation(number))
     layout.set_page_context(
         request, territories_queries.find_nearest_open(activation.scenario.plan.territory), activation.situation
     )

@@ -11,7 +11,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
 
-from boucle.before.plans import views
 from boucle.before.plans.activation import engine
 from boucle.before.plans.activation.actions.injects import create_injects
 from boucle.before.plans.activation.forms import MAX_EXERCISE_MINUTES
@@ -61,10 +60,10 @@ class ChronologyForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def upload_chronology(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Import a file of events as injects, compressed to the exercise's length."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     scenario, user = activations.get_scenario_or_404(plan, number), current_user.get_member(request)
     form = ChronologyForm(form_actions.get_post_data(request), request.FILES or None)
     counts: list[int] = []

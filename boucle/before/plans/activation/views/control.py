@@ -1,22 +1,22 @@
 """Exercise control views: play injects and record the players' reactions."""
 
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from boucle.before.plans import views
 from boucle.before.plans.activation import board, rules
 from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.views import activations
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def exercise_control(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show all of an exercise's injects to its controller, with their status and observations."""
     activation = activations.get_managed_activation(request, number)
@@ -31,13 +31,11 @@ def exercise_control(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def play_inject(request: HttpRequest, number: int, inject: int) -> HttpResponseBase:
     """Play an inject, making it visible to the players."""
     activation = activations.get_managed_activation(request, number)
-    row = activation.scenario.injects.filter(pk=inject).first()
-    if row is None:
-        raise Http404
+    row = get_object_or_404(activation.scenario.injects, pk=inject)
     message = _("Played: %(title)s") % {"title": row.title}
     user = current_user.get_member(request)
     form_actions.run_with_message(
@@ -47,14 +45,12 @@ def play_inject(request: HttpRequest, number: int, inject: int) -> HttpResponseB
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def record_reaction(request: HttpRequest, number: int, inject: int) -> HttpResponseBase:
     """Save the controller's observation after an inject."""
     activation = activations.get_managed_activation(request, number)
     played_injects = activation.played.select_related("activation__scenario__plan")
-    played_inject = played_injects.filter(inject=inject).first()
-    if played_inject is None:
-        raise Http404
+    played_inject = or_404(played_injects.filter(inject=inject).first())
     text, user = request.POST.get("seen", ""), current_user.get_member(request)
     form_actions.run_with_message(
         request,
@@ -65,7 +61,7 @@ def record_reaction(request: HttpRequest, number: int, inject: int) -> HttpRespo
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def toggle_autoplay(request: HttpRequest, number: int) -> HttpResponseBase:
     """Switch automatic playing of injects on or off."""
     activation, user = activations.get_managed_activation(request, number), current_user.get_member(request)

@@ -6,7 +6,7 @@ from uuid import uuid4
 
 from django import forms
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.formats import date_format
@@ -14,7 +14,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.before.plans import views
 from boucle.before.plans.activation import queries
 from boucle.before.plans.activation.actions import exercises
 from boucle.before.plans.activation.actions.exercises import MAX_LESSONS
@@ -25,6 +24,7 @@ from boucle.before.plans.registry import PastLesson
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, LineField
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -87,10 +87,10 @@ def _format_lesson_label(past_lesson: PastLesson) -> str:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Schedule an exercise, with the legal deadlines shown next to the form."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     scenario_id = request.GET.get("scenario", "")
     initial = {"scenario": scenario_id} if scenario_id.isdecimal() else {}
     form = ExerciseForm(form_actions.get_post_data(request), plan=plan, **({"initial": initial} if initial else {}))
@@ -112,10 +112,10 @@ def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def cancel_exercise(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Cancel a scheduled exercise."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     user = current_user.get_member(request)
     message = _("The exercise is called off.")
     form_actions.run_with_message(
@@ -125,10 +125,10 @@ def cancel_exercise(request: HttpRequest, slug: str, number: int) -> HttpRespons
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create an exercise from open lessons, with suggested defaults. `?lesson=` preselects one lesson."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     user, requested = current_user.get_member(request), _get_requested_lessons(request, plan)
     newest = queries.list_offered_lessons(plan)
     offered = requested + [past_lesson for past_lesson in newest if past_lesson not in requested]
@@ -174,12 +174,10 @@ def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def choose_exercise_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Choose the plan in which to exercise a territory's lessons. Redirects if there is only one."""
-    place = territories_queries.find_by_slug(slug)
-    if place is None:
-        raise Http404
+    place = or_404(territories_queries.find_by_slug(slug))
     managed = queries.list_managed_plans(place, request.user)
     query = f"?{request.GET.urlencode()}" if request.GET else ""
     if len(managed) == 1:

@@ -1,16 +1,15 @@
 """Views to edit scenarios and their injects, and to activate a scenario."""
 
-from typing import Any
 from uuid import uuid4
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.before.plans import rules, views
+from boucle.before.plans import rules
 from boucle.before.plans.activation import queries, recipients
 from boucle.before.plans.activation.actions import activations as activation_activations
 from boucle.before.plans.activation.actions import scenarios
@@ -25,13 +24,12 @@ from boucle.before.plans.models import Activation, Inject, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.situations.enums import Nature
 
 MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's scenarios with its running and past activations."""
     plan = activations.get_plan_or_404(request, slug)
@@ -49,7 +47,7 @@ def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a scenario. Only plan managers see its injects, since other staff may be players."""
     plan = activations.get_plan_or_404(request, slug)
@@ -60,7 +58,7 @@ def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpRespons
         "plan": plan,
         "scenario": scenario,
         "keeps": can_manage,
-        "sections": _group_measures_by_section(scenario),
+        "sections": queries.group_by_section(queries.list_active_measures(scenario)),
         "injects": list(queries.list_injects(scenario)) if can_manage else [],
         "left": past_uses,
         "to_play": [past_lesson for past_lesson in past_uses.learnt if past_lesson.is_open] if can_manage else [],
@@ -68,26 +66,19 @@ def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpRespons
     return activations.render_activation_page(request, "scenario", context)
 
 
-def _group_measures_by_section(scenario: Scenario) -> list[tuple[Any, list[Any]]]:
-    groups: dict[int, tuple[Any, list[Any]]] = {}
-    for measure in queries.list_active_measures(scenario):
-        groups.setdefault(measure.section_id, (measure.section, []))[1].append(measure)
-    return list(groups.values())
-
-
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def create_scenario(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a scenario from a name and a selection of measures."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     return _handle_scenario_form(request, plan, None)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_scenario(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Edit a scenario."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     return _handle_scenario_form(request, plan, activations.get_scenario_or_404(plan, number))
 
 
@@ -111,15 +102,19 @@ def _save_scenario(request: HttpRequest, plan: Plan, scenario: Scenario | None, 
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Activate a scenario: open a situation with one task per measure, then redirect to the board."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     scenario = activations.get_scenario_or_404(plan, number)
     form = ActivateForm(form_actions.get_post_data(request), scenario=scenario)
     saved: list[Activation] = []
+    user = current_user.get_member(request)
     if form_actions.run_form_action(
-        form, lambda: saved.append(_start_activation(request, scenario, form.cleaned_data))
+        form,
+        lambda: saved.append(
+            activation_activations.activate_scenario(scenario=scenario, user=user, **form.cleaned_data)
+        ),
     ):
         messages.success(request, _("“%(name)s” is open.") % {"name": saved[0].situation.name})
         return redirect("plans:board", saved[0].pk)
@@ -130,45 +125,30 @@ def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResp
         "measures": list(queries.list_active_measures(scenario)),
         "has_injects": queries.list_injects(scenario).exists(),
         "left": queries.get_scenario_history(scenario),
-        "letters": recipients.count_emails(plan, current_user.get_member(request)),
+        "letters": recipients.count_emails(plan, user),
     }
     return activations.render_activation_page(request, "activate", context, status=form_actions.get_form_status(form))
 
 
-def _start_activation(request: HttpRequest, scenario: Scenario, data: dict[str, Any]) -> Activation:
-    return activation_activations.activate_scenario(
-        scenario=scenario,
-        user=current_user.get_member(request),
-        nature=Nature(data["nature"]),
-        name=data["name"],
-        starts_at=data["starts_at"],
-        end_review_on=data["end_review_on"],
-        form_key=data["form_key"],
-        plays_alone=data["plays_alone"],
-    )
-
-
 def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, Inject]:
     scenario = activations.get_scenario_or_404(plan, number)
-    row = queries.list_injects(scenario).select_related("scenario__plan").filter(pk=inject).first()
-    if row is None:
-        raise Http404
+    row = get_object_or_404(queries.list_injects(scenario).select_related("scenario__plan"), pk=inject)
     return scenario, row
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def create_inject(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Add an inject to a scenario."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     return _handle_inject_form(request, plan, activations.get_scenario_or_404(plan, number), None)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
     """Edit an inject. Past exercises keep the version that they played."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     return _handle_inject_form(request, plan, *_get_inject_or_404(plan, number, inject))
 
 
@@ -203,10 +183,10 @@ def _save_inject(request: HttpRequest, scenario: Scenario, inject: Inject | None
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def delete_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
     """Remove an inject from a scenario."""
-    plan = activations.get_plan_or_404(request, slug, is_kept=True)
+    plan = activations.get_plan_or_404(request, slug, must_manage=True)
     scenario, row = _get_inject_or_404(plan, number, inject)
     user = current_user.get_member(request)
     form_actions.run_with_message(

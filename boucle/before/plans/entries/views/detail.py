@@ -5,7 +5,7 @@ from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import rules, views
@@ -14,10 +14,9 @@ from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Entry, Plan, Section
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
-from boucle.foundation.situations.views import layout
-
-INVALID_FORM_STATUS = 422
+from boucle.foundation.core.shortcuts import or_404
 
 
 @require_safe
@@ -47,7 +46,7 @@ def _find_pending_verification(request: HttpRequest, section: Section) -> date |
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def entry_history(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show who changed a section's entries and when, to crisis staff."""
     section = get_section_or_404(reference)
@@ -56,13 +55,23 @@ def entry_history(request: HttpRequest, reference: str) -> HttpResponseBase:
     return render_entries_page(request, section, "history", {"lines": queries.list_history(section)})
 
 
+def get_plan_or_404(slug: str) -> Plan:
+    return or_404(queries.find_plan(slug))
+
+
+def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
+    """Like `views.get_readable_plan`, without the query for the territories that share the plan."""
+    plan = get_plan_or_404(slug)
+    if not rules.can_read(plan, request.user):
+        raise Http404
+    views.set_plan_context(request, plan)
+    return plan
+
+
 def get_section_or_404(reference: str) -> Section:
     sections = Section.objects.select_related("contribution", "plan__territory", "parent")
     is_plain = reference.isascii() and reference.isalnum()
-    section = sections.filter(contribution__reference=reference).first() if is_plain else None
-    if section is None:
-        raise Http404
-    return section
+    return or_404(sections.filter(contribution__reference=reference).first() if is_plain else None)
 
 
 def _get_readable_section(request: HttpRequest, reference: str) -> Section:
@@ -76,11 +85,9 @@ def get_editable_section(request: HttpRequest, reference: str) -> tuple[Section,
     """Return (section, user, entry type). Raises without write permission, and Http404 for a text-only section."""
     section = get_section_or_404(reference)
     rules.check_write(section, request.user)
-    assert isinstance(request.user, User)
-    type_ = types.BY_CONTENT.get(section.content)
-    if type_ is None:
-        raise Http404
-    return _set_section_context(request, section), request.user, type_
+
+    type_ = or_404(types.BY_CONTENT.get(section.content))
+    return _set_section_context(request, section), current_user.get_member(request), type_
 
 
 def find_entry(section: Section, type_: EntryType, number: int) -> Entry | None:
@@ -90,12 +97,8 @@ def find_entry(section: Section, type_: EntryType, number: int) -> Entry | None:
 
 
 def _set_section_context(request: HttpRequest, section: Section) -> Section:
-    set_plan_context(request, section.plan)
+    views.set_plan_context(request, section.plan)
     return section
-
-
-def set_plan_context(request: HttpRequest, plan: Plan) -> None:
-    layout.set_nearest_page_context(request, plan.territory)
 
 
 def render_entries_page(
@@ -104,19 +107,12 @@ def render_entries_page(
     context = {
         "section": section,
         "plan": section.plan,
-        "section_url": reverse_or_empty("section", section.contribution.reference),
-        "plan_url": reverse_or_empty("plan", section.plan.slug),
+        "section_url": reverse("plans:section", args=[section.contribution.reference]),
+        "plan_url": reverse("plans:plan", args=[section.plan.slug]),
         "base_template": "site/work.html",
         **context,
     }
     return render(request, f"plans/entries/{template}.html", context, status=status)
-
-
-def reverse_or_empty(route: str, *args: str) -> str:
-    try:
-        return reverse(f"plans:{route}", args=args)
-    except NoReverseMatch:
-        return ""
 
 
 def redirect_to_entries(section: Section) -> HttpResponse:

@@ -6,14 +6,16 @@ from typing import Any
 import orjson
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
+from django.urls import reverse
 from django.utils.text import slugify
 from django.views.decorators.http import require_safe
 
-from boucle.before.plans import rules, views
+from boucle.before.plans import rules
 from boucle.before.plans.entries import access, queries
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.models import Entry, Means, Person, Plan, Stake
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, csv_writer, downloads, page_cache
 
 GEOJSON_CONTENT_TYPE = "application/geo+json"
@@ -39,7 +41,7 @@ def download_means(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 def _build_public_geojson_response(slug: str, model: type[Entry]) -> HttpResponse:
-    plan = _get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     if not plan.is_public:
         raise Http404
     response = HttpResponse(
@@ -50,14 +52,14 @@ def _build_public_geojson_response(slug: str, model: type[Entry]) -> HttpRespons
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_all_stakes(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download all of a plan's stakes as GeoJSON, for crisis staff."""
     return _build_staff_geojson_response(request, slug, Stake)
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_all_means(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download all of a plan's means as GeoJSON, for crisis staff."""
     return _build_staff_geojson_response(request, slug, Means)
@@ -72,7 +74,7 @@ def _build_staff_geojson_response(request: HttpRequest, slug: str, model: type[E
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the directory as CSV, with private numbers. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
@@ -82,7 +84,7 @@ def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the inventory of means as CSV. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
@@ -97,17 +99,9 @@ def _build_csv_response(request: HttpRequest, plan: Plan, name: str, rows: Any) 
 
 
 def _get_exportable_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
-    plan = _get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     access.check_export(plan, request.user)
-    assert isinstance(request.user, User)
-    return plan, request.user
-
-
-def _get_plan_or_404(slug: str) -> Plan:
-    plan = queries.find_plan(slug)
-    if plan is None:
-        raise Http404
-    return plan
+    return plan, current_user.get_member(request)
 
 
 def _as_attachment(response: HttpResponse, plan: Plan, name: str, suffix: str) -> HttpResponse:
@@ -118,14 +112,11 @@ def _as_attachment(response: HttpResponse, plan: Plan, name: str, suffix: str) -
 @require_safe
 def neighbour_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List the means pooled by neighbouring plans. Crisis staff also see those that are not public."""
-    plan = _get_plan_or_404(slug)
-    if not rules.can_read(plan, request.user):
-        raise Http404
-    detail.set_plan_context(request, plan)
+    plan = detail.get_readable_plan(request, slug)
     is_staff = rules.is_staff(plan, request.user)
     context = {
         "plan": plan,
-        "plan_url": detail.reverse_or_empty("plan", plan.slug),
+        "plan_url": reverse("plans:plan", args=[plan.slug]),
         "lenders": queries.list_lenders(plan, is_staff=is_staff),
         "is_staff": is_staff,
         "base_template": "site/work.html" if is_staff else "site/base.html",

@@ -9,7 +9,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.before.plans import views
 from boucle.before.plans.entries import access, actions, queries
 from boucle.before.plans.entries.access import StaleEntryError
 from boucle.before.plans.entries.base_form import EntryForm, build_entry_form
@@ -17,6 +16,7 @@ from boucle.before.plans.entries.forms import MessageForm
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import EntryVerb
 from boucle.before.plans.models import Entry, Section
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import sms
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -26,14 +26,14 @@ METHODS = ["GET", "HEAD", "POST"]
 
 
 @require_http_methods(METHODS)
-@views.require_sign_in
+@current_user.require_sign_in
 def create_entry(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Add an entry to a section. The "add another" button returns an empty form."""
     section, user, _type = detail.get_editable_section(request, reference)
     form = build_entry_form(section, form_actions.get_post_data(request))
     if _is_message_preview(request, form):
         return _render_message_preview(request, section, form)
-    if form.is_bound and form.is_valid():
+    if form.is_valid():
         created: list[Entry] = []
         if _try_to_save(form, lambda: created.append(_add_entry_from_form(section, user, form))):
             messages.success(request, _("“%(name)s” is added.") % {"name": created[0]})
@@ -57,7 +57,7 @@ def _add_entry_from_form(section: Section, user: Any, form: EntryForm) -> Entry:
 
 
 @require_http_methods(METHODS)
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit an entry."""
     section, user, type_ = detail.get_editable_section(request, reference)
@@ -68,7 +68,7 @@ def edit_entry(request: HttpRequest, reference: str, number: int) -> HttpRespons
     form = build_entry_form(section, form_actions.get_post_data(request), instance=entry)
     if _is_message_preview(request, form):
         return _render_message_preview(request, section, form, entry)
-    if form.is_bound and form.is_valid() and _try_to_save(form, lambda: _update_entry_from_form(entry, user, form)):
+    if form.is_valid() and _try_to_save(form, lambda: _update_entry_from_form(entry, user, form)):
         messages.success(request, _("“%(name)s” is saved.") % {"name": form.instance})
         return detail.redirect_to_entries(section)
     return _render_entry_form(request, section, form, entry)
@@ -88,19 +88,12 @@ def _try_to_save(form: EntryForm, action: Any) -> bool:
     """Run the action and turn its errors into form errors. After an edit conflict, the form can be resubmitted."""
     try:
         action()
-    except StaleEntryError as error:
-        form.add_error(None, str(error))
-        form.mark_conflict(_get_current_version(form))
-        return False
     except NotAllowedError as error:
         form.add_error(None, str(error))
+        if isinstance(error, StaleEntryError):
+            form.mark_conflict(form.type.model._default_manager.get(pk=form.instance.pk).version)
         return False
     return True
-
-
-def _get_current_version(form: EntryForm) -> int:
-    version: int = form.type.model._default_manager.values_list("version", flat=True).get(pk=form.instance.pk)
-    return version
 
 
 def _render_entry_form(
@@ -113,9 +106,7 @@ def _render_entry_form(
         "theirs": _list_conflicting_values(form),
         "size": _measure_message_text(form),
     }
-    return detail.render_entries_page(
-        request, section, "edit", context, status=detail.INVALID_FORM_STATUS if form.errors else 200
-    )
+    return detail.render_entries_page(request, section, "edit", context, status=form_actions.get_form_status(form))
 
 
 def _list_conflicting_values(form: EntryForm) -> list[tuple[Any, str]]:
@@ -149,7 +140,7 @@ def _measure_message_text(form: EntryForm) -> sms.MessageSize | None:
 
 
 @require_http_methods(METHODS)
-@views.require_sign_in
+@current_user.require_sign_in
 def delete_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Confirm and delete an entry. Its last values stay in the history."""
     section, user, type_ = detail.get_editable_section(request, reference)
@@ -176,7 +167,7 @@ def _redirect_removed_entry(request: HttpRequest, section: Section, number: int)
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def move_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Move an entry one place up or down."""
     section, user, type_ = detail.get_editable_section(request, reference)
@@ -189,7 +180,7 @@ def move_entry(request: HttpRequest, reference: str, number: int) -> HttpRespons
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Mark an entry as verified today."""
     section, user, type_ = detail.get_editable_section(request, reference)
@@ -205,7 +196,7 @@ def verify_entry(request: HttpRequest, reference: str, number: int) -> HttpRespo
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Mark all entries of a section as verified today."""
     section, user, _type = detail.get_editable_section(request, reference)
@@ -216,7 +207,7 @@ def verify_all_entries(request: HttpRequest, reference: str) -> HttpResponseBase
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def verify_directory(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record that the plan's contacts were verified, which restarts the legal deadline."""
     section, user, _type = detail.get_editable_section(request, reference)

@@ -12,7 +12,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods
 
-from boucle.before.plans import views
 from boucle.before.plans.entries import engine, importer, risk_import
 from boucle.before.plans.entries.importer import ImportReport
 from boucle.before.plans.entries.types import EntryType
@@ -23,6 +22,7 @@ from boucle.commons.opendata.enums import Outcome
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -153,7 +153,7 @@ class EntryImport(ImportWizard[str]):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def import_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Import entries from a file: upload, preview, then save when "go" is posted.
 

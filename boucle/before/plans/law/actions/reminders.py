@@ -10,6 +10,7 @@ from typing import Any
 from django.conf import settings
 from django.db import transaction
 from django.db.models import F
+from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -53,10 +54,6 @@ def find_stage(days: int) -> Stage | None:
     if days <= SECOND_REMINDER_DAYS:
         return Stage.CLOSE
     return Stage.AHEAD if days <= FIRST_REMINDER_DAYS else None
-
-
-def _list_sent_reminder_keys() -> set[ReminderKey]:
-    return set(Reminder.objects.values_list("plan", "regime", "clock", "section", "exercise", "due_on", "stage"))
 
 
 def _list_due_clocks() -> Iterator[DueItem]:
@@ -110,11 +107,7 @@ def find_coordinators(territory_id: int) -> list[User]:
     found = list(scopes.select_related("user").annotate(far=F("territory__inward__distance")).order_by("far", "id"))
     closest = [scope for scope in found if scope.far == found[0].far]
     preferred = [scope for scope in closest if not scope.is_deputy] or closest
-    return _deduplicate_users(scope.user for scope in preferred)
-
-
-def _deduplicate_users(people: Iterable[User]) -> list[User]:
-    return list({person.pk: person for person in people}.values())
+    return list(dict.fromkeys(scope.user for scope in preferred))
 
 
 @dataclass(frozen=True)
@@ -139,7 +132,10 @@ def send_reminders() -> int:
 
 
 def _claim_reminders(due_items: Iterable[DueItem]) -> Iterable[tuple[ClaimedReminder, list[User]]]:
-    claimed_count, sent_keys = 0, _list_sent_reminder_keys()
+    claimed_count, sent_keys = (
+        0,
+        set(Reminder.objects.values_list("plan", "regime", "clock", "section", "exercise", "due_on", "stage")),
+    )
     for due in due_items:
         if due.key in sent_keys:
             continue
@@ -179,12 +175,12 @@ def _send_reminder_email(person: User, items: list[ClaimedReminder]) -> None:
 
 def _serialize_deadline(due: DueItem) -> dict[str, Any]:
     path = (
-        queries.build_section_url(due.plan, due.section.contribution.reference)
+        queries.build_section_url(due.section.contribution.reference)
         if due.section
         else queries.build_law_url(due.plan)
     )
     if due.exercise is not None:
-        path = queries.build_scenarios_url(due.plan)
+        path = reverse("plans:scenarios", args=[due.plan.slug])
     days = (due.due_on - clock.today()).days
     return {
         "title": due.title,

@@ -141,11 +141,7 @@ def note_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "plan": note.section.plan,
     }
     context |= {"is_section_public": note.section.contribution.is_public}
-    context |= {"may_answer": _can_answer_notes(request, note.section)}
+    context |= {"may_answer": request.user.is_authenticated and rules.can_write(note.section, request.user)}
     return page_cache.mark_public_if_anonymous(
         request, views.render_plan_page(request, "plans/note.html", context), place
     )
-
-
-def _can_answer_notes(request: HttpRequest, section: Section) -> bool:
-    return request.user.is_authenticated and rules.can_write(section, request.user)

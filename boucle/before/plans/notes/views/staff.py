@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -16,15 +16,17 @@ from boucle.before.plans.notes import actions, queries
 from boucle.before.plans.notes.forms import AnswerForm
 from boucle.before.plans.sections import tree
 from boucle.before.plans.sections.forms import AcceptNoteForm, get_section_initial
+from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def pending_note_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's unanswered notes, oldest first."""
     plan, _user = views.get_managed_plan(request, slug)
@@ -40,7 +42,7 @@ def _get_answerable_note(request: HttpRequest, reference: str) -> tuple[Note, Us
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def answer_note(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Answer or decline a note, and notify its author."""
     note, user = _get_answerable_note(request, reference)
@@ -67,7 +69,7 @@ def _build_note_context(note: Note) -> dict[str, Any]:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Accept a note by revising the section, starting from the proposed text.
 
@@ -109,9 +111,7 @@ def _get_target_section(request: HttpRequest, note: Note, targets: list[tree.Sec
     reference = request.GET.get("into", "")
     if not reference or reference == note.section.contribution.reference:
         return note.section
-    section = next((node.section for node in targets if node.section.contribution.reference == reference), None)
-    if section is None:
-        raise Http404
+    section = or_404(next((node.section for node in targets if node.section.contribution.reference == reference), None))
     section.plan = note.section.plan
     return section
 
@@ -126,7 +126,7 @@ def _get_revision_initial(note: Note, into: Section) -> dict[str, Any]:
 
 def _build_diff_context(into: Section, form: AcceptNoteForm) -> dict[str, Any]:
     text = str(form["text"].value() or "")
-    return {"pieces": tree.compare_texts(into.contribution.text, text)}
+    return {"pieces": moderation_engine.diff_texts(into.contribution.text, text)}
 
 
 def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Section) -> Note:

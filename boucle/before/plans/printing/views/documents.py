@@ -8,10 +8,9 @@ from django.shortcuts import render
 from django.utils.text import slugify
 from django.views.decorators.http import require_safe
 
-from boucle.before.plans import queries, rules, views
+from boucle.before.plans import queries, rules
 from boucle.before.plans.activation import board
 from boucle.before.plans.activation import rules as activation_rules
-from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.models import Card, Plan
 from boucle.before.plans.printing import blocks, content, documents, packs
@@ -19,7 +18,9 @@ from boucle.before.plans.printing.blocks import Paper
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.packs import RolePack
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 
@@ -29,10 +30,7 @@ MAX_ROLE_LENGTH = 60
 @require_safe
 def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's printable documents, including the staff versions for crisis staff."""
-    plan = get_plan_or_404(slug)
-    if not rules.can_read(plan, request.user):
-        raise Http404
-    detail.set_plan_context(request, plan)
+    plan = detail.get_readable_plan(request, slug)
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     context = {
         "base_template": "site/work.html" if request.user.is_authenticated else "site/base.html",
@@ -49,14 +47,14 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 def download_public_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the public version of the whole plan as a PDF."""
-    plan = get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     return _build_public_pdf_response(documents.build_plan_document(_load_public_plan(plan)), plan, "plan")
 
 
 @require_safe
 def download_public_pack(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the public version of a role's pack as a PDF."""
-    plan = get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     whole_plan = _load_public_plan(plan)
     result = _get_pack_or_404(whole_plan, request)
     return _build_public_pdf_response(documents.build_pack_document(whole_plan, result), plan, result.role)
@@ -86,10 +84,10 @@ def download_public_card(request: HttpRequest, reference: str, number: int) -> H
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_staff_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the crisis staff's version of the whole plan as a PDF."""
-    plan = get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     whole_plan, reader = load_staff_plan(request, plan)
     return _build_staff_pdf_response(
         documents.build_plan_document(whole_plan), plan, "plan", reader, whole_plan.contacts
@@ -97,10 +95,10 @@ def download_staff_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_staff_pack(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the crisis staff's version of a role's pack as a PDF."""
-    plan = get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     whole_plan, reader = load_staff_plan(request, plan)
     result = _get_pack_or_404(whole_plan, request)
     return _build_staff_pdf_response(
@@ -109,10 +107,10 @@ def download_staff_pack(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the call chain with private numbers as a PDF. Returns 404 if the directory is empty."""
-    plan = get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     whole_plan, reader = load_staff_plan(request, plan)
     if not whole_plan.has_directory:
         raise Http404
@@ -122,7 +120,7 @@ def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_staff_section(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Download the crisis staff's version of a section as a PDF."""
     plan = detail.get_section_or_404(reference).plan
@@ -134,7 +132,7 @@ def download_staff_section(request: HttpRequest, reference: str) -> HttpResponse
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_staff_card(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Download any action card as a PDF, for crisis staff."""
     plan = detail.get_section_or_404(reference).plan
@@ -145,14 +143,11 @@ def download_staff_card(request: HttpRequest, reference: str, number: int) -> Ht
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def download_blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     """Download a blank debrief form as a PDF, for people who took part in the activation."""
-    activation = board.find_activation(number)
-    if activation is None:
-        raise Http404
+    activation = or_404(board.find_activation(number))
     activation_rules.check_follow(activation, request.user)
-    assert isinstance(request.user, User)
     result = documents.build_blank_debrief(activation, board.compute_stats(activation))
     return page_cache.mark_private(_build_pdf_response(result, activation.scenario.plan, f"debriefing-{number}"))
 
@@ -165,13 +160,6 @@ def log_exported_contacts(*, plan: Plan, contacts: Iterable[Contact], reader: Us
     lifecycle_actions.log_contact_access(contacts=unique.values(), reader=reader)
 
 
-def get_plan_or_404(slug: str) -> Plan:
-    plan = entries_queries.find_plan(slug)
-    if plan is None:
-        raise Http404
-    return plan
-
-
 def _load_public_plan(plan: Plan) -> PlanContent:
     """Raises Http404 if the plan is not public yet."""
     if not plan.is_public:
@@ -181,15 +169,11 @@ def _load_public_plan(plan: Plan) -> PlanContent:
 
 def load_staff_plan(request: HttpRequest, plan: Plan) -> tuple[PlanContent, User]:
     rules.check_staff(plan, request.user)
-    assert isinstance(request.user, User)
-    return content.load_plan_content(plan, is_staff=True), request.user
+    return content.load_plan_content(plan, is_staff=True), current_user.get_member(request)
 
 
 def _get_placed_section_or_404(whole_plan: PlanContent, reference: str) -> NumberedSection:
-    section = content.find_section(whole_plan, detail.get_section_or_404(reference))
-    if section is None:
-        raise Http404
-    return section
+    return or_404(content.find_section(whole_plan, detail.get_section_or_404(reference)))
 
 
 def _get_card_or_404(section: NumberedSection, number: int) -> Card:
@@ -201,10 +185,7 @@ def _get_card_or_404(section: NumberedSection, number: int) -> Card:
 
 
 def _get_pack_or_404(whole_plan: PlanContent, request: HttpRequest) -> RolePack:
-    result = packs.build_pack(whole_plan, request.GET.get("role", "")[:MAX_ROLE_LENGTH])
-    if result is None:
-        raise Http404
-    return result
+    return or_404(packs.build_pack(whole_plan, request.GET.get("role", "")[:MAX_ROLE_LENGTH]))
 
 
 def _build_public_pdf_response(document: Paper, plan: Plan, name: str) -> HttpResponse:

@@ -14,6 +14,7 @@ from boucle.before.plans import queries, rules, views
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.printing import content, documents
 from boucle.before.plans.printing.views import documents as printing_documents
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
 
 CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
@@ -34,22 +35,22 @@ def _load_service_worker() -> bytes:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def offline_settings(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Explain the offline copy, with buttons to save, refresh or delete it."""
-    plan = printing_documents.get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     rules.check_staff(plan, request.user)
-    detail.set_plan_context(request, plan)
+    views.set_plan_context(request, plan)
     base = reverse("plans:offline", args=[slug]).removesuffix("offline/")
     context = {"plan": plan, "plan_url": queries.build_plan_url(plan), "base": base, "days": CONTACTS_TTL.days}
     return page_cache.mark_private(render(request, "plans/paper/offline.html", context))
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Serve the whole plan as one page, with the directory. Access to each contact is logged."""
-    plan = printing_documents.get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     whole_plan, reader = printing_documents.load_staff_plan(request, plan)
     printing_documents.log_exported_contacts(plan=plan, contacts=whole_plan.contacts, reader=reader)
     response = _render_offline_copy(request, whole_plan, has_people=True)
@@ -58,10 +59,10 @@ def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def offline_copy_without_contacts(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Serve the offline copy without personal data, which stays on the device after the contacts expire."""
-    plan = printing_documents.get_plan_or_404(slug)
+    plan = detail.get_plan_or_404(slug)
     whole_plan, _reader = printing_documents.load_staff_plan(request, plan)
     return _render_offline_copy(request, content.strip_personal_data(whole_plan), has_people=False)
 

@@ -4,14 +4,14 @@ from itertools import zip_longest
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.before.plans import rules, views
-from boucle.before.plans.models import Measure, Plan, Section
+from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions, summary, tree
 from boucle.before.plans.sections.forms import (
     EditMeasureForm,
@@ -22,14 +22,16 @@ from boucle.before.plans.sections.forms import (
     StaffTextForm,
     get_section_initial,
 )
+from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def create_section(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a draft section, visible to staff only."""
     plan, user = views.get_managed_plan(request, slug)
@@ -63,7 +65,7 @@ def _save_new_section(plan: Plan, user: User, form: NewSectionForm) -> Section:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_section(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Revise a section. A plan manager's revision is published at once; a section owner's awaits approval."""
     section, user = views.get_writable_section(request, reference)
@@ -78,7 +80,7 @@ def edit_section(request: HttpRequest, reference: str) -> HttpResponseBase:
     if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
         form.set_seen_version(last)
         context["present"] = section.contribution.text
-        context["pieces"] = tree.compare_texts(section.contribution.text, form.cleaned_data.get("text", ""))
+        context["pieces"] = moderation_engine.diff_texts(section.contribution.text, form.cleaned_data.get("text", ""))
     return views.render_form(request, form, _build_edit_page(section, user), context, "section")
 
 
@@ -113,7 +115,7 @@ def _get_saved_message(section: Section, user: User) -> str:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def move_section(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Move a section in the tree or change its owner."""
     section, user = views.get_managed_section(request, reference)
@@ -149,7 +151,7 @@ def _save_arrangement(section: Section, user: User, form: MoveSectionForm) -> Se
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
     """Publish a section's draft."""
     section, user = views.get_managed_section(request, reference)
@@ -163,7 +165,7 @@ def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
     """Confirm that a section is still accurate."""
     section, user = views.get_writable_section(request, reference)
@@ -177,7 +179,7 @@ def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def archive_section(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Archive a section, after confirmation."""
     section, user = views.get_managed_section(request, reference)
@@ -193,7 +195,7 @@ def archive_section(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def restore_section(request: HttpRequest, reference: str) -> HttpResponse:
     """Restore an archived section."""
     section, user = views.get_managed_section(request, reference)
@@ -204,7 +206,7 @@ def restore_section(request: HttpRequest, reference: str) -> HttpResponse:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_staff_text(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Edit a section's staff-only text, and show its earlier versions."""
     section, user = views.get_writable_section(request, reference)
@@ -213,7 +215,12 @@ def edit_staff_text(request: HttpRequest, reference: str) -> HttpResponseBase:
     form = StaffTextForm(
         form_actions.get_post_data(request), initial={"text": last.text if last else "", "seen": number}
     )
-    if form_actions.run_form_action(form, lambda: _save_staff_text(section, user, form)):
+    if form_actions.run_form_action(
+        form,
+        lambda: actions.save_staff_text(
+            section=section, user=user, text=form.cleaned_data["text"], seen=form.cleaned_data["seen"] or 0
+        ),
+    ):
         views.flash_saved(request)
         return views.redirect_to_section(section)
     if form.is_bound:
@@ -228,22 +235,17 @@ def edit_staff_text(request: HttpRequest, reference: str) -> HttpResponseBase:
     return views.render_form(request, form, form_page, context, "staff_text")
 
 
-def _save_staff_text(section: Section, user: User, form: StaffTextForm) -> object:
-    data = form.cleaned_data
-    return actions.save_staff_text(section=section, user=user, text=data["text"], seen=data["seen"] or 0)
-
-
 def _list_staff_text_versions(section: Section) -> list[dict[str, Any]]:
     staff_texts = list(section.staff_texts.select_related("written_by"))
     pairs = zip_longest(staff_texts, staff_texts[1:])
     return [
-        {"version": each, "pieces": tree.compare_texts(before.text if before else "", each.text)}
+        {"version": each, "pieces": moderation_engine.diff_texts(before.text if before else "", each.text)}
         for each, before in pairs
     ]
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_measures(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List a section's measures and add one."""
     section, user = views.get_writable_section(request, reference)
@@ -262,11 +264,11 @@ def edit_measures(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit a measure."""
     section, user = views.get_writable_section(request, reference)
-    measure = _get_measure_or_404(section, number)
+    measure = get_object_or_404(section.measures, pk=number)
     form = EditMeasureForm(
         form_actions.get_post_data(request), instance=measure, initial={"position": measure.position}
     )
@@ -284,20 +286,12 @@ def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpRespo
     return views.render_form(request, form, form_page, {"plan": section.plan, "section": section})
 
 
-def _get_measure_or_404(section: Section, number: int) -> Measure:
-    measure = Measure.objects.filter(section=section, pk=number).first() if number < 2**63 else None
-    if measure is None:
-        raise Http404
-    measure.section = section
-    return measure
-
-
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def toggle_measure_retired(request: HttpRequest, reference: str, number: int) -> HttpResponse:
     """Retire a measure, or reinstate it."""
     section, user = views.get_writable_section(request, reference)
-    measure = _get_measure_or_404(section, number)
+    measure = get_object_or_404(section.measures, pk=number)
     actions.retire_measure(measure=measure, user=user, is_retired=request.POST.get("do") != "return")
     views.flash_saved(request)
     return redirect("plans:measures", reference)

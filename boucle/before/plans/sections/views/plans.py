@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -15,6 +15,7 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import summary, tree
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -22,16 +23,14 @@ from boucle.foundation.territories.models import Territory
 
 
 def _get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
-    place = territories_queries.find_by_slug(slug)
-    if place is None:
-        raise Http404
+    place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
     layout.set_nearest_page_context(request, place)
     return place
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's plans with their pending work."""
     place = _get_coordinated_territory(request, slug)
@@ -43,7 +42,7 @@ def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create an empty plan, visible to its staff only."""
     place = _get_coordinated_territory(request, slug)
@@ -69,7 +68,7 @@ def _save_new_plan(request: HttpRequest, place: Territory, form: PlanForm) -> Pl
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def edit_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Edit a plan's name, introduction and the territories that share it. Its slug does not change."""
     plan, user = views.get_managed_plan(request, slug)
@@ -92,7 +91,7 @@ def _get_plan_initial(plan: Plan) -> dict[str, Any]:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@views.require_sign_in
+@current_user.require_sign_in
 def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Make a plan's published sections public, after confirmation."""
     plan, user = views.get_managed_plan(request, slug)
@@ -105,7 +104,7 @@ def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_POST
-@views.require_sign_in
+@current_user.require_sign_in
 def close_plan(request: HttpRequest, slug: str) -> HttpResponse:
     """Make a plan visible to its staff only."""
     plan, user = views.get_managed_plan(request, slug)
@@ -115,7 +114,7 @@ def close_plan(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 @require_safe
-@views.require_sign_in
+@current_user.require_sign_in
 def removed_section_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List archived, withdrawn and rejected sections, which can be restored."""
     plan, _user = views.get_managed_plan(request, slug)

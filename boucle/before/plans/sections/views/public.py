@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import registry, rules, views
@@ -12,6 +12,7 @@ from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.sections import summary, tree
+from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -57,11 +58,9 @@ def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
 def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a section. Returns 410 if it was removed from the plan."""
     section = views.get_readable_section(request, reference)
-    context = _build_plan_context(request, section.plan)
     if not rules.can_see(section, request.user):
-        return page_cache.mark_private(
-            views.render_plan_page(request, "plans/gone.html", {**context, "section": section}, status=410)
-        )
+        return _render_gone(request, section)
+    context = _build_plan_context(request, section.plan)
     node = context["tree"].node(section) or tree.SectionNode(
         section, "", 1, tree.get_review_status(section.contribution)
     )
@@ -72,13 +71,18 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     return page_cache.mark_public_if_anonymous(request, response, section.plan.territory)
 
 
+def _render_gone(request: HttpRequest, section: Section) -> HttpResponseBase:
+    context = {**_build_plan_context(request, section.plan), "section": section}
+    return page_cache.mark_private(views.render_plan_page(request, "plans/gone.html", context, status=410))
+
+
 def _build_section_context(request: HttpRequest, section: Section, *, is_staff: bool) -> dict[str, Any]:
     versions = tree.list_versions(section)
     context: dict[str, Any] = {
         "row": section.contribution,
         "versions": versions,
         "change": tree.find_last_change(versions),
-        "measures": summary.list_measures(section),
+        "measures": list(section.measures.filter(is_retired=False)),
         "notes": notes_queries.list_public_notes(section),
         "taken": notes_queries.list_notes_accepted_into(section),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
@@ -94,27 +98,21 @@ def _build_staff_context(request: HttpRequest, section: Section) -> dict[str, An
     can_write = rules.can_write(section, request.user)
     waiting = lifecycle_queries.get_pending_revision(section.contribution)
     current = lifecycle_queries.get_content(section.contribution)
+    consult_url = reverse("consultations:new", args=[section.plan.territory.slug])
     return {
         "staff_text": summary.find_staff_text(section),
         "may_write": can_write,
         "waiting": waiting if can_write else None,
-        "waiting_pieces": tree.compare_texts(current["text"], waiting.content["text"]) if waiting and can_write else [],
+        "waiting_pieces": moderation_engine.diff_texts(current["text"], waiting.content["text"])
+        if waiting and can_write
+        else [],
         "question": lifecycle_queries.get_open_question(section.contribution) if can_write else "",
         "seen": lifecycle_queries.get_version(section.contribution),
         "is_draft": section.contribution.state in (State.PROPOSED, State.RETURNED),
         "is_out": section.contribution.state in tree.REMOVED_STATES,
         "is_late": tree.get_review_status(section.contribution) in (Mark.LATE, Mark.SOON),
-        "ask_url": _get_consultation_url(section),
+        "ask_url": f"{consult_url}?about={section.contribution.reference}",
     }
-
-
-def _get_consultation_url(section: Section) -> str:
-    try:
-        return (
-            f"{reverse('consultations:new', args=[section.plan.territory.slug])}?about={section.contribution.reference}"
-        )
-    except NoReverseMatch:
-        return ""
 
 
 @require_safe
@@ -122,20 +120,10 @@ def version_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List a section's published versions and diff two of them: `?from=4&to=6`, by default the last two."""
     section = views.get_readable_section(request, reference)
     if not rules.can_see(section, request.user):
-        return page_cache.mark_private(
-            views.render_plan_page(
-                request,
-                "plans/gone.html",
-                {**_build_plan_context(request, section.plan), "section": section},
-                status=410,
-            )
-        )
+        return _render_gone(request, section)
     section_versions = tree.list_versions(section)
     by_number = {str(section_version.number): section_version for section_version in section_versions}
-    newest, before = (
-        section_versions[0] if section_versions else None,
-        section_versions[1] if len(section_versions) > 1 else None,
-    )
+    newest, before, *_older = [*section_versions, None, None]
     after = by_number.get(request.GET.get("to", ""), newest)
     earlier = by_number.get(request.GET.get("from", ""), before)
     change = tree.compare_versions(earlier, after) if earlier and after and earlier is not after else None
