@@ -44,6 +44,7 @@ class TimelineChart:
         for minute, label in self.ticks:
             at_end = self.scale_x(minute) > 0.97
             shapes.add_text(svg, "e s" if at_end else "m s", label, x=shapes.format_percent(self.scale_x(minute)), y=12)
+        self.draw_background(svg)
         for index, line in enumerate(self.lines):
             self.draw_line(svg, line, TOP + ROW_STEP * index)
         if self.cursor:
@@ -52,12 +53,18 @@ class TimelineChart:
             place.set("class", "cursor-word")
             shapes.add_text(place, "m b halo", label, x=0, y=0)
 
-    def draw_line(self, svg: Element, line: Line, y: int) -> None:
-        for start, end in line.tints:
-            self.draw_span(svg, "f-warm", start, end, y + 11, BAR_HEIGHT + 6)
+    def draw_background(self, svg: Element) -> None:
+        """Draw the tints, then one dashed line per tick with a dash in each row: far lighter than a line per row."""
+        height = BAR_HEIGHT + 6
+        for index, line in enumerate(self.lines):
+            for start, end in line.tints:
+                self.draw_span(svg, "f-warm", start, end, TOP + ROW_STEP * index + 11, height)
+        bottom, dashes = TOP + ROW_STEP * len(self.lines), {"stroke-dasharray": f"{height} {ROW_STEP - height}"}
         for minute, _label in self.ticks:
             side = shapes.format_percent(self.scale_x(minute))
-            shapes.add_element(svg, "line", "grid", x1=side, x2=side, y1=y + 11, y2=y + 33)
+            shapes.add_element(svg, "line", "grid", x1=side, x2=side, y1=TOP + 11, y2=bottom, **dashes)
+
+    def draw_line(self, svg: Element, line: Line, y: int) -> None:
         shapes.add_element(svg, "line", "l-loop", x1="0", x2="100%", y1=y + 22, y2=y + 22)
         for span in line.spans:
             self.draw_span(svg, span.style, span.start, span.end, y + 14, BAR_HEIGHT)
