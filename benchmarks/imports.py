@@ -79,7 +79,6 @@ def _measure_in_subprocess(file_format: str, number: int) -> Measurement:
 def measure(file_format: str, number: int) -> Measurement:
     shutil.rmtree(ground.DATA_DIR / f"imports-{file_format}", ignore_errors=True)
     ground.setup_database(f"imports-{file_format}")
-    from boucle.commons.opendata import actions
     from boucle.commons.opendata.actions import batches
 
     territory = _seed_territory()
@@ -90,7 +89,7 @@ def measure(file_format: str, number: int) -> Measurement:
         run = _start_import(file, territory)
     read = time.process_time() - before
     parts, started, done, held = [], time.process_time(), 0, 0.0
-    while taken := actions.process_batch(run_id=run.pk):
+    while taken := batches.process_batch(run_id=run.pk):
         done += taken
         if done >= number / PARTS * (len(parts) + 1):
             parts.append(time.process_time() - started)
@@ -115,10 +114,11 @@ def _measure_raw_insert(territory: Any) -> float:
 
 
 def _start_import(file: BinaryIO, territory: Any, name: str = "list") -> Any:
-    from boucle.commons.opendata import actions
 
-    run = actions.create_run(file=file, name=name, territory=territory, situation=None, kind="initiative")
-    actions.start_import(run=run)
+    from boucle.commons.opendata.actions import batches, runs
+
+    run = runs.create_run(file=file, name=name, territory=territory, situation=None, kind="initiative")
+    batches.start_import(run=run)
     return run
 
 

@@ -52,7 +52,7 @@ def _prepare_database() -> str:
     """Create an empty database with one open town, and return an API key that may write there."""
     shutil.rmtree(ground.DATA_DIR / "propose", ignore_errors=True)
     ground.setup_database("propose")
-    from boucle.commons.opendata import actions as opendata_actions
+    from boucle.commons.opendata.actions import keys
     from boucle.foundation.situations import actions as situations_actions
     from boucle.foundation.territories import actions, data
     from boucle.foundation.territories.models import Territory
@@ -60,7 +60,7 @@ def _prepare_database() -> str:
     actions.load_territories(places=data.list_places(countries=["FR"], departments=["69"]))
     situations_actions.load_themes()
     actions.open_territory(territory=Territory.objects.get(code=TOWN))
-    return opendata_actions.create_key(name="benchmark", per_hour=1_000_000)
+    return keys.create_key(name="benchmark", per_hour=1_000_000)
 
 
 def _compare(port: int, requests: Iterator[bytes]) -> None:

@@ -16,7 +16,6 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.actors import actions
 from boucle.foundation.actors.actions import meetings, submission, ties
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.core import clock
@@ -96,7 +95,7 @@ def _seed_tie(first: SeededActor, second: SeededActor, slug: str) -> None:
     asked = ties.request_tie(
         asker=first[0], asked=second[0], by=first[1], answer=_make_url_builder("answer_tie"), theme=theme
     )
-    actions.accept_tie(tie=asked)
+    ties.accept_tie(tie=asked)
 
 
 def _seed_meeting(first: SeededActor, second: SeededActor) -> None:
@@ -108,7 +107,7 @@ def _seed_meeting(first: SeededActor, second: SeededActor) -> None:
         form_key=uuid.uuid4(),
         answer=_make_url_builder("answer_meeting"),
     )
-    actions.accept_meeting(meeting=meeting)
+    meetings.accept_meeting(meeting=meeting)
 
 
 def _make_url_builder(name: str) -> Callable[[str], str]:

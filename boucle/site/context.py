@@ -38,7 +38,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "situation": getattr(request, "situation", None),
         "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
-        "my_space_url": navigation.reverse_first(navigation.MY_SPACE_ROUTES),
+        "my_space_url": reverse("accounts:space"),
         "page_date": clock.now(),
         "staff_menu": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),
     }

@@ -3,7 +3,6 @@
 import uuid
 from typing import Any
 
-from boucle.foundation.actors import actions
 from boucle.foundation.actors.actions import meetings, submission, ties
 from boucle.foundation.actors.models import Actor, Meeting, Tie
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -64,7 +63,7 @@ def theme(slug: str) -> Theme:
 
 def tied(one: tuple[Actor, str], other: Actor, theme: Theme | None = None) -> Tie:
     """A tie that both have confirmed."""
-    return actions.accept_tie(tie=asked_tie(one, other, theme))
+    return ties.accept_tie(tie=asked_tie(one, other, theme))
 
 
 def asked_tie(one: tuple[Actor, str], other: Actor, theme: Theme | None = None) -> Tie:

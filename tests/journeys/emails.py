@@ -20,8 +20,7 @@ from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
 from boucle.commons.moderation.actions import situation_review
 from boucle.demo import preparedness, seed
-from boucle.during.initiatives import actions as initiatives_actions
-from boucle.during.initiatives.actions import proposals
+from boucle.during.initiatives.actions import proposals, visitors
 from boucle.during.watch import actions as watch_actions
 from boucle.during.watch.enums import FirstHand
 from boucle.during.watch.open_items.actions import escalation
@@ -172,13 +171,13 @@ def queue_visitor_emails(basin: Territory, user: User) -> None:
     reachable = Contact.objects.filter(purpose=Purpose.AUTHOR).exclude(email="")
     rows = Contribution.objects.filter(kind="initiative", state=State.PUBLISHED, contacts__in=reachable).order_by("-pk")
     row, claimed = rows[:2]  # whoever claims a fiche replaces its author and gets their emails
-    initiatives_actions.relay_message(
+    visitors.relay_message(
         contribution=row, text="Peut-on venir à vélo ?", email="lea@boucle.example", form_key=uuid.uuid4()
     )
-    claim = initiatives_actions.create_claim(
+    claim = visitors.create_claim(
         contribution=claimed, organisation="Les Tilleuls", reason="C’est nous.", contact=AWA, form_key=uuid.uuid4()
     )
-    initiatives_actions.approve_claim(claim=claim, user=user)
+    visitors.approve_claim(claim=claim, user=user)
     proposals.create_pending_proposal(
         territory=row.territory,
         content=initiatives_factories.content(),

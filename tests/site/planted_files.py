@@ -7,8 +7,8 @@ from boucle.after.library.references import actions as references_actions
 from boucle.before.plans.entries import importer
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan
-from boucle.commons.opendata import actions as opendata_actions
-from boucle.commons.opendata import queries
+from boucle.commons.opendata.actions import batches, runs
+from boucle.commons.opendata.queries import imports as opendata_imports
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.draw import actions as draw_actions
@@ -47,14 +47,14 @@ def fiches(kind: registry.Kind) -> str:
 
 def import_fiches(place: Territory, kind: registry.Kind) -> list[str]:
     """Import and publish fiches; return their references."""
-    run = opendata_actions.create_run(
+    run = runs.create_run(
         file=file(fiches(kind)), name="liste.csv", territory=place, situation=None,
         kind=kind.code, user=accounts.coordinator(place),
     )  # fmt: skip
     columns = {**run.mapping, **{name: name for name in OF_KIND.get(kind.code, {})}}
-    opendata_actions.save_choices(run=run, choices=opendata_actions.ImportChoices(columns=columns, publishes=True))
-    opendata_actions.start_import(run=run)
-    while opendata_actions.process_batch(run_id=run.pk):
+    runs.save_choices(run=run, choices=runs.ImportChoices(columns=columns, publishes=True))
+    batches.start_import(run=run)
+    while batches.process_batch(run_id=run.pk):
         pass
     row = run.rows.get()
     assert row.contribution is not None, (kind.code, row.sentence)
@@ -62,7 +62,7 @@ def import_fiches(place: Territory, kind: registry.Kind) -> list[str]:
 
 
 def importable() -> list[registry.Kind]:
-    return queries.list_importable_kinds()
+    return opendata_imports.list_importable_kinds()
 
 
 def import_means(plan: Plan) -> str:

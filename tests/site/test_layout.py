@@ -92,10 +92,9 @@ def test_every_theme_has_its_icon(db: None) -> None:
     assert sorted({theme.icon for theme in Theme.objects.all()} - set(icons.ICONS)) == []
 
 
-def test_a_navigation_item_without_routes_is_not_shown(db: None) -> None:
+def test_the_main_menu_leads_to_the_pages_of_the_territory(db: None) -> None:
     place = contributions.commune("Bron")
-    nowhere = navigation.Entry("Nowhere", ("nowhere:list",))
-    assert [str(room.url) for room in navigation.build_links([nowhere, *navigation.MAIN_MENU], place)] == [
+    assert [str(room.url) for room in navigation.build_links(navigation.MAIN_MENU, place)] == [
         "/t/bron/plans/",
         "/t/bron/list/",
         "/t/bron/lessons/",

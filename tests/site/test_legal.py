@@ -7,8 +7,7 @@ import pytest
 from django.test import Client
 from pytest_django import Settings
 
-from boucle.during.initiatives import actions as initiatives_actions
-from boucle.during.initiatives.actions import visitors
+from boucle.during.initiatives.actions import proposals, visitors
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose, State
@@ -63,7 +62,7 @@ def test_personal_data_is_purged_on_the_day_that_the_page_states(
     left = []
     for later in (days, days + 1):
         with clock.freeze(clock.now() + timedelta(days=later)):
-            initiatives_actions.purge_expired()
+            proposals.purge_expired()
             lifecycle_actions.purge_contacts()
         left.append(Contact.objects.count())
     assert left == [1, 0]

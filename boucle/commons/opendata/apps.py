@@ -8,11 +8,12 @@ class OpendataConfig(AppConfig):
     label = "opendata"
 
     def ready(self) -> None:
-        from boucle.commons.opendata import actions, jobs
+        from boucle.commons.opendata import jobs
+        from boucle.commons.opendata.actions import keys, runs
         from boucle.foundation.lifecycle import registry
 
         registry.register_periodic(registry.PeriodicTask("imports", 1, jobs.process_imports))
-        registry.register_periodic(registry.PeriodicTask("calls of keys", SECONDS_PER_DAY, actions.purge_old_calls))
+        registry.register_periodic(registry.PeriodicTask("calls of keys", SECONDS_PER_DAY, keys.purge_old_calls))
         registry.register_periodic(
-            registry.PeriodicTask("forgotten imports", SECONDS_PER_DAY, actions.purge_stale_runs, is_irreversible=True)
+            registry.PeriodicTask("forgotten imports", SECONDS_PER_DAY, runs.purge_stale_runs, is_irreversible=True)
         )

@@ -6,10 +6,10 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.commons.opendata import queries
-from boucle.commons.opendata.actions import ImportChoices
+from boucle.commons.opendata.actions.runs import ImportChoices
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.files import forms as files_forms
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -57,7 +57,7 @@ class UploadForm(forms.Form):
         assert isinstance(kind, forms.ChoiceField)
         situation.queryset = Situation.objects.filter(pk__in=[each.pk for each in active])
         situation.initial = active[0].pk if active else None
-        kind.choices = [(each.code, each.plural) for each in queries.list_importable_kinds()]
+        kind.choices = [(each.code, each.plural) for each in imports.list_importable_kinds()]
 
 
 class MappingForm(files_forms.ColumnMappingForm):
@@ -83,7 +83,7 @@ class MappingForm(files_forms.ColumnMappingForm):
 
     def __init__(self, *args: Any, run: ImportRun, **options: Any) -> None:
         mapping = {column: run.mapping.get(column, "") for column in run.columns}
-        targets = {"": _("left out, never shown"), **queries.get_targets(run.kind)}
+        targets = {"": _("left out, never shown"), **imports.get_targets(run.kind)}
         super().__init__(*args, mapping=mapping, targets=targets, **options)
         self.run = run
         if run.stage != Stage.DRY_RUN_DONE or not run.rows.filter(has_personal_data=True).exists():
@@ -138,12 +138,5 @@ class MappingForm(files_forms.ColumnMappingForm):
 
 
 def _list_theme_choices(situation: Situation | None) -> list[tuple[str, str]]:
-    found = [("", _("not known: set aside"))]
-    for branch in situations_queries.list_offered_themes(situation):
-        found += _list_branch_choices(branch, "")
-    return found
-
-
-def _list_branch_choices(branch: situations_queries.Branch, indent: str) -> list[tuple[str, str]]:
-    own = [(branch.theme.slug, indent + branch.theme.name)]
-    return own + [line for child in branch.children for line in _list_branch_choices(child, indent + "– ")]
+    offered = situations_queries.build_theme_choices(situations_queries.list_offered_themes(situation), indent="– ")
+    return [("", _("not known: set aside")), *offered]

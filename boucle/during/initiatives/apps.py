@@ -13,8 +13,8 @@ class InitiativesConfig(AppConfig):
     def ready(self) -> None:
         from django.utils.translation import gettext_lazy as _
 
-        from boucle.during.initiatives import actions, exports, queries
-        from boucle.during.initiatives.actions import content
+        from boucle.during.initiatives import exports
+        from boucle.during.initiatives.actions import content, proposals
         from boucle.during.initiatives.forms import initiative
         from boucle.during.initiatives.models import Initiative
         from boucle.during.initiatives.queries import facts, fields, filters, moderation
@@ -33,7 +33,7 @@ class InitiativesConfig(AppConfig):
                 content=fields.serialize_initiative,
                 apply=content.save_initiative,
                 labels=exports.LABELS,
-                search_text=queries.get_search_text,
+                search_text=fields.get_search_text,
                 filters=filters.FILTERS,
                 columns=exports.COLUMNS,
                 url_name="initiatives:fiche",
@@ -46,7 +46,7 @@ class InitiativesConfig(AppConfig):
         )
         registry.register_facts("initiatives", facts.list_unmet_need_facts)
         page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/list/", "format=json", listing.fiche_list)
-        registry.register_periodic(registry.PeriodicTask("open spans", SPAN_REFRESH_SECONDS, actions.refresh_spans))
+        registry.register_periodic(registry.PeriodicTask("open spans", SPAN_REFRESH_SECONDS, content.refresh_spans))
         registry.register_periodic(
-            registry.PeriodicTask("initiatives purge", HOUR_SECONDS, actions.purge_expired, is_irreversible=True)
+            registry.PeriodicTask("initiatives purge", HOUR_SECONDS, proposals.purge_expired, is_irreversible=True)
         )

@@ -1,6 +1,5 @@
 """Export columns and field labels of initiatives. The columns follow the shared ones."""
 
-from collections.abc import Callable
 from operator import attrgetter
 from typing import Any
 
@@ -9,10 +8,6 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.initiatives import enums
 from boucle.during.initiatives.engine import semantics
 from boucle.foundation.lifecycle.registry import Column
-
-
-def _build_field_getter(name: str) -> Callable[[Any], Any]:
-    return attrgetter(f"initiative.{name}")
 
 
 def _get_audiences(record: Any) -> list[str]:
@@ -24,20 +19,20 @@ def _get_hours(record: Any) -> str:
 
 
 COLUMNS = (
-    Column("variety", _("initiative, or practical resource"), _build_field_getter("variety")),
+    Column("variety", _("initiative, or practical resource"), attrgetter("initiative.variety")),
     Column(
-        "side", _("need: for whoever needs help; give: for whoever wants to help; both"), _build_field_getter("side")
+        "side", _("need: for whoever needs help; give: for whoever wants to help; both"), attrgetter("initiative.side")
     ),
     Column("audiences", _("for whom; empty: for everybody"), _get_audiences),
-    Column("starts_on", _("first day"), _build_field_getter("starts_on")),
-    Column("ends_on", _("last day"), _build_field_getter("ends_on")),
+    Column("starts_on", _("first day"), attrgetter("initiative.starts_on")),
+    Column("ends_on", _("last day"), attrgetter("initiative.ends_on")),
     Column("hours", _("opening hours, OpenStreetMap syntax"), _get_hours),
-    Column("access", _("how to come in: steps, doors, parking"), _build_field_getter("access")),
-    Column("organisation", _("who holds it, when it is an organisation"), _build_field_getter("organisation")),
-    Column("phone", _("public telephone"), _build_field_getter("public_phone")),
-    Column("email", _("public email"), _build_field_getter("public_email")),
-    Column("website", _("public page"), _build_field_getter("public_url")),
-    Column("is_full", _("enough helpers for now"), _build_field_getter("is_full")),
+    Column("access", _("how to come in: steps, doors, parking"), attrgetter("initiative.access")),
+    Column("organisation", _("who holds it, when it is an organisation"), attrgetter("initiative.organisation")),
+    Column("phone", _("public telephone"), attrgetter("initiative.public_phone")),
+    Column("email", _("public email"), attrgetter("initiative.public_email")),
+    Column("website", _("public page"), attrgetter("initiative.public_url")),
+    Column("is_full", _("enough helpers for now"), attrgetter("initiative.is_full")),
 )
 LABELS = {
     "title": _("Title"),

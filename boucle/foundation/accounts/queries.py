@@ -74,7 +74,7 @@ def build_permission_filter(
 ) -> Q:
     """Return a Q for the rows on which the user has a right; two queries, none per row.
 
-    `territory` and `theme` are lookup paths, such as `"contribution__territory"`. Set `few_rows` when another filter
+    `territory` and `theme` are lookup paths, such as `"contribution__territory"`. Set `of_few` when another filter
     already leaves few rows of a large table.
     """
     themes_to_places: dict[int | None, set[int]] = defaultdict(set)

@@ -10,11 +10,11 @@ class ActorsConfig(AppConfig):
     label = "actors"
 
     def ready(self) -> None:
-        from boucle.foundation.actors import actions
+        from boucle.foundation.actors.actions import retention
         from boucle.foundation.lifecycle import registry
 
         registry.register_periodic(
             registry.PeriodicTask(
-                "questions between actors", HOUR_SECONDS, actions.expire_and_purge_requests, is_irreversible=True
+                "questions between actors", HOUR_SECONDS, retention.expire_and_purge_requests, is_irreversible=True
             )
         )

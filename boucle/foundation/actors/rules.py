@@ -21,13 +21,9 @@ def check_consent(contribution: Contribution, verb: str) -> None:
         raise NotAllowedError(_("This person has not agreed to appear, or no longer does: nobody can show them."))
 
 
-def _is_actor(actor: Actor, by: Principal) -> bool:
-    return lifecycle_rules.is_author(actor.contribution, by)
-
-
 def check_actor(actor: Actor, by: Principal) -> None:
     """Allow only the actor, identified by private link or account."""
-    if not _is_actor(actor, by):
+    if not lifecycle_rules.is_author(actor.contribution, by):
         raise ForbiddenError(_("Only the actor themselves can do this, by their private link or their account."))
 
 

@@ -29,3 +29,8 @@ def freeze(timestamp: datetime) -> Iterator[None]:
         yield
     finally:
         frozen_now.reset(token)
+
+
+def start_of_day(day: date) -> datetime:
+    """Return midnight in the platform's time zone, DST included."""
+    return timezone.make_aware(datetime.combine(day, datetime.min.time()))

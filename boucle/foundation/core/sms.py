@@ -55,7 +55,7 @@ def measure_message(text: str) -> MessageSize:
         len(text),
         _count_segments(widths, *((UCS2_SINGLE, UCS2_SEGMENT) if is_ucs2 else (GSM_SINGLE, GSM_SEGMENT))),
         non_gsm,
-        _get_broadcast_limit(is_ucs2),
+        UCS2_BROADCAST if is_ucs2 else GSM_BROADCAST,
     )
 
 
@@ -75,10 +75,6 @@ def _count_segments(widths: list[int], single: int, part: int) -> int:
             count, remaining = count + 1, part
         remaining -= width
     return count
-
-
-def _get_broadcast_limit(is_ucs2: bool) -> int:
-    return UCS2_BROADCAST if is_ucs2 else GSM_BROADCAST
 
 
 def simplify_typography(text: str) -> str:

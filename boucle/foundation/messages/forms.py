@@ -67,12 +67,7 @@ class SubscriptionForm(BaseSubscriptionForm):
         query = text.clean_line(self.cleaned_data["commune"])
         if not query:
             return self.territory
-        inside = [
-            candidate
-            for candidate in territories_queries.search_places(query, inside=self.territory).candidates
-            if candidate.is_inside
-        ]
-        exact = [candidate for candidate in inside if candidate.is_exact] or inside
+        exact = territories_queries.search_places(query, inside=self.territory).best_inside
         if len(exact) == 1:
             return exact[0].territory
         if exact:

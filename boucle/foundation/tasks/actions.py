@@ -72,7 +72,10 @@ def create_tasks(
     now = clock.now()
     tasks = [_build_task(draft, territory, situation, by, now) for draft in drafts]
     created = Task.objects.bulk_create(tasks)
-    Step.objects.bulk_create(_build_first_step(task, by, now) for task in created)
+    Step.objects.bulk_create(
+        Step(task=task, number=1, target=task.standing, at=now, by=by, role=task.role, owner=task.owner)
+        for task in created
+    )
     for task in created:
         _send_task_assigned(task, by, 1)
     return created
@@ -101,10 +104,6 @@ def _build_task(
         created_at=now,
         created_by=by,
     )
-
-
-def _build_first_step(task: Task, by: User | None, now: datetime) -> Step:
-    return Step(task=task, number=1, target=task.standing, at=now, by=by, role=task.role, owner=task.owner)
 
 
 @transaction.atomic

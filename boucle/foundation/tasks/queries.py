@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime
-from uuid import UUID
 
 from django.db.models import Case, F, Q, QuerySet, When
 from django.urls import reverse
@@ -13,7 +12,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, text, tokens
-from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
@@ -40,16 +39,8 @@ def list_tasks() -> TaskQuerySet:
     )
 
 
-def find_by_uid(uid: UUID) -> Task | None:
-    return list_tasks().filter(uid=uid).first()
-
-
 def list_situation_tasks(situation: Situation) -> TaskQuerySet:
     return list_tasks().filter(situation=situation)
-
-
-def list_origin_tasks(contribution: Contribution) -> QuerySet[Task]:
-    return list_tasks().filter(origin=contribution).order_by(F("ended_at").desc(nulls_first=True), *DEADLINE_ORDER)
 
 
 def group_by_role(tasks: Iterable[Task], now: datetime | None = None) -> list[RoleGroup]:

@@ -9,7 +9,7 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -20,7 +20,7 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import views as live_views
@@ -187,7 +187,7 @@ def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wan
 
 
 def _get_visible_task_or_404(request: HttpRequest, uid: UUID) -> Task:
-    task = or_404(queries.find_by_uid(uid))
+    task = or_404(queries.list_tasks().filter(uid=uid).first())
     rules.check_see(task, request.user)
     layout.set_page_context(request, task.territory, task.situation)
     return task
@@ -202,7 +202,4 @@ def _get_redirect_url(request: HttpRequest, task: Task) -> str:
 def _build_origin_url(task: Task) -> str:
     if task.origin is None:
         return ""
-    try:
-        return reverse(registry.get_kind(task.origin.kind).url_name, args=[task.origin.reference])
-    except NoReverseMatch:
-        return ""
+    return lifecycle_queries.build_detail_path(task.origin.kind, task.origin.reference)

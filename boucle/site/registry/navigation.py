@@ -1,4 +1,4 @@
-"""Public navigation and footer links, each shown only if its route exists.
+"""Public navigation and footer links.
 
 Routes are referenced by name, never imported. An entry is current when the page's view is in its package.
 """
@@ -8,20 +8,18 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.http import HttpRequest
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site.registry.accessibility import MENTION
 
-MY_SPACE_ROUTES = ("accounts:space", "account_login")
-
 
 @dataclass(frozen=True)
 class Entry:
     label: Any  # lazy
-    routes: tuple[str, ...]  # the first that exists is used
+    route: str
     package: str = ""  # dotted path; its views make the entry current
     query: str = ""
     in_territory: bool = True  # its route takes the territory's slug
@@ -36,29 +34,29 @@ class NavLink:
 
 
 MAIN_MENU = (
-    Entry(_("Prepare"), ("plans:list",), "boucle.before"),
-    Entry(_("Help one another"), ("initiatives:list",), "boucle.during"),
-    Entry(_("Learn"), ("lessons:list", "library:list"), "boucle.after"),
-    Entry(_("Take part"), ("consultations:list",), "boucle.together"),
+    Entry(_("Prepare"), "plans:list", "boucle.before"),
+    Entry(_("Help one another"), "initiatives:list", "boucle.during"),
+    Entry(_("Learn"), "lessons:list", "boucle.after"),
+    Entry(_("Take part"), "consultations:list", "boucle.together"),
 )
 OPEN_DATA_LINKS = (
-    Entry(_("All fiches: CSV"), ("initiatives:list",), query="format=csv"),
-    Entry(_("All fiches: GeoJSON"), ("initiatives:list",), query="format=geojson"),
-    Entry(_("Follow with Atom"), ("opendata:feed",)),
-    Entry(_("Programming interface"), ("opendata:api",), in_territory=False),
+    Entry(_("All fiches: CSV"), "initiatives:list", query="format=csv"),
+    Entry(_("All fiches: GeoJSON"), "initiatives:list", query="format=geojson"),
+    Entry(_("Follow with Atom"), "opendata:feed"),
+    Entry(_("Programming interface"), "opendata:api", in_territory=False),
 )
 ABOUT_LINKS = (
-    Entry(_("Who does what"), ("directory:list",)),
-    Entry(_("Who runs this site"), ("site:about",), in_territory=False),
-    Entry(_("Your details, your rights"), ("site:rights",), in_territory=False),
-    Entry(_("How fiches are reviewed"), ("site:charter",), in_territory=False),
-    Entry(MENTION, ("site:accessibility",), in_territory=False),
+    Entry(_("Who does what"), "directory:list"),
+    Entry(_("Who runs this site"), "site:about", in_territory=False),
+    Entry(_("Your details, your rights"), "site:rights", in_territory=False),
+    Entry(_("How fiches are reviewed"), "site:charter", in_territory=False),
+    Entry(MENTION, "site:accessibility", in_territory=False),
 )
 READING_LINKS = (
-    Entry(_("Follow by email"), ("messages:subscribe",)),
-    Entry(_("Alerts"), ("watch:public_alerts",)),
-    Entry(_("Search everywhere"), ("search:everywhere",)),
-    Entry(_("User guide"), ("site:guides",), in_territory=False),
+    Entry(_("Follow by email"), "messages:subscribe"),
+    Entry(_("Alerts"), "watch:public_alerts"),
+    Entry(_("Search everywhere"), "search:everywhere"),
+    Entry(_("User guide"), "site:guides", in_territory=False),
 )
 FOLLOW_LINKS = (READING_LINKS[0], OPEN_DATA_LINKS[2])
 FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
@@ -67,15 +65,6 @@ FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
     "read": READING_LINKS,
     "follow": FOLLOW_LINKS,
 }
-
-
-def reverse_first(routes: Iterable[str], *args: object) -> str:
-    for route in routes:
-        try:
-            return reverse(route, args=args)
-        except NoReverseMatch:
-            continue
-    return ""
 
 
 def find_home_territory(territory: Territory | None) -> Territory | None:
@@ -96,7 +85,7 @@ def build_home_url(territory: Territory | None) -> str:
 
 
 def build_links(entries: Iterable[Entry], territory: Territory | None, package: str = "") -> list[NavLink]:
-    """Skip entries whose route is missing; `package` is that of the current view."""
+    """Skip entries that need a territory when there is none; `package` is that of the current view."""
     found = [(entry, _build_entry_url(entry, territory)) for entry in entries]
     return [
         NavLink(entry.label, url, bool(entry.package) and package.startswith(entry.package))
@@ -108,8 +97,8 @@ def build_links(entries: Iterable[Entry], territory: Territory | None, package: 
 def _build_entry_url(entry: Entry, territory: Territory | None) -> str:
     if entry.in_territory and territory is None:
         return ""
-    url = reverse_first(entry.routes, *([territory.slug] if entry.in_territory and territory else []))
-    return f"{url}?{entry.query}" if url and entry.query else url
+    url = reverse(entry.route, args=[territory.slug] if entry.in_territory and territory else [])
+    return f"{url}?{entry.query}" if entry.query else url
 
 
 def get_view_module(request: HttpRequest) -> str:

@@ -6,6 +6,7 @@ from functools import cache
 from typing import Any
 
 from django.http import HttpRequest
+from django.urls import reverse
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
 
@@ -13,7 +14,8 @@ from boucle.commons.moderation.queries import queue
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.enums import Post
-from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.accounts.models import Scope
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.territories.models import Territory
 from boucle.site.registry import navigation
 
@@ -117,7 +119,10 @@ def build_staff_menu(request: HttpRequest) -> list[navigation.NavLink]:
     here = max((url for item, url in found if url and _is_current(item, url, request)), key=len, default="")
     return [
         navigation.NavLink(
-            item.label, url, url == here, _count_waiting_items(request, scopes) if item is STAFF_MENU[0] else None
+            item.label,
+            url,
+            url == here,
+            queue.count_assigned(current_user.get_member(request), scopes) if item is STAFF_MENU[0] else None,
         )
         for item, url in found
         if url
@@ -136,11 +141,6 @@ def _list_route_names(item: StaffMenuItem) -> frozenset[str]:
     return frozenset(f"{namespace}:{pattern.name}" for pattern in import_string(item.pages))
 
 
-def _count_waiting_items(request: HttpRequest, scopes: Scopes) -> int:
-    assert isinstance(request.user, User)
-    return queue.count_assigned(request.user, scopes)
-
-
 def _pick_coordinated_territory(request: HttpRequest, scopes: Scopes) -> Territory | None:
     own = [scope.territory for scope in scopes if scope.post == Post.COORDINATOR]
     here = getattr(request, "territory", None)
@@ -151,5 +151,5 @@ def _pick_coordinated_territory(request: HttpRequest, scopes: Scopes) -> Territo
 
 def _build_item_url(item: StaffMenuItem, place: Territory | None) -> str:
     if not item.in_territory:
-        return navigation.reverse_first([item.route])
-    return navigation.reverse_first([item.route], place.slug) if place else ""
+        return reverse(item.route)
+    return reverse(item.route, args=[place.slug]) if place else ""

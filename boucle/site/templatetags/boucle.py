@@ -10,6 +10,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
 from boucle.commons.search.lists import projection
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
 from boucle.site.registry import navigation
@@ -67,18 +68,18 @@ def field(bound: BoundField) -> dict[str, Any]:
 @register.simple_tag(takes_context=True)
 def list_url(context: Context) -> str:
     territory = context.get("home_territory")
-    return (territory and navigation.reverse_first(["initiatives:list"], territory.slug)) or reverse("site:home")
+    return reverse("initiatives:list", args=[territory.slug]) if territory else reverse("site:home")
 
 
 @register.simple_tag(takes_context=True)
 def propose_url(context: Context) -> str:
     territory = context.get("home_territory")
-    return navigation.reverse_first(["initiatives:propose"], territory.slug) if territory else ""
+    return reverse("initiatives:propose", args=[territory.slug]) if territory else ""
 
 
 @register.simple_tag
 def fiche_url(row: projection.ListRow) -> str:
-    return navigation.reverse_first([row.projection.kind.url_name], row.reference)
+    return lifecycle_queries.build_detail_path(row.projection.kind.code, row.reference)
 
 
 @register.simple_tag(takes_context=True)
@@ -88,5 +89,4 @@ def situation_url(context: Context) -> str:
         return navigation.build_home_url(territory)
     # A slug is unique only within its own territory: a commune and its basin may each have had an "inondation".
     owner = territory if situation.territory_id == territory.pk else situation.territory
-    first_route = navigation.reverse_first(["moderation:situation_public"], owner.slug, situation.slug)
-    return first_route or f"{navigation.build_home_url(territory)}#situation"
+    return reverse("moderation:situation_public", args=[owner.slug, situation.slug])

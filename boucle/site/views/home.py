@@ -11,7 +11,6 @@ from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -57,7 +56,7 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
     place = territories_queries.find_nearest_open(visited)
     ongoing = situations_queries.list_overlapping(visited)
     slug = request.GET.get("situation", "")
-    situation = _resolve_situation(place, slug) if slug or ongoing else None
+    situation = layout.get_requested_situation(place, slug) if slug or ongoing else None
     layout.set_page_context(request, place, situation)
     is_exercise = situation is not None and layout.is_exercise_or_test(situation.nature)
     context = {
@@ -73,9 +72,3 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
         "coverage": coverage.get_coverage(place),
     }
     return page_cache.mark_public(render(request, "site/home.html", context), place)
-
-
-def _resolve_situation(place: Territory, slug: str) -> Situation | None:
-    if not slug:
-        return situations_queries.get_current_situation(place)
-    return or_404(situations_queries.find_by_slug(place, slug) if "\x00" not in slug else None)

@@ -115,7 +115,7 @@ def test_a_file_without_hours_is_rejected_with_one_message() -> None:
 
 
 def test_the_file_of_a_schedule_is_read_back_with_nothing_new(made: Inventory) -> None:
-    row = inventory_queries.find_schedule(made, dominos.schedule(made).slug)
+    row = inventory_queries.list_schedules(made).filter(slug=dominos.schedule(made).slug).first()
     assert row is not None
     found = read(made, downloads.render_schedule_csv(inventory_queries.get_town(made, is_whole=True), row))
     assert (found.problems, found.schedules, found.unchanged_cuts) == ([], [], 1)

@@ -4,7 +4,8 @@ from datetime import timedelta
 
 import pytest
 
-from boucle.commons.moderation import actions, jobs
+from boucle.commons.moderation import jobs
+from boucle.commons.moderation.actions import escalation
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -39,12 +40,12 @@ def test_an_overdue_item_is_escalated_and_the_level_above_is_notified(bron: Terr
     accounts.referent(bron, contributions.theme())
     above = accounts.referent(bron)
     row = contributions.contribution(territory=bron)
-    assert actions.escalate_overdue() == 0
+    assert escalation.escalate_overdue() == 0
     overdue(row)
-    assert actions.escalate_overdue() == 1
+    assert escalation.escalate_overdue() == 1
     assert get_assignment(row) == (bron, None, 1)
     assert list_notified_users() == [above]
-    assert actions.escalate_overdue() == 0
+    assert escalation.escalate_overdue() == 0
 
 
 def test_at_the_top_level_it_stays_and_nobody_is_notified_again(bron: Territory, db: None) -> None:
@@ -52,7 +53,7 @@ def test_at_the_top_level_it_stays_and_nobody_is_notified_again(bron: Territory,
     row = contributions.contribution(territory=bron)
     for climbs in (1, 2):
         overdue(row)
-        actions.escalate_overdue()
+        escalation.escalate_overdue()
         assert get_assignment(row) == (bron, None, climbs)
     assert list_notified_users() == []
 
@@ -62,9 +63,9 @@ def test_an_active_claim_defers_escalation(bron: Territory, db: None) -> None:
     accounts.coordinator(bron)
     row = lifecycle_actions.claim(contribution=contributions.contribution(territory=bron), user=referent)
     overdue(row)
-    assert actions.escalate_overdue() == 0
+    assert escalation.escalate_overdue() == 0
     Contribution.objects.update(held_until=clock.now() - timedelta(seconds=1))
-    assert actions.escalate_overdue() == 1
+    assert escalation.escalate_overdue() == 1
     row.refresh_from_db()
     assert row.held_by is None
 
@@ -74,28 +75,28 @@ def test_a_decided_item_is_not_escalated(db: None) -> None:
     row = contributions.contribution()
     overdue(row)
     lifecycle_actions.publish(contribution=row, by=rules.Principal(user=coordinator))
-    assert actions.escalate_overdue() == 0
+    assert escalation.escalate_overdue() == 0
 
 
 def test_items_assigned_to_people_who_left_are_reassigned(bron: Territory, db: None) -> None:
     referent = accounts.referent(bron, contributions.theme())
     coordinator = accounts.coordinator(bron)
     row = contributions.contribution(territory=bron)
-    assert actions.reassign_unattended() == 0
+    assert escalation.reassign_unattended() == 0
     accounts.actions.set_absence(user=referent, until=clock.today() + timedelta(days=2))
-    assert actions.reassign_unattended() == 1
+    assert escalation.reassign_unattended() == 1
     assert get_assignment(row) == (bron, None, 0)
     assert list_notified_users() == [coordinator]
-    assert actions.reassign_unattended() == 0
+    assert escalation.reassign_unattended() == 0
 
 
 def test_unassigned_items_go_to_the_first_referent_appointed(db: None) -> None:
     row = contributions.contribution()
-    assert actions.reassign_unattended() == 0
+    assert escalation.reassign_unattended() == 0
     accounts.referent(row.territory, rights=frozenset({Right.SEE}))
-    assert actions.reassign_unattended() == 0
+    assert escalation.reassign_unattended() == 0
     accounts.referent(row.territory)
-    assert actions.reassign_unattended() == 1
+    assert escalation.reassign_unattended() == 1
     assert get_assignment(row)[0] == row.territory
 
 
@@ -115,7 +116,7 @@ def test_the_escalation_delay_is_that_of_the_situation(bron: Territory, db: None
     situation = contributions.situation(bron, decision_hours=decision_hours)
     row = contributions.contribution(territory=bron, situation=situation)
     Contribution.objects.filter(pk=row.pk).update(due_at=clock.now() - timedelta(minutes=1))
-    actions.escalate_overdue()
+    escalation.escalate_overdue()
     row.refresh_from_db()
     assert row.due_at is not None
     assert row.asked_at is not None

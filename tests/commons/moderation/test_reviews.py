@@ -6,7 +6,7 @@ import pytest
 from django.core import signing
 from django.test import Client
 
-from boucle.commons.moderation import actions, jobs
+from boucle.commons.moderation import jobs
 from boucle.commons.moderation.actions import review
 from boucle.commons.moderation.actions.review import SALT, build_confirmation_path
 from boucle.foundation.core import clock
@@ -41,17 +41,17 @@ def visitor() -> Client:
 def test_one_email_is_sent_in_the_week_before_the_review(db: None, review_in: int, letters: int) -> None:
     published(review_in=review_in)
     for _ in range(2):
-        actions.send_review_requests()
+        review.send_review_requests()
     assert OutgoingEmail.objects.filter(template="still_true").count() == letters
 
 
 def test_the_next_review_gets_its_own_email(db: None) -> None:
     row = published(review_in=3)
-    actions.send_review_requests()
+    review.send_review_requests()
     review.confirm_still_true(contribution=row)
-    assert actions.send_review_requests() == 0
+    assert review.send_review_requests() == 0
     with clock.freeze(clock.now() + timedelta(days=179)):
-        actions.send_review_requests()
+        review.send_review_requests()
     assert OutgoingEmail.objects.filter(template="still_true").count() == 2
 
 
@@ -76,11 +76,11 @@ def test_in_a_crisis_whoever_has_just_answered_is_not_asked_again_at_once(
 
 def test_the_email_gives_the_date_of_automatic_archiving(db: None) -> None:
     published(review_in=3)
-    actions.send_review_requests()
+    review.send_review_requests()
     day = date.fromisoformat(OutgoingEmail.objects.get(template="still_true").context["leaves_on"])
     for later, archived in ((-1, 0), (0, 1)):
         with clock.freeze(clock.now() + (day - clock.today()) + timedelta(days=later)):
-            assert actions.archive_unconfirmed() == archived
+            assert review.archive_unconfirmed() == archived
 
 
 def test_one_click_on_the_email_link_confirms_the_fiche(db: None) -> None:
@@ -102,12 +102,12 @@ def test_one_click_on_the_email_link_confirms_the_fiche(db: None) -> None:
 
 def test_silence_for_two_weeks_after_the_review_archives_it_visibly(db: None) -> None:
     row = published(review_in=3)
-    actions.send_review_requests()
+    review.send_review_requests()
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
     OutgoingEmail.objects.update(dedupe=f"still-true:{row.uid}:{clock.today() - timedelta(days=14)}")
     backdate_emails(21)
-    assert actions.archive_unconfirmed() == 1
-    assert actions.archive_unconfirmed() == 0
+    assert review.archive_unconfirmed() == 1
+    assert review.archive_unconfirmed() == 0
     row.refresh_from_db()
     line = queries.get_last_transition(row)
     assert line is not None
@@ -117,24 +117,24 @@ def test_silence_for_two_weeks_after_the_review_archives_it_visibly(db: None) ->
 
 def test_nobody_is_archived_who_was_not_asked_two_weeks_before(db: None) -> None:
     row = published(review_in=-40)
-    assert actions.archive_unconfirmed() == 0
+    assert review.archive_unconfirmed() == 0
     row.refresh_from_db()
     assert row.state == State.PUBLISHED
     assert OutgoingEmail.objects.filter(template="still_true").count() == 1
     backdate_emails(14)
-    assert actions.archive_unconfirmed() == 1
+    assert review.archive_unconfirmed() == 1
 
 
 def test_a_fiche_without_a_contact_is_archived_after_the_grace_period(db: None) -> None:
     published(review_in=-13, contact=None)
-    assert actions.archive_unconfirmed() == 0
+    assert review.archive_unconfirmed() == 0
     Contribution.objects.update(review_on=clock.today() - timedelta(days=14))
-    assert actions.archive_unconfirmed() == 1
+    assert review.archive_unconfirmed() == 1
 
 
 def test_one_click_restores_an_automatically_archived_fiche(db: None) -> None:
     row = published(review_in=-40, contact=None)
-    actions.archive_unconfirmed()
+    review.archive_unconfirmed()
     answer = visitor().post(build_confirmation_path(row))
     assert answer.status_code == 200
     row.refresh_from_db()

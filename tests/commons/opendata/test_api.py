@@ -7,7 +7,7 @@ import pytest
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from boucle.commons.opendata import actions
+from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
@@ -31,7 +31,7 @@ def bearer(token: str) -> dict[str, str]:
 
 @pytest.fixture
 def key(bron: Territory) -> str:
-    return actions.create_key(name="Mairie", territory=bron, per_hour=5)
+    return keys.create_key(name="Mairie", territory=bron, per_hour=5)
 
 
 def post(client: Client, token: str, content: Any, **headers: str) -> Any:
@@ -122,7 +122,7 @@ def test_an_unparsable_body_returns_problem_json(bron: Territory, client: Client
 
 
 def test_without_a_key_nothing_is_written(bron: Territory, client: Client, key: str) -> None:
-    actions.revoke_key(name="Mairie")
+    keys.revoke_key(name="Mairie")
     for token in ("", "boucle_x", key):
         answer = post(client, token, SOUP)
         assert (answer.status_code, answer["Content-Type"]) == (401, "application/problem+json")
@@ -130,6 +130,7 @@ def test_without_a_key_nothing_is_written(bron: Territory, client: Client, key: 
 
 
 def test_a_key_writes_in_its_own_territory(bron: Territory, client: Client, key: str) -> None:
+
     from boucle.foundation.territories import actions as territories_actions
 
     other = territories_actions.open_territory(territory=contributions.commune("Oullins"))

@@ -2,8 +2,8 @@
 
 from datetime import date
 
-from boucle.during.initiatives import queries as initiatives_queries
 from boucle.during.initiatives.models import Initiative
+from boucle.during.initiatives.queries import hours
 from boucle.foundation.territories.models import Territory
 from tests.commons.opendata.test_import import list_row_messages, read, run_import
 
@@ -45,7 +45,7 @@ def test_the_interpretation_is_reported_on_its_row(bron: Territory) -> None:
         "«\u00a0dès maintenant\u00a0» n’est pas une date\u00a0: aucune n’est gardée.",
         "«\u00a0sur rendez-vous\u00a0» ne donne pas d’heures\u00a0: c’est gardé comme remarque.",
     ]
-    mark = initiatives_queries.get_open_badge(fiches[3])
+    mark = hours.get_open_badge(fiches[3])
     assert mark is not None and (mark.css, mark.words) == ("soon", "Sur rendez-vous")
     assert fiches[3].spans.count() == 0, "whoever looks for what is open does not find it"
 

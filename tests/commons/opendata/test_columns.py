@@ -2,14 +2,14 @@
 
 import pytest
 
-from boucle.commons.opendata import queries
 from boucle.commons.opendata.engine import mapping
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.situations import actions as situations_actions
 
 
 @pytest.fixture
 def targets() -> frozenset[str]:
-    return frozenset(queries.get_targets("initiative"))
+    return frozenset(imports.get_targets("initiative"))
 
 
 @pytest.mark.parametrize(
@@ -58,4 +58,4 @@ def test_an_initiative_and_its_structure_are_told_apart(targets: frozenset[str])
 )  # fmt: skip
 def test_a_category_means_a_theme_by_what_it_is_about(category: str, theme: str, db: None) -> None:
     situations_actions.load_themes()
-    assert mapping.guess_theme(category, queries.list_theme_names(None)) == theme
+    assert mapping.guess_theme(category, imports.list_theme_names(None)) == theme

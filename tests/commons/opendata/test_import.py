@@ -12,8 +12,10 @@ from django.core.exceptions import PermissionDenied
 from django.core.management import CommandError, call_command
 from django.test import Client
 
-from boucle.commons.opendata import actions, queries, rules
+from boucle.commons.opendata import rules
+from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contact, Contribution, Revision
@@ -28,15 +30,15 @@ SOUP = "a1;Soupe du midi;Une soupe chaude, debout.;nourriture;Bron;45,7331;4,913
 def read(territory: Territory, text: str | bytes, name: str = "fiches.csv", **options: Any) -> ImportRun:
     data = text if isinstance(text, bytes) else text.encode()
     given: dict[str, Any] = {"situation": None, "kind": "initiative", **options}
-    return actions.create_run(file=io.BytesIO(data), name=name, territory=territory, **given)
+    return runs.create_run(file=io.BytesIO(data), name=name, territory=territory, **given)
 
 
 def run_import(run: ImportRun) -> dict[str, int]:
-    actions.start_import(run=run)
-    while actions.process_batch(run_id=run.pk):
+    batches.start_import(run=run)
+    while batches.process_batch(run_id=run.pk):
         pass
     run.refresh_from_db()
-    found = {name: count for name, count in queries.count_outcomes(run).items() if count}
+    found = {name: count for name, count in imports.count_outcomes(run).items() if count}
     assert sum(found.values()) == run.total, "every row is accounted for"
     return found
 
@@ -72,7 +74,12 @@ def test_a_workbook_is_imported_like_a_csv(bron: Territory) -> None:
 
 def test_the_first_wave_is_published_at_once(bron: Territory) -> None:
     somebody = accounts.coordinator(bron)
-    run = read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=actions.ImportChoices(publishes=True))
+    run = read(
+        bron,
+        f"{HEADER}\n{SOUP}\n",
+        user=somebody,
+        choices=runs.ImportChoices(publishes=True),
+    )
     assert run_import(run) == {"taken": 1}
     row = Contribution.objects.get()
     assert row.state == State.PUBLISHED
@@ -95,7 +102,7 @@ def test_reimporting_a_file_creates_no_duplicates(bron: Territory) -> None:
 
 def test_a_row_that_changed_is_corrected(bron: Territory) -> None:
     somebody = accounts.coordinator(bron)
-    first = actions.ImportChoices(publishes=True)
+    first = runs.ImportChoices(publishes=True)
     run_import(read(bron, f"{HEADER}\n{SOUP}\n", user=somebody, choices=first))
     changed = SOUP.replace("debout", "assis")
     assert run_import(read(bron, f"{HEADER}\n{changed}\n", user=somebody, choices=first)) == {"revised": 1}
@@ -196,22 +203,22 @@ def test_private_data_lands_in_contact_only_and_no_cell_stays(bron: Territory) -
 
 def test_a_dry_run_writes_nothing(bron: Territory) -> None:
     run = read(bron, f"{HEADER}\n{SOUP}\n")
-    actions.start_dry_run(run=run)
-    while actions.process_batch(run_id=run.pk):
+    batches.start_dry_run(run=run)
+    while batches.process_batch(run_id=run.pk):
         pass
     run.refresh_from_db()
-    assert (run.stage, queries.count_outcomes(run)["taken"]) == ("tried", 1)
+    assert (run.stage, imports.count_outcomes(run)["taken"]) == ("tried", 1)
     assert Contribution.objects.count() == 0
 
 
 def test_a_category_can_be_given_a_theme(bron: Territory) -> None:
-    choices = actions.ImportChoices(themes={"chronobiologie": "soins"})
+    choices = runs.ImportChoices(themes={"chronobiologie": "soins"})
     run = read(bron, f"{HEADER}\n1;Sommeil;Mieux dormir.;chronobiologie;Bron;;\n", choices=choices)
     assert run_import(run) == {"taken": 1}
 
 
 def test_the_rows_of_unknown_category_can_have_a_theme_of_their_own(bron: Territory) -> None:
-    choices = actions.ImportChoices(default_theme="liens")
+    choices = runs.ImportChoices(default_theme="liens")
     run = read(bron, f"{HEADER}\n1;Sommeil;Mieux dormir.;chronobiologie;Bron;;\n", choices=choices)
     assert run_import(run) == {"taken": 1}
 
@@ -314,7 +321,7 @@ def test_ignored_and_unknown_columns_are_displayed_nowhere(bron: Territory, clie
     text = "\n".join(";".join(row) for row in [columns, *rows])
     chosen = {"Nom": "title", "Description": "text", "Catégorie": "theme", "Contact": "contact_name"}
     mapping = {**dict.fromkeys(columns, ""), **chosen, "Portable": "contact_phone", "capacité": "details"}
-    choices = actions.ImportChoices(columns=mapping if is_chosen else {}, default_theme="liens", publishes=True)
+    choices = runs.ImportChoices(columns=mapping if is_chosen else {}, default_theme="liens", publishes=True)
     run = read(bron, text, user=accounts.coordinator(bron), choices=choices)
     assert run_import(run) == {"taken": 3}
     while jobs.process_outbox():

@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.commons.opendata import actions
+from boucle.commons.opendata.actions import runs
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories import actions as territories_actions
@@ -55,7 +55,7 @@ def test_one_choice_applies_to_every_row_of_an_unknown_place(ain: Territory) -> 
     run = read(ain, text)
     assert run_import(run) == {"aside": 2, "taken": 1}
     assert run.places == {"Le Bourg": ""}
-    answered = read(ain, text, choices=actions.ImportChoices(places={"Le Bourg": "Bourg-en-Bresse"}))
+    answered = read(ain, text, choices=runs.ImportChoices(places={"Le Bourg": "Bourg-en-Bresse"}))
     assert run_import(answered) == {"taken": 2, "known": 1}
 
 

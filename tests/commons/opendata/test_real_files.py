@@ -7,9 +7,10 @@ import json
 import pytest
 from django.test import Client
 
-from boucle.commons.opendata import actions, queries
+from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.enums import Outcome
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.territories import actions as territories_actions
@@ -53,13 +54,13 @@ def niortais(niort: Territory) -> Territory:
 
 def publish(path: object, territory: Territory, **choices: object) -> ImportRun:
     with open(str(path), "rb") as file:  # noqa: PTH123  # a path of either type
-        run = actions.create_run(
+        run = runs.create_run(
             file=file, name=str(path), territory=territory, situation=None, kind="initiative",
             user=accounts.coordinator(territory),
-            choices=actions.ImportChoices(publishes=True, publishes_personal_data=True, **choices),
+            choices=runs.ImportChoices(publishes=True, publishes_personal_data=True, **choices),
         )  # fmt: skip
-    actions.start_import(run=run)
-    while actions.process_batch(run_id=run.pk, limit=200):
+    batches.start_import(run=run)
+    while batches.process_batch(run_id=run.pk, limit=200):
         pass
     while jobs.process_outbox(limit=500):
         pass
@@ -75,7 +76,7 @@ def exported(client: Client, territory: Territory, form: str) -> bytes:
 
 def test_the_limousin_cards_are_all_accounted_for(limousin: Territory, client: Client) -> None:
     run = publish(LIMOUSIN, limousin, default_theme="liens")
-    counts = queries.count_outcomes(run)
+    counts = imports.count_outcomes(run)
     assert sum(counts.values()) == run.total == 202
     assert counts["waiting"] == 0
     aside = [(row.number, row.title, row.sentence) for row in run.rows.filter(outcome=Outcome.SKIPPED)]
@@ -92,7 +93,7 @@ def test_the_limousin_cards_are_all_accounted_for(limousin: Territory, client: C
 
 def test_the_places_in_and_around_niort_are_imported(niortais: Territory, client: Client) -> None:
     run = publish(NIORT, niortais)
-    counts = queries.count_outcomes(run)
+    counts = imports.count_outcomes(run)
     assert sum(counts.values()) == run.total == 81
     assert counts["taken"] >= 75, "without borders, a point at the edge may be taken for its neighbour's"
     features = json.loads(exported(client, niortais, "geojson"))["features"]
@@ -102,7 +103,7 @@ def test_the_places_in_and_around_niort_are_imported(niortais: Territory, client
 
 def test_the_places_outside_the_commune_are_skipped_with_a_reason(niort: Territory) -> None:
     run = publish(NIORT, niort)
-    counts = queries.count_outcomes(run)
+    counts = imports.count_outcomes(run)
     assert sum(counts.values()) == run.total == 81
     aside = list(run.rows.filter(outcome=Outcome.SKIPPED))
     assert counts["taken"] >= 50
@@ -110,7 +111,7 @@ def test_the_places_outside_the_commune_are_skipped_with_a_reason(niort: Territo
 
 
 def test_reimporting_a_real_file_creates_no_duplicates(niort: Territory) -> None:
-    first = queries.count_outcomes(publish(NIORT, niort))
-    second = queries.count_outcomes(publish(NIORT, niort))
+    first = imports.count_outcomes(publish(NIORT, niort))
+    second = imports.count_outcomes(publish(NIORT, niort))
     assert second["taken"] == 0
     assert second["known"] == first["taken"] + first["known"]

@@ -9,10 +9,10 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from boucle.commons.opendata import actions, queries
-from boucle.commons.opendata.actions import matching
+from boucle.commons.opendata.actions import matching, runs
 from boucle.commons.opendata.engine import drafts
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
@@ -63,7 +63,7 @@ def exported(bron: Territory, client: Client) -> list[list[str]]:
         "https://soupe.example/;45,7331;4,913;non",
         "Thé;=Du thé;liens;;;;;0472000002;;;;oui",
     ]
-    choices = actions.ImportChoices(publishes=True)
+    choices = runs.ImportChoices(publishes=True)
     run_import(read(bron, "\n".join([header, *rows]), user=accounts.coordinator(bron), choices=choices))
     while jobs.process_outbox():
         pass
@@ -117,7 +117,7 @@ def test_an_export_is_fully_reimported_into_an_empty_site(bron: Territory, expor
     ImportRun.objects.all().delete()
     rows = [[cell if place else cell[:-4] + "0000" for place, cell in enumerate(row)] for row in exported[1:]]
     run = read(bron, save([exported[0], *rows]), "export.csv")
-    assert run_import(run) == {"taken": 2}, list(queries.iter_report_rows(run))
+    assert run_import(run) == {"taken": 2}, list(imports.iter_report_rows(run))
     made = Contribution.objects.filter(source_key__gt="").order_by("title").values_list(*names)
     assert list(made) == before
 

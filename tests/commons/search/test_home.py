@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from boucle.commons.moderation.queries import dashboard_searches
 from boucle.commons.search.counts import actions as counts_actions
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.commons.search.fulltext import similarity
@@ -122,14 +123,10 @@ def test_a_failed_search_is_shown_from_five_people_on_here_and_above() -> None:
     counts_actions.save_empty_searches({(place.pk, "piscine", today): 4, (place.pk, "rare", today): 4})
     counts_actions.save_empty_searches({(place.pk, "piscine", today): 1})
     counts_actions.save_empty_searches({(place.pk, "ancien", today - timedelta(days=40)): 9})
-    expected = [counts_queries.EmptySearchCount("piscine", 5)]
-    since = today - timedelta(days=30)
-    assert (
-        counts_queries.list_empty_searches(place, since)
-        == counts_queries.list_empty_searches(contributions.metropole(), since)
-        == expected
-    )
-    assert counts_queries.list_empty_searches(contributions.commune("Oullins"), since) == []
+    for territory in (place, contributions.metropole()):
+        found = dashboard_searches.list_zero_result_searches(territory)
+        assert [(search.words, search.times) for search in found] == [("piscine", 5)]
+    assert dashboard_searches.list_zero_result_searches(contributions.commune("Oullins")) == []
 
 
 def test_visits_are_added_up_by_day() -> None:
@@ -140,7 +137,7 @@ def test_visits_are_added_up_by_day() -> None:
     counters.increment(page_cache.VISITS_COUNTER, (place.pk, today))
     counters.flush()
     assert list(Visit.objects.values_list("count", flat=True)) == [4]
-    assert counts_queries.list_visits(contributions.metropole(), today) == [(today, 4)]
+    assert dashboard_searches.count_visits(contributions.metropole())[-1] == dashboard_searches.DailyVisits(today, 4)
 
 
 def test_a_count_that_cannot_be_saved_stays_buffered(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -155,9 +152,3 @@ def test_a_count_that_cannot_be_saved_stays_buffered(monkeypatch: pytest.MonkeyP
         counters.flush()
     counters.flush()
     assert Visit.objects.get().count == 1
-
-
-def test_the_usual_searches_are_those_of_the_situation(place: Territory) -> None:
-    assert counts_queries.list_common_searches(place) == []
-    contributions.situation(place, common_searches=["repas chaud", "garde d’enfants"])
-    assert counts_queries.list_common_searches(place) == ["repas chaud", "garde d’enfants"]

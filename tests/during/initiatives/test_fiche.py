@@ -7,8 +7,7 @@ import pytest
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.during.initiatives import actions
-from boucle.during.initiatives.actions import proposals
+from boucle.during.initiatives.actions import proposals, visitors
 from boucle.foundation.core import ids, images
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -145,13 +144,13 @@ def test_a_withdrawn_fiche_is_gone(lyon: Territory, client: Client) -> None:
 def test_an_erased_fiche_is_gone_with_its_photo_its_reports_and_its_claims(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
     row = initiatives_factories.publish(made, lyon)
-    actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+    visitors.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
     by = rules.Principal(secret=made.secret)
     picture = images.reencode(initiatives_factories.build_image())
     proposals.revise_initiative(
         contribution=row, content=initiatives_factories.content(), by=by, photo=picture, description="Une porte"
     )
-    actions.erase_initiative(contribution=row, by=by)
+    proposals.erase_initiative(contribution=row, by=by)
     page(client, row, 410)
     assert client.get(f"/f/{row.reference}/photo.webp").status_code == 404
     assert not row.reports.exists()

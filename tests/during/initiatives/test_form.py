@@ -5,7 +5,8 @@ from typing import Any
 import pytest
 from django.utils import translation
 
-from boucle.during.initiatives import actions, forms
+from boucle.during.initiatives import forms
+from boucle.during.initiatives.actions import content as initiatives_content
 from boucle.during.initiatives.forms import initiative
 from boucle.during.initiatives.models import Initiative, OpenSpan
 from boucle.during.initiatives.queries import fields
@@ -191,7 +192,7 @@ def test_variable_hours_are_recomputed(lyon: Territory) -> None:
     assert filled.is_valid()
     lifecycle_actions.propose(kind="initiative", territory=lyon, content=filled.content(), by=rules.ANONYMOUS)
     OpenSpan.objects.all().delete()
-    assert actions.refresh_spans() == 1
+    assert initiatives_content.refresh_spans() == 1
     assert OpenSpan.objects.exists()
     assert (
         fields.serialize_initiative(lifecycle_queries.list_with_related().get())["hours"]

@@ -9,7 +9,7 @@ from altcha import v1 as altcha
 from django.core.cache import cache
 from django.test import Client, RequestFactory
 
-from boucle.during.initiatives import actions as initiatives_actions
+from boucle.during.initiatives.actions import proposals
 from boucle.during.initiatives.models import PendingProposal
 from boucle.foundation.core import clock
 from boucle.foundation.guard import rules
@@ -165,9 +165,9 @@ def test_without_script_nor_e_mail_the_form_asks_for_one(client: Client) -> None
 def test_an_unconfirmed_submission_is_deleted_with_its_email_address(client: Client) -> None:
     set_submission_count()
     send(client)
-    assert initiatives_actions.purge_expired() == 0
+    assert proposals.purge_expired() == 0
     PendingProposal.objects.update(created_at=clock.now() - timedelta(days=3))
-    assert initiatives_actions.purge_expired() == 1
+    assert proposals.purge_expired() == 1
     assert (PendingProposal.objects.count(), Contact.objects.count(), OutgoingEmail.objects.count()) == (0, 0, 0)
 
 

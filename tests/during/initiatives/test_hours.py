@@ -10,7 +10,8 @@ import pytest
 from django.apps import apps
 from django.utils import translation
 
-from boucle.during.initiatives import actions, exports, queries
+from boucle.during.initiatives import exports
+from boucle.during.initiatives.actions import content
 from boucle.during.initiatives.engine import hours, normalisation, semantics
 from boucle.during.initiatives.models import Initiative, OpenSpan
 from boucle.during.initiatives.queries import hours as initiatives_queries_hours
@@ -186,14 +187,14 @@ WEEK = "Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00"
 def test_the_state_is_displayed_in_plain_french(expression: str, wait: int, css: str, words: str) -> None:
     initiative = Initiative(hours=normalisation.normalise(expression))
     with translation.override("fr"):
-        said = queries.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
+        said = initiatives_queries_hours.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
     assert said is not None
     assert (said.css, said.words.replace("\xa0", " ")) == (css, words)
 
 
 def test_the_fiche_shows_the_rest_of_the_day() -> None:
     with translation.override("fr"):
-        said = queries.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
+        said = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert said is not None
     assert said.full.replace("\xa0", " ") == "Ouvert, jusqu’à 12 h puis de 14 h à 19 h"
 
@@ -202,7 +203,7 @@ def test_dates_come_before_hours() -> None:
     over = Initiative(hours="24/7", ends_on=date(2027, 1, 10))
     later = Initiative(hours="24/7", starts_on=date(2027, 2, 1))
     with translation.override("fr"):
-        said = [queries.get_open_badge(each, TUESDAY_TEN) for each in (over, later, Initiative())]
+        said = [initiatives_queries_hours.get_open_badge(each, TUESDAY_TEN) for each in (over, later, Initiative())]
     assert [each and (each.css, each.words) for each in said] == [
         ("closed", "Terminé depuis le 10 janvier"),
         ("soon", "Commence le 1er février"),
@@ -212,7 +213,7 @@ def test_dates_come_before_hours() -> None:
 
 def test_the_table_of_the_week_marks_today() -> None:
     with translation.override("fr"):
-        rows = queries.build_week_table(WEEK, date(2027, 1, 19))
+        rows = initiatives_queries_hours.build_week_table(WEEK, date(2027, 1, 19))
     said = [(row.name, row.words.replace("\xa0", " "), row.is_today) for row in rows]
     assert said[1] == ("Mardi", "8 h à 12 h et 14 h à 19 h", True)
     assert said[5:] == [("Samedi", "10 h à 17 h", False), ("Dimanche", "Fermé", False)]
@@ -230,7 +231,7 @@ def test_the_table_of_the_week_marks_today() -> None:
 )
 def test_the_week_table_shows_uncertain_hours_and_school_holiday_changes(expression: str, said: list[str]) -> None:
     with translation.override("fr"):
-        rows = queries.build_week_table(normalisation.normalise(expression), date(2027, 1, 19))
+        rows = initiatives_queries_hours.build_week_table(normalisation.normalise(expression), date(2027, 1, 19))
     assert [row.words.replace("\xa0", " ") for row in rows] == said
 
 
@@ -254,16 +255,16 @@ def test_by_appointment_is_not_exported_as_open(expression: str, sent: str) -> N
 
 def test_a_week_without_an_opening_shows_the_next_one() -> None:
     with translation.override("fr"):
-        state = queries.get_open_badge(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
+        state = initiatives_queries_hours.get_open_badge(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
         said = initiatives_queries_hours.format_uniform_week(
-            queries.build_week_table("Mo[1] 14:00-17:00", date(2027, 1, 19)), state
+            initiatives_queries_hours.build_week_table("Mo[1] 14:00-17:00", date(2027, 1, 19)), state
         )
     assert said.replace("\xa0", " ") == "Fermé, ouvre le 1er février à 14 h"
 
 
 def test_the_state_is_displayed_in_english_too() -> None:
     with translation.override("en"):
-        said = queries.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
+        said = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert said is not None
     assert said.words == "Open until 12:00"
 
@@ -279,6 +280,6 @@ def test_intervals_computed_differently_before_are_recomputed(db: None) -> None:
         OpenSpan.objects.all().delete()
         row.spans.create(opens=480, closes=720)
         migration.flag_hours(apps, None)
-        actions.refresh_spans()
+        content.refresh_spans()
         assert not Initiative.objects.get().has_varying_hours
         assert list(row.spans.values_list("opens", "closes")) == spans

@@ -139,8 +139,9 @@ def test_pasted_coordinates_are_a_place(lyon: Territory, client: Client) -> None
 
 
 def test_an_ambiguous_place_shows_the_candidates(client: Client) -> None:
-    places = territories.load()
     from boucle.foundation.territories import actions
+
+    places = territories.load()
 
     place = actions.open_territory(territory=places["FR"])
     contributions.theme()

@@ -4,7 +4,7 @@ import uuid
 
 from django.test import Client
 
-from boucle.during.initiatives import actions
+from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import Report
 from boucle.during.initiatives.queries import moderation
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -25,7 +25,7 @@ def test_kind_specific_fields_are_displayed_with_labels(db: None) -> None:
 def test_what_visitors_reported_is_shown_beside_the_decision(db: None) -> None:
     row = contributions.contribution(contributions.State.PUBLISHED)
     assert moderation.build_requests_panel(row) is None
-    actions.create_report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
+    visitors.create_report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
     client = Client(headers={"accept-language": "en"})
     client.force_login(accounts.coordinator(row.territory))
     page = client.get(f"/moderation/{row.reference}/").content.decode()
@@ -47,6 +47,6 @@ def test_erasing_also_deletes_what_visitors_wrote(db: None) -> None:
     row = contributions.advance_to_state(
         made.contribution, contributions.State.PUBLISHED, rules.Principal(secret=made.secret)
     )
-    actions.create_report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
+    visitors.create_report(contribution=row, text="Fermé depuis lundi.", form_key=uuid.uuid4())
     lifecycle_actions.erase(contribution=row, by=rules.Principal(secret=made.secret))
     assert not Report.objects.exists()

@@ -11,7 +11,7 @@ from django.db import IntegrityError, transaction
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.during.initiatives import actions
+from boucle.during.initiatives.actions import proposals, visitors
 from boucle.during.initiatives.models import Claim, Report
 from boucle.during.initiatives.queries import open_items
 from boucle.foundation.core import clock
@@ -43,7 +43,7 @@ def send(client: Client, row: Contribution, step: str, status: int = 200, **type
 
 
 def claimed(row: Contribution) -> Claim:
-    return actions.create_claim(
+    return visitors.create_claim(
         contribution=row,
         organisation="Les Tilleuls",
         reason="C’est notre salle.",
@@ -99,7 +99,7 @@ def test_the_senders_address_is_deleted_within_a_week_even_while_the_fiche_is_pu
     send(client, row, "message", text="Bonjour", email="visiteur@velo.example")
     today = clock.today()
     monkeypatch.setattr(clock, "today", lambda: today + timedelta(days=8))
-    assert actions.purge_expired() == 1
+    assert proposals.purge_expired() == 1
     assert not Contact.objects.filter(purpose=Purpose.SENDER).exists()
     assert Contact.objects.filter(purpose=Purpose.AUTHOR).exists()
 
@@ -123,7 +123,7 @@ def test_an_approved_claim_gives_a_new_link_and_ends_the_old_one(lyon: Territory
     made = initiatives_factories.proposed(lyon)
     row = initiatives_factories.publish(made, lyon)
     claim = claimed(row)
-    secret = actions.approve_claim(claim=claim, user=accounts.coordinator(lyon))
+    secret = visitors.approve_claim(claim=claim, user=accounts.coordinator(lyon))
     assert queries.find_by_secret(secret) == row
     assert queries.find_by_secret(made.secret) is None
     author = Contact.objects.get(contribution=row, purpose=Purpose.AUTHOR)
@@ -131,13 +131,13 @@ def test_an_approved_claim_gives_a_new_link_and_ends_the_old_one(lyon: Territory
     email = OutgoingEmail.objects.get(template="claim_approved")
     assert (email.contact, secret in email.once["private_path"]) == (author, True)
     with pytest.raises(rules.NotAllowedError):
-        actions.approve_claim(claim=claim, user=accounts.coordinator(lyon))
+        visitors.approve_claim(claim=claim, user=accounts.coordinator(lyon))
 
 
 def test_a_refused_claim_changes_nothing_and_deletes_the_email_address(lyon: Territory) -> None:
     made = initiatives_factories.proposed(lyon)
     claim = claimed(initiatives_factories.publish(made, lyon))
-    refused = actions.refuse_claim(claim=claim, user=accounts.coordinator(lyon))
+    refused = visitors.refuse_claim(claim=claim, user=accounts.coordinator(lyon))
     assert refused.is_approved is False
     assert queries.find_by_secret(made.secret) is not None
     assert not Contact.objects.filter(purpose=Purpose.CLAIMANT).exists()
@@ -146,18 +146,21 @@ def test_a_refused_claim_changes_nothing_and_deletes_the_email_address(lyon: Ter
 def test_a_stranger_decides_about_nothing(lyon: Territory) -> None:
     row = initiatives_factories.published(lyon)
     claim = claimed(row)
-    report = actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+    report = visitors.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
     stranger = accounts.stranger()
-    for refused in (actions.approve_claim, actions.refuse_claim):
+    for refused in (
+        visitors.approve_claim,
+        visitors.refuse_claim,
+    ):
         with pytest.raises(PermissionDenied):
             refused(claim=claim, user=stranger)
     with pytest.raises(PermissionDenied):
-        actions.mark_report_handled(report=report, user=stranger)
+        visitors.mark_report_handled(report=report, user=stranger)
 
 
 def test_a_referent_sees_what_waits_and_decides_from_the_page(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon)
-    report = actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+    report = visitors.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
     claim = claimed(row)
     client.force_login(accounts.coordinator(lyon))
     listed = client.get("/requests/").content.decode()
@@ -193,7 +196,7 @@ def test_the_request_list_takes_a_fixed_number_of_queries(
     rows = initiatives_factories.several(lyon, 4)
     client.force_login(accounts.coordinator(lyon))
     for row in rows:
-        actions.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
+        visitors.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
         claimed(row)
     with django_assert_max_num_queries(12):
         client.get("/requests/")
@@ -215,7 +218,7 @@ def test_a_call_for_help_about_a_fiche_reaches_the_referents(lyon: Territory, st
     staff.force_login(accounts.coordinator(lyon))
     assert item.is_urgent and data["text"] in staff.get(item.url).text
     Report.objects.update(handled_at=clock.now() - timedelta(days=31))
-    actions.purge_expired()
+    proposals.purge_expired()
     assert not Report.objects.exists()
 
 

@@ -66,6 +66,7 @@ def test_whoever_is_away_inactive_or_without_the_right_is_not_asked(bron: Territ
 
 
 def test_a_basin_comes_before_the_intercommunality(places: Places) -> None:
+
     from boucle.foundation.territories import actions as territories_actions
 
     bron, metropole = places["69029"], places["200046977"]

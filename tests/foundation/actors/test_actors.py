@@ -5,7 +5,6 @@ from typing import Any
 import pytest
 from django.db import IntegrityError, transaction
 
-from boucle.foundation.actors import actions
 from boucle.foundation.actors.actions import consent
 from boucle.foundation.actors.models import Actor, Subject
 from boucle.foundation.actors.queries import suggestions
@@ -45,7 +44,7 @@ def test_whoever_left_comes_back_by_agreeing_again_and_only_so() -> None:
     row = consent.withdraw_consent(contribution=actor.contribution, by=by)
     with pytest.raises(rules.NotAllowedError):
         lifecycle_actions.restore(contribution=row, by=by)
-    actions.renew_consent(contribution=row, by=by)
+    consent.renew_consent(contribution=row, by=by)
     back = actors.find(actor.pk)
     assert (back.contribution.state, back.agreed_at is not None) == (State.PROPOSED, True)
 

@@ -9,9 +9,9 @@ import pytest
 from django.core import mail
 from django.db import IntegrityError, transaction
 
-from boucle.foundation.actors import actions
 from boucle.foundation.actors import rules as actors_rules
-from boucle.foundation.actors.actions import consent
+from boucle.foundation.actors.actions import consent, meetings, retention
+from boucle.foundation.actors.actions import ties as actors_ties
 from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Actor, Meeting, Tie
 from boucle.foundation.actors.queries import ties
@@ -62,7 +62,7 @@ def test_a_message_arrives_without_the_address_of_its_sender(lea: Made, regie: M
 def test_when_both_agree_each_gets_the_other_one_s_address(lea: Made, regie: Made) -> None:
     meeting = actors.asked_meeting(lea, regie[0])
     delivered()
-    actions.accept_meeting(meeting=meeting)
+    meetings.accept_meeting(meeting=meeting)
     told = dict(delivered())
     assert set(told) == {LEA, REGIE}
     assert REGIE in told[LEA] and LEA in told[REGIE]
@@ -72,7 +72,7 @@ def test_when_both_agree_each_gets_the_other_one_s_address(lea: Made, regie: Mad
 def test_declining_discloses_nothing_and_deletes_the_message(lea: Made, regie: Made) -> None:
     meeting = actors.asked_meeting(lea, regie[0], "Je cherche un réservoir.")
     delivered()
-    actions.decline_meeting(meeting=meeting)
+    meetings.decline_meeting(meeting=meeting)
     assert delivered() == []
     meeting.refresh_from_db()
     assert (meeting.answer, meeting.words) == (RequestStatus.DECLINED, "")
@@ -84,19 +84,22 @@ def test_an_unanswered_request_discloses_nothing_and_is_purged(lea: Made, regie:
     delivered()
     with clock.freeze(clock.now() + timedelta(days=31)):
         with pytest.raises(rules.NotAllowedError):
-            actions.accept_meeting(meeting=meeting)
-        actions.expire_and_purge_requests()
+            meetings.accept_meeting(meeting=meeting)
+        retention.expire_and_purge_requests()
         assert Meeting.objects.get().answer == RequestStatus.EXPIRED
     assert delivered() == []
     with clock.freeze(clock.now() + timedelta(days=122)):
-        actions.expire_and_purge_requests()
+        retention.expire_and_purge_requests()
     assert Meeting.objects.count() == 0
 
 
 def test_a_request_is_answered_once(lea: Made, regie: Made) -> None:
     meeting = actors.asked_meeting(lea, regie[0])
-    actions.accept_meeting(meeting=meeting)
-    for again in (actions.accept_meeting, actions.decline_meeting):
+    meetings.accept_meeting(meeting=meeting)
+    for again in (
+        meetings.accept_meeting,
+        meetings.decline_meeting,
+    ):
         with pytest.raises(rules.NotAllowedError):
             again(meeting=meeting)
     assert OutgoingEmail.objects.filter(template="meeting_made").count() == 2
@@ -110,7 +113,7 @@ def test_the_same_form_twice_asks_once(lea: Made, regie: Made) -> None:
 
 
 def test_an_actor_cannot_contact_the_same_actor_twice(lea: Made, regie: Made) -> None:
-    actions.decline_meeting(meeting=actors.asked_meeting(lea, regie[0]))
+    meetings.decline_meeting(meeting=actors.asked_meeting(lea, regie[0]))
     with pytest.raises(rules.NotAllowedError, match="déjà écrit"):
         actors.asked_meeting(lea, regie[0])
     actors.asked_meeting(regie, lea[0])
@@ -140,7 +143,7 @@ def test_whoever_left_the_directory_neither_asks_nor_is_asked(lea: Made, regie: 
     meeting = actors.asked_meeting(lea, regie[0])
     consent.withdraw_consent(contribution=lea[0].contribution, by=rules.Principal(secret=lea[1]))
     with pytest.raises(rules.NotAllowedError, match="close"):
-        actions.accept_meeting(meeting=meeting)
+        meetings.accept_meeting(meeting=meeting)
     assert Meeting.objects.get().words == ""
     gone = actors.find(lea[0].pk)
     with pytest.raises(rules.NotAllowedError, match="n’est plus dans l’annuaire"):
@@ -155,17 +158,17 @@ def test_a_tie_is_shown_once_the_other_has_confirmed(lea: Made, regie: Made) -> 
     assert ties.list_actor_ties(lea[0]) == []
     [(to, text)] = delivered()
     assert to == REGIE and "Travaillez-vous avec Léa Pré" in text and LEA not in text
-    actions.accept_tie(tie=tie)
+    actors_ties.accept_tie(tie=tie)
     assert ties.list_actor_ties(regie[0]) == [tie]
 
 
 def test_a_tie_that_is_declined_is_never_shown(lea: Made, regie: Made) -> None:
-    actions.decline_tie(tie=actors.asked_tie(lea, regie[0]))
+    actors_ties.decline_tie(tie=actors.asked_tie(lea, regie[0]))
     assert ties.list_actor_ties(lea[0]) == []
 
 
 def test_after_a_no_the_same_one_is_not_asked_again_but_may_ask(lea: Made, regie: Made) -> None:
-    actions.decline_tie(tie=actors.asked_tie(lea, regie[0]))
+    actors_ties.decline_tie(tie=actors.asked_tie(lea, regie[0]))
     with pytest.raises(rules.NotAllowedError, match="une fois suffit"):
         actors.asked_tie(lea, regie[0])
     assert actors.asked_tie(regie, lea[0]).answer == RequestStatus.ASKED
@@ -175,8 +178,8 @@ def test_either_of_the_two_ends_a_tie_and_a_stranger_does_not(lea: Made, regie: 
     tie = actors.tied(lea, regie[0])
     stranger, secret = actors.practitioner("Puits du Bourg")
     with pytest.raises(rules.NotAllowedError):
-        actions.end_tie(tie=tie, actor=stranger, by=rules.Principal(secret=secret))
-    actions.end_tie(tie=tie, actor=regie[0], by=rules.Principal(secret=regie[1]))
+        actors_ties.end_tie(tie=tie, actor=stranger, by=rules.Principal(secret=secret))
+    actors_ties.end_tie(tie=tie, actor=regie[0], by=rules.Principal(secret=regie[1]))
     assert ties.list_actor_ties(lea[0]) == [] and Link.objects.count() == 0
     assert actors.tied(regie, lea[0]).answer == RequestStatus.ACCEPTED
 

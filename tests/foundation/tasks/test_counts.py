@@ -91,7 +91,7 @@ def test_tasks_are_found_by_what_they_come_from_and_those_due_first_come_first()
     later = tasks_factories.task(origin=origin)
     first = tasks_factories.late(origin=origin)
     tasks_factories.task()
-    assert list(queries.list_origin_tasks(origin)) == [first, later]
+    assert list(queries.list_tasks().filter(origin=origin)) == [first, later]
     assert list(queries.list_overdue_tasks()) == [first]
 
 

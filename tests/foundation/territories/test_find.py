@@ -91,7 +91,6 @@ def test_a_typo_match_inside_the_territory_beats_a_prefix_match_elsewhere(countr
 
 
 def test_communes_that_share_a_postal_code_are_all_shown(db: None) -> None:
-    from boucle.foundation.territories import actions
 
     shared = [
         territories.commune("69194", "Saint-Clément", "69930", 700, 45.74, 4.41),

@@ -27,10 +27,6 @@ def at_rest(matrix: NDArray[Any], lost: NDArray[Any]) -> Floats:
     return np.linalg.solve(np.eye(len(lost)) - matrix, lost).astype(np.float64)
 
 
-def compute_capped_equilibrium(matrix: NDArray[Any], lost: NDArray[Any]) -> Floats:
-    return np.minimum(at_rest(matrix, lost), 1)
-
-
 def over_time(matrix: NDArray[Any], lost: NDArray[Any], speed: NDArray[Any], steps: int) -> Floats:
     """q(t + 1) = q(t) + K·(A·q(t) + c - q(t)), capped; `speed` is the diagonal of K, 0 to 1. One row for each t."""
     matrix, lost = _validate_shapes(matrix, lost)

@@ -94,12 +94,7 @@ class CommuneResolver:
 
     def find(self, name: str) -> Territory | None:
         if name not in self.known:
-            inside = [
-                candidate
-                for candidate in territories_queries.search_places(name, inside=self.territory).candidates
-                if candidate.is_inside
-            ]
-            exact = [candidate for candidate in inside if candidate.is_exact] or inside
+            exact = territories_queries.search_places(name, inside=self.territory).best_inside
             by_code = territories_queries.find_by_code(name)
             if by_code is not None and territories_queries.is_within(by_code.pk, self.territory.pk):
                 self.known[name] = by_code

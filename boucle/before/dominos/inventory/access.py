@@ -48,7 +48,7 @@ def get_readable_inventory(request: HttpRequest, slug: str, *, is_whole: bool) -
 
 
 def get_schedule_or_404(inventory: Inventory, slug: str) -> Schedule:
-    schedule = or_404(queries.find_schedule(inventory, slug))
+    schedule = or_404(queries.list_schedules(inventory).filter(slug=slug).first())
     schedule.inventory = inventory
     return schedule
 

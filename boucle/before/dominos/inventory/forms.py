@@ -174,12 +174,7 @@ class ServiceForm(GeocodingMixin, SourcedForm):
     def resolve_commune(self, entered: str) -> Territory | None:
         if not entered:
             return None
-        inside = [
-            candidate
-            for candidate in territories_queries.search_places(entered, inside=self.inventory.territory).candidates
-            if candidate.is_inside
-        ]
-        exact = [candidate for candidate in inside if candidate.is_exact] or inside
+        exact = territories_queries.search_places(entered, inside=self.inventory.territory).best_inside
         if len(exact) == 1:
             return exact[0].territory
         message = (

@@ -42,10 +42,6 @@ def list_schedules(inventory: Inventory) -> QuerySet[Schedule]:
     return inventory.schedules.prefetch_related("cuts__service")
 
 
-def find_schedule(inventory: Inventory, slug: str) -> Schedule | None:
-    return list_schedules(inventory).filter(slug=slug).first()
-
-
 def list_services(inventory: Inventory, *, is_whole: bool) -> QuerySet[Service]:
     services = inventory.services.select_related("place")
     return services if is_whole else services.filter(is_open=True)

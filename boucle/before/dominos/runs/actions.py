@@ -107,6 +107,7 @@ def _claim_computation(pk: int) -> Computed | None:
 
 def _save_results(computation: Computed, result: dict[str, object]) -> None:
     """Replace the results of other revisions and invalidate the cached pages."""
+
     from boucle.foundation.territories import actions as territories_actions
 
     with transaction.atomic():

@@ -53,7 +53,12 @@ def build_snapshot(run: Run, minute: int) -> Snapshot:
     groups = [
         StateGroup("stuck", _format_stopped(len(lost)), _format_names(run, lost)),
         StateGroup("soon", _format_on_reserve(len(on_reserve)), _format_reserve_names(run, on_reserve, minute)),
-        StateGroup("published", _format_running(count_up), ""),
+        StateGroup(
+            "published",
+            ngettext("%(count)s running", "%(count)s running", count_up)
+            % {"count": formatting.format_number(count_up)},
+            "",
+        ),
     ]
     return Snapshot(minute, formatting.format_clock(minute), lost, on_reserve, groups, *_find_next_break(run, minute))
 
@@ -71,10 +76,6 @@ def _format_on_reserve(count: int) -> str:
     return ngettext("%(count)s on a reserve", "%(count)s on a reserve", count) % {
         "count": formatting.format_number(count)
     }
-
-
-def _format_running(count: int) -> str:
-    return ngettext("%(count)s running", "%(count)s running", count) % {"count": formatting.format_number(count)}
 
 
 def _format_names(run: Run, rows: Sequence[int]) -> str:

@@ -70,10 +70,6 @@ def list_scenarios(plan: Plan) -> list[Scenario]:
     return list(annotated.order_by("name", "id"))
 
 
-def find_scenario(plan: Plan, number: int) -> Scenario | None:
-    return Scenario.objects.filter(plan=plan, pk=number).select_related("plan__territory", "template").first()
-
-
 def find_activation_by_key(key: UUID | None) -> Activation | None:
     activations = Activation.objects.select_related("situation", "scenario__plan__territory")
     return activations.filter(situation__form_key=key).first() if key else None

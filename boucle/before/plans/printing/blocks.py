@@ -195,15 +195,11 @@ def format_date(at: date) -> str:
     return formats.date_format(timezone.localtime(at) if isinstance(at, datetime) else at, "DATE_FORMAT")
 
 
-def _format_as_of(at: datetime | None) -> str:
-    return _("Plan as of %(day)s") % {"day": format_date(at)} if at else _("Plan in preparation")
-
-
 def get_document_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str = "") -> dict[str, Any]:
     return {
         "plan": plan.name,
         "place": plan.territory.name,
         "is_staff": is_staff,
         "url": url or queries.build_plan_url(plan),
-        "state": _format_as_of(at),
+        "state": _("Plan as of %(day)s") % {"day": format_date(at)} if at else _("Plan in preparation"),
     }

@@ -11,7 +11,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle import queries, registry, rules
+from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -64,7 +64,11 @@ def _remind_author(contribution: Contribution) -> int:
         dedupe=_build_dedupe_key(contribution, "author"),
         contact=contact,
         user=None if contact else contribution.author,
-        context={**_build_email_context(contribution), "note": last.note if last else "", "reason": ""},
+        context={
+            **messages_actions.build_contribution_context(contribution),
+            "note": last.note if last else "",
+            "reason": "",
+        },
         once={"private_path": queries.build_private_path(contribution)},
         language=contribution.language,
     )
@@ -84,25 +88,16 @@ def _remind_assignees(contribution: Contribution) -> int:
 
 
 def _email_referent(contribution: Contribution, person: User) -> None:
-    context = {**_build_email_context(contribution), "path": reverse("moderation:item", args=[contribution.reference])}
+    context = {
+        **messages_actions.build_contribution_context(contribution),
+        "path": reverse("moderation:item", args=[contribution.reference]),
+    }
     messages_actions.enqueue_email(
         template=Template.ESCALATION,
         dedupe=_build_dedupe_key(contribution, str(person.pk)),
         user=person,
         context=context,
     )
-
-
-def _build_email_context(contribution: Contribution) -> dict[str, str]:
-    """Public data only."""
-    url_name = registry.get_kind(contribution.kind).url_name
-    path = reverse(url_name, args=[contribution.reference]) if url_name else ""
-    return {
-        "title": contribution.title,
-        "reference": contribution.reference,
-        "territory": contribution.territory.name,
-        "path": path,
-    }
 
 
 def _build_dedupe_key(contribution: Contribution, recipient: str) -> str:

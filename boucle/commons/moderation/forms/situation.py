@@ -10,7 +10,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.commons.moderation.actions.situation import Invitee
-from boucle.commons.moderation.queries import dashboard
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.situations import queries
@@ -146,7 +145,7 @@ class ActivateForm(TextsForm):
         return self.cleaned_data["form_key"] or uuid4()
 
     def clean_guests(self) -> list[Invitee]:
-        themes = [theme for branch in queries.get_theme_tree() for theme in dashboard.flatten_branch(branch)]
+        themes = [theme for branch in queries.get_theme_tree() for theme in branch.list_themes()]
         themes_by_name = {text.fold(name): theme for theme in themes for name in (theme.name_fr, theme.name_en)}
         lines = [line for line in self.cleaned_data["guests"].splitlines() if line.strip()]
         return [_parse_invitee(line, themes_by_name) for line in lines]

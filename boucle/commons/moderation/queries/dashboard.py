@@ -105,11 +105,7 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
 
 
 def map_root_themes(tree: Sequence[situations_queries.Branch]) -> dict[int, Theme]:
-    return {theme.pk: branch.theme for branch in tree for theme in flatten_branch(branch)}
-
-
-def flatten_branch(branch: situations_queries.Branch) -> list[Theme]:
-    return [branch.theme, *(theme for child in branch.children for theme in flatten_branch(child))]
+    return {theme.pk: branch.theme for branch in tree for theme in branch.list_themes()}
 
 
 def summarize_delays(theme: Theme | None, decided: Sequence[Decision]) -> DelayStats:

@@ -6,6 +6,7 @@ from datetime import date
 from django.db.models import Case, Count, Value, When
 
 from boucle.commons.moderation.queries import stats
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Transition
 
@@ -22,11 +23,11 @@ def compute_flow(scope: stats.Scope, to_decide: int, count: int = 11) -> list[Da
     """One query; each day's backlog is derived backwards from the current one."""
     span = stats.list_last_days(count)
     bucket = Case(
-        *(When(at__gte=stats.start_of_day(day), then=Value(rank)) for rank, day in reversed(list(enumerate(span)))),
+        *(When(at__gte=clock.start_of_day(day), then=Value(rank)) for rank, day in reversed(list(enumerate(span)))),
         default=Value(-1),
     )
     transitions = Transition.objects.filter(
-        stats.match_scope(scope, "contribution__"), at__gte=stats.start_of_day(span[0])
+        stats.match_scope(scope, "contribution__"), at__gte=clock.start_of_day(span[0])
     ).order_by()
     grouped = transitions.annotate(bucket=bucket).values_list("bucket", "verb", "source", "target")
     days = {rank: [0, 0, 0] for rank in range(-1, count)}

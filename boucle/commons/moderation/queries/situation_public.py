@@ -6,13 +6,12 @@ from datetime import timedelta
 from typing import Any
 
 from django.db.models import Count, QuerySet
-from django.urls import reverse
 
 from boucle.commons.moderation.queries import dashboard, stats
 from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.queries.stats import Scope
 from boucle.commons.search.lists import parser
-from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
@@ -57,14 +56,9 @@ def count_by_theme(scope: Scope) -> list[ThemeCount]:
 def list_latest(scope: Scope) -> list[LatestRow]:
     contributions = _select_listed(scope).select_related("territory", "theme")
     return [
-        LatestRow(contribution, _get_fiche_url(contribution))
+        LatestRow(contribution, lifecycle_queries.build_detail_path(contribution.kind, contribution.reference))
         for contribution in contributions.order_by("-verified_at", "-id")[:LATEST_COUNT]
     ]
-
-
-def _get_fiche_url(contribution: Contribution) -> str:
-    name = registry.get_kind(contribution.kind).url_name
-    return reverse(name, args=[contribution.reference]) if name else ""
 
 
 @dataclass(frozen=True)

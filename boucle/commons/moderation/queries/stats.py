@@ -1,13 +1,12 @@
 """Database aggregates of a territory's submissions, backlog and stuck items. Nothing is per person."""
 
 from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from functools import cached_property
 from typing import Any
 
 from django.db.models import BigIntegerField, Count, ExpressionWrapper, F, OuterRef, Q, QuerySet
 from django.db.models.lookups import Exact
-from django.utils import timezone
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
@@ -136,11 +135,6 @@ def count_waiting(scope: Scope) -> WaitingCounts:
 def list_last_days(count: int) -> list[date]:
     today = clock.today()
     return [today - timedelta(days=back) for back in range(count - 1, -1, -1)]
-
-
-def start_of_day(day: date) -> datetime:
-    """In the platform's time zone, DST included."""
-    return timezone.make_aware(datetime.combine(day, time.min))
 
 
 def _build_since_subquery() -> Any:

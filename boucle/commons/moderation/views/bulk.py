@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.commons.moderation import actions, rules
+from boucle.commons.moderation import rules
+from boucle.commons.moderation.actions import decide
 from boucle.commons.moderation.enums import Tab
 from boucle.commons.moderation.forms.decision import BulkForm
 from boucle.commons.moderation.queries import queue as moderation_queue
@@ -39,7 +40,7 @@ def bulk_decide(request: HttpRequest) -> HttpResponse:
 def _apply_and_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpResponse:
     user, seen = current_user.get_member(request), dict(_parse_choice(each) for each in chosen)
     contributions = _list_visible(request, list(seen))
-    outcomes = actions.decide_many(
+    outcomes = decide.decide_many(
         contributions=contributions,
         seen=[seen[contribution.reference] for contribution in contributions],
         verb=form.cleaned_data["verb"],

@@ -52,9 +52,8 @@ def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
         raise BadRequest(_("Fiches of this kind cannot be corrected here."))
     territory = _get_bounding_territory(contribution)
     form_class = import_string(kind.form_class)
-    data = request.POST if request.method == "POST" else None
     return form_class(
-        data,
+        request.POST if request.method == "POST" else None,
         territory=territory,
         situation=contribution.situation,
         initial=kind.initial(queries.get_latest_content(contribution), territory),
@@ -73,7 +72,6 @@ def _get_bounding_territory(contribution: Contribution) -> Territory:
 def _render_edit_form(
     request: HttpRequest, contribution: Contribution, form: Any, *, error: str = "", status: int = 200
 ) -> HttpResponse:
-    last = queries.get_last_transition(contribution)
-    context = {"form": form, "refusal": error, "seen": last.number if last else 0}
+    context = {"form": form, "refusal": error, "seen": queries.get_version(contribution)}
     context |= workspace.set_subpage_context(request, contribution)
     return render(request, "moderation/edit.html", context, status=status)

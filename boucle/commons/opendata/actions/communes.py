@@ -57,7 +57,5 @@ class CommuneResolver:
 
     def find_candidate(self, said: str) -> territories_queries.Candidate | None:
         """Return the only matching commune inside the territory, or None."""
-        candidates = territories_queries.search_places(said, inside=self.territory).candidates
-        inside = [candidate for candidate in candidates if candidate.is_inside]
-        exact = [candidate for candidate in inside if candidate.is_exact] or inside
+        exact = territories_queries.search_places(said, inside=self.territory).best_inside
         return exact[0] if len(exact) == 1 else None

@@ -9,12 +9,12 @@ from django.core.validators import validate_email
 from django.forms import Form, MultipleChoiceField
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata import queries
 from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.actions.matching import FicheMatcher
 from boucle.commons.opendata.engine import drafts, mapping, privacy
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -42,12 +42,12 @@ class RowImporter:
 
     def __init__(self, run: ImportRun, rows: Sequence[ImportRow]) -> None:
         self.run = run
-        form_class: Any = queries.get_form_class(run.kind)  # takes a territory and a situation
+        form_class: Any = imports.get_form_class(run.kind)  # takes a territory and a situation
         self.form = form_class({}, territory=run.territory, situation=run.situation)
-        self.labels = queries.get_targets(run.kind)
+        self.labels = imports.get_targets(run.kind)
         self.communes = CommuneResolver(run.territory, run.places)
-        self.choices = queries.get_choice_labels(run.kind)
-        self.theme_words = queries.list_theme_names(run.situation)
+        self.choices = imports.get_choice_labels(run.kind)
+        self.theme_words = imports.list_theme_names(run.situation)
         self.by = lifecycle_rules.Principal(user=run.user, is_system=True)
         shared = frozenset(run.namesakes)
         self.drafts = {row.pk: drafts.build_draft(row.cells, run.mapping, shared) for row in rows if not row.problem}

@@ -10,11 +10,12 @@ from typing import BinaryIO
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata import queries, rules
+from boucle.commons.opendata import rules
 from boucle.commons.opendata.actions import matching
 from boucle.commons.opendata.engine import drafts, mapping, privacy
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
@@ -100,23 +101,28 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
                 _("The file has more than %(most)s rows: cut it in several.") % {"most": MAX_ROWS}
             )
         ImportRow.objects.bulk_create(
-            ImportRow(run=run, number=row.line, cells=_clean_cells(row.cells), problem=row.problem) for row in batch
+            ImportRow(
+                run=run,
+                number=row.line,
+                cells={name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in row.cells.items()},
+                problem=row.problem,
+            )
+            for row in batch
         )
     if not count:
         raise rules.ImportRefusedError(_("The file holds the names of columns, and no row under them."))
     return count
 
 
-def _clean_cells(cells: dict[str, str]) -> dict[str, str]:
-    return {name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in cells.items()}
-
-
 @transaction.atomic
 def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     """Save the choices and guess the rest. Raises ImportRefusedError for an unknown column or target."""
-    targets = queries.get_targets(run.kind)
+    targets = imports.get_targets(run.kind)
     _check_columns(run, choices, targets)
-    columns, sample = mapping.guess_columns(run.columns, frozenset(targets)), queries.list_privacy_sample_rows(run)
+    columns, sample = (
+        mapping.guess_columns(run.columns, frozenset(targets)),
+        imports.list_privacy_sample_rows(run),
+    )
     run.lists_people = privacy.is_list_of_people(columns, run.columns, sample)
     run.mapping = choices.columns or (
         privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
@@ -124,12 +130,12 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     run.default_theme = choices.default_theme
     run.licence = choices.licence or run.licence
     run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
-    theme_names = queries.list_theme_names(run.situation)
-    categories, run.namesakes = queries.find_categories_and_duplicates(run)
+    theme_names = imports.list_theme_names(run.situation)
+    categories, run.namesakes = imports.find_categories_and_duplicates(run)
     run.source = text.clean_line(choices.source)[:200] or _guess_source(run) or run.source
     guessed = {raw: mapping.guess_theme(raw, theme_names) for raw in categories}
     if "theme" not in run.mapping.values():
-        guessed[""] = queries.guess_default_theme(run, theme_names)
+        guessed[""] = imports.guess_default_theme(run, theme_names)
     run.places = {**run.places, **choices.places}
     run.themes = {**guessed, **choices.themes}
     run.save()
@@ -151,7 +157,7 @@ def _check_columns(run: ImportRun, choices: ImportChoices, targets: dict[str, ob
                 _("“%(target)s” is not a field: choose one of %(known)s.")
                 % {"target": target, "known": ", ".join(targets)}
             )
-    offered = {theme.slug for theme in queries.list_theme_names(run.situation)}
+    offered = {theme.slug for theme in imports.list_theme_names(run.situation)}
     for slug in [choices.default_theme, *choices.themes.values()]:
         if slug and slug not in offered:
             raise rules.ImportRefusedError(

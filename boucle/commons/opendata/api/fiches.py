@@ -5,12 +5,14 @@ from typing import Any
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 from ninja import Body, Router
 
-from boucle.commons.opendata import actions, exports
+from boucle.commons.opendata import exports
+from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.actions import propose as opendata_propose
 from boucle.commons.opendata.api import inputs
 from boucle.commons.opendata.api.problems import InvalidInputError
@@ -72,11 +74,8 @@ def fiche(request: HttpRequest, identifier: str) -> Any:
     contribution = or_404(_find_by_identifier(identifier))
     survivor = lifecycle_queries.resolve_merged(contribution)
     if survivor.pk != contribution.pk:
-        response = HttpResponse(status=301)
-        response["Location"] = reverse("opendata:api-1:fiche", args=[str(survivor.uid)])
-        return response
-    record = or_404(records.get_record(contribution))
-    return columns.serialize_record(record)
+        return redirect("opendata:api-1:fiche", survivor.uid, permanent=True)
+    return columns.serialize_record(or_404(records.get_record(contribution)))
 
 
 def _find_by_identifier(value: str) -> Contribution | None:
@@ -98,7 +97,7 @@ def _find_by_identifier(value: str) -> Contribution | None:
 )
 def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpResponse:  # type: ignore[type-arg]  # noqa: B008
     key = request.auth  # type: ignore[attr-defined]  # set by the bearer
-    actions.count_call(key=key)
+    keys.count_call(key=key)
     territory = inputs.resolve_territory(str(sent.get("territory", "")))
     if key.territory is not None and not territories_queries.is_within(territory.pk, key.territory.pk):
         raise InvalidInputError({"territory": [_("This key writes in %(name)s only.") % {"name": key.territory.name}]})
@@ -121,7 +120,7 @@ def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpRespo
 def _build_proposal_response(
     request: HttpRequest, contribution: Contribution, secret: str, *, is_new: bool
 ) -> HttpResponse:
-    path = actions.build_follow_path(contribution.kind, secret) if secret else ""
+    path = opendata_propose.build_follow_path(contribution.kind, secret) if secret else ""
     content = {
         "id": str(contribution.uid),
         "reference": contribution.reference,

@@ -8,9 +8,9 @@ from django.http import HttpRequest
 from django.utils.translation import gettext as _
 from ninja.security import HttpBearer
 
-from boucle.commons.opendata import queries
 from boucle.commons.opendata.api.problems import InvalidInputError
 from boucle.commons.opendata.models import ApiKey
+from boucle.commons.opendata.queries import imports, keys
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -26,7 +26,7 @@ class KeyBearer(HttpBearer):
     openapi_description = "The key of a program: `boucle apikey create NAME`."
 
     def authenticate(self, request: HttpRequest, token: str) -> ApiKey | None:
-        return queries.find_api_key(token)
+        return keys.find_api_key(token)
 
 
 class SecretBearer(HttpBearer):
@@ -35,7 +35,7 @@ class SecretBearer(HttpBearer):
     openapi_description = "The secret of a fiche: what its private link ends with."
 
     def authenticate(self, request: HttpRequest, token: str) -> Any:
-        return queries.find_by_secret(token)
+        return keys.find_by_secret(token)
 
 
 def resolve_territory(value: str) -> Territory:
@@ -64,7 +64,7 @@ def resolve_situation(territory: Territory, value: str) -> Situation | None:
 
 def build_valid_form(kind: str, payload: dict[str, Any], territory: Territory, situation: Situation | None) -> Any:
     """Raises InvalidInputError for form errors and unknown fields."""
-    form_class: Any = queries.get_form_class(kind)  # takes a territory and a situation
+    form_class: Any = imports.get_form_class(kind)  # takes a territory and a situation
     unknown = sorted(set(payload) - set(form_class.base_fields))
     if unknown:
         raise InvalidInputError({name: [_("This field is not known.")] for name in unknown})

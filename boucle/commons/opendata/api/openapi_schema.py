@@ -5,9 +5,9 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata import queries
 from boucle.commons.opendata.api.root import api
 from boucle.commons.opendata.exports import columns
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle import registry
 
 FIELD_TYPES: tuple[tuple[type[forms.Field], dict[str, Any]], ...] = (
@@ -28,9 +28,9 @@ def build_schema() -> dict[str, Any]:
     schemas = schema.setdefault("components", {}).setdefault("schemas", {})
     schemas["Fiche"] = _build_fiche_schema()
     schemas["Problem"] = _build_problem_schema()
-    for kind in queries.list_importable_kinds():
+    for kind in imports.list_importable_kinds():
         schemas[f"Proposal_{kind.code}"] = _build_proposal_schema(kind)
-    bodies = [{"$ref": f"#/components/schemas/Proposal_{kind.code}"} for kind in queries.list_importable_kinds()]
+    bodies = [{"$ref": f"#/components/schemas/Proposal_{kind.code}"} for kind in imports.list_importable_kinds()]
     for path, verb in (("/fiches", "post"), ("/follow", "put")):
         operation = schema["paths"][f"/api/v1{path}"][verb]
         operation["requestBody"] = {"required": True, "content": {JSON: {"schema": {"oneOf": bodies}}}}
@@ -63,9 +63,9 @@ def _build_problem_schema() -> dict[str, Any]:
 
 
 def _build_proposal_schema(kind: registry.Kind) -> dict[str, Any]:
-    fields = queries.get_form_class(kind.code).base_fields
+    fields = imports.get_form_class(kind.code).base_fields
     properties = {
-        name: _build_field_schema(name, field) for name, field in fields.items() if name not in queries.EXCLUDED_FIELDS
+        name: _build_field_schema(name, field) for name, field in fields.items() if name not in imports.EXCLUDED_FIELDS
     }
     own = {
         "territory": {"type": "string", "description": _("code or slug of the territory")},

@@ -43,7 +43,6 @@ def register_handlers(api: NinjaAPI) -> None:
     on(AuthenticationError, lambda error: _handle_unauthenticated())
     on(PermissionDenied, lambda error: _build_problem(403, str(error) or _("This is not for you.")))
     on(lifecycle_rules.NotAllowedError, lambda error: _build_problem(409, str(error)))
-    on(rules.ImportRefusedError, lambda error: _build_problem(409, str(error)))
     on(rules.RateLimitError, _handle_rate_limit)
 
 

@@ -11,10 +11,13 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.commons.opendata import actions, queries, rules
+from boucle.commons.opendata import rules
+from boucle.commons.opendata.actions import batches
+from boucle.commons.opendata.actions import runs as opendata_runs
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.forms import MappingForm, UploadForm
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import csv_writer, downloads
@@ -45,7 +48,9 @@ class FicheImport(ImportWizard[ImportRun]):
     def accept_upload(self, form: UploadForm) -> HttpResponse:
         upload, user = form.cleaned_data["file"], current_user.get_member(self.request)
         options = {name: form.cleaned_data[name] for name in ("situation", "kind", "sheet")}
-        run = actions.create_run(file=upload.file, name=upload.name, territory=self.territory, user=user, **options)
+        run = opendata_runs.create_run(
+            file=upload.file, name=upload.name, territory=self.territory, user=user, **options
+        )
         return redirect("opendata:import_run", self.territory.slug, run.uid)
 
     def build_mapping_form(self, upload: ImportRun, data: QueryDict | None) -> MappingForm:
@@ -55,12 +60,12 @@ class FicheImport(ImportWizard[ImportRun]):
         return self.save(upload, form, is_dry_run=True) if form.is_valid() else super().preview(upload, form)
 
     def build_preview_context(self, upload: ImportRun, form: MappingForm) -> dict[str, Any]:
-        samples = files_queries.collect_samples([row.cells for row in queries.list_sample_rows(upload)], upload.columns)
+        samples = files_queries.collect_samples([row.cells for row in imports.list_sample_rows(upload)], upload.columns)
         return {**_build_report_context(upload), "columns": form.list_columns(samples)}
 
     def save(self, upload: ImportRun, form: MappingForm, *, is_dry_run: bool = False) -> HttpResponse:
-        actions.save_choices(run=upload, choices=form.choices())
-        (actions.start_dry_run if is_dry_run else actions.start_import)(run=upload)
+        opendata_runs.save_choices(run=upload, choices=form.choices())
+        (batches.start_dry_run if is_dry_run else batches.start_import)(run=upload)
         return redirect("opendata:import_run", self.territory.slug, upload.uid)
 
     def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
@@ -99,12 +104,12 @@ def run_progress(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpRespons
 
 
 def _build_progress_context(run: ImportRun) -> dict[str, Any]:
-    counts = queries.count_outcomes(run)
+    counts = imports.count_outcomes(run)
     return {"run": run, "counts": counts, "done": run.total - counts["waiting"]}
 
 
 def _build_report_context(run: ImportRun) -> dict[str, Any]:
-    counts = queries.count_outcomes(run)
+    counts = imports.count_outcomes(run)
     rows = run.rows.exclude(sentence="").order_by("-has_personal_data", "number")
     return {
         "run": run,
@@ -112,7 +117,7 @@ def _build_report_context(run: ImportRun) -> dict[str, Any]:
         "is_tried": run.stage == Stage.DRY_RUN_DONE,
         "rows": [(row.number, row.title, row.get_outcome_display(), row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
         "row_count": rows.count(),
-        "notes": queries.format_run_notes(run),
+        "notes": imports.format_run_notes(run),
     }
 
 
@@ -129,7 +134,7 @@ def download_report(request: HttpRequest, slug: str, uid: uuid.UUID) -> Streamin
 
 def _iter_report_lines(run: ImportRun) -> Iterator[list[object]]:
     yield ["row", "outcome", "title", "sentence", "reference"]
-    for row in queries.iter_report_rows(run):
+    for row in imports.iter_report_rows(run):
         yield [row.number, row.outcome, row.title, row.sentence, row.contribution.reference if row.contribution else ""]
 
 
@@ -139,9 +144,9 @@ def stop_or_delete_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpR
     """Stop a running import, or delete one that is not running. Imported fiches stay."""
     run = _get_run_or_404(request, slug, uid)
     if run.stage in RUNNING_STAGES:
-        actions.stop_run(run=run)
+        opendata_runs.stop_run(run=run)
         return redirect("opendata:import_run", slug=slug, uid=uid)
-    actions.delete_run(run=run)
+    opendata_runs.delete_run(run=run)
     return redirect("opendata:import", slug=slug)
 
 

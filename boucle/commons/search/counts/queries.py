@@ -1,16 +1,11 @@
 """Figures for a territory's home page: totals, counts by theme, latest fiches and searches."""
 
 from dataclasses import dataclass
-from datetime import date
 
-from django.db.models import Sum
-
-from boucle.commons.search.enums import MIN_SEARCHERS
 from boucle.commons.search.lists import conditions, pagination, parser, sorting
 from boucle.commons.search.lists.conditions import COUNT_LIMIT, fetch_rows
 from boucle.commons.search.lists.filters import Filter
 from boucle.commons.search.lists.projection import ListRow
-from boucle.commons.search.models import EmptySearch, Visit
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -35,12 +30,6 @@ class Totals:
     count: int  # up to 1,000
     is_more: bool
     communes: int  # that have at least one
-
-
-@dataclass(frozen=True)
-class EmptySearchCount:
-    words: str
-    count: int
 
 
 def _build_base_filter(territory: Territory, situation: Situation | None = None, kind: str = "") -> Filter:
@@ -104,23 +93,6 @@ def list_latest(
     territory: Territory, situation: Situation | None = None, limit: int = 3, kind: str = ""
 ) -> list[ListRow]:
     return pagination.list_first_rows(_build_base_filter(territory, situation, kind), limit)
-
-
-def list_common_searches(territory: Territory) -> list[str]:
-    current = situations_queries.get_current_situation(territory)
-    return list(current.common_searches) if current else []
-
-
-def list_empty_searches(territory: Territory, since: date, limit: int = 20) -> list[EmptySearchCount]:
-    """Return zero-result searches here or below, most frequent first; rare ones are withheld."""
-    empty_searches = EmptySearch.objects.filter(territory__outward__outside=territory, day__gte=since)
-    grouped = empty_searches.order_by().values("words").annotate(times=Sum("count")).filter(times__gte=MIN_SEARCHERS)
-    return [EmptySearchCount(row["words"], row["times"]) for row in grouped.order_by("-times", "words")[:limit]]
-
-
-def list_visits(territory: Territory, since: date) -> list[tuple[date, int]]:
-    visits = Visit.objects.filter(territory__outward__outside=territory, day__gte=since).order_by().values("day")
-    return [(row["day"], row["pages"]) for row in visits.annotate(pages=Sum("count")).order_by("day")]
 
 
 def get_revision(territory_id: int) -> int | None:

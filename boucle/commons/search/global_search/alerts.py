@@ -61,7 +61,7 @@ def _describe_place(search_filter: GlobalFilter) -> str:
 
 
 def build_alert_url(subscription: Subscription) -> str:
-    query = subscription.search.removesuffix("?") if subscription.search == "?" else subscription.search
+    query = "" if subscription.search == "?" else subscription.search
     return reverse("search:everywhere", args=[subscription.territory.slug]) + query
 
 

@@ -3,15 +3,15 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.db.models import QuerySet
-from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.commons.search import engine
 from boucle.commons.search.lists import filters, parser
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Phase
@@ -51,11 +51,11 @@ class GlobalFilter(filters.BaseFilter):
 
     @property
     def since(self) -> datetime | None:
-        return None if self.first is None else start_of_day(self.first)
+        return None if self.first is None else clock.start_of_day(self.first)
 
     @property
     def until(self) -> datetime | None:
-        return None if self.last is None else start_of_day(self.last + timedelta(days=1))
+        return None if self.last is None else clock.start_of_day(self.last + timedelta(days=1))
 
     @property
     def extras(self) -> tuple[tuple[str, str], ...]:
@@ -85,14 +85,6 @@ class GlobalFilter(filters.BaseFilter):
             "tri": self.sort if self.is_sort_chosen else "",
             "vue": self.view,
         }
-
-
-def start_of_day(day: date) -> datetime:
-    return timezone.make_aware(datetime.combine(day, time()))
-
-
-def list_phases() -> list[tuple[str, Any]]:
-    return [(phase.value, phase.label) for phase in Phase]
 
 
 def parse_global_filter(query: parser.QueryParams, territory: Territory) -> tuple[GlobalFilter, list[str]]:

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from django.utils import timezone
 
 from boucle.commons.search.enums import Sort
-from boucle.commons.search.global_search.filters import GlobalFilter, start_of_day
+from boucle.commons.search.global_search.filters import GlobalFilter
 from boucle.commons.search.global_search.results import TextMatches
 from boucle.commons.search.lists import conditions, sorting
 from boucle.commons.search.lists.conditions import COUNT_LIMIT, fetch_rows
@@ -49,7 +49,7 @@ def build_histogram(search_filter: GlobalFilter, matches: TextMatches | None) ->
         return _assemble_histogram(search_filter, starts, counts)
     ranks = sorted(_list_ranks(base_filter, matches))
     starts = _list_month_starts(_rank_to_date(ranks[0]), _rank_to_date(ranks[-1])) if ranks else []
-    bounds = [conditions.to_milliseconds(start_of_day(first)) for first in starts]
+    bounds = [conditions.to_milliseconds(clock.start_of_day(first)) for first in starts]
     counts = [0] * len(starts)
     for rank in ranks:
         counts[bisect_right(bounds, rank) - 1] += 1
@@ -71,7 +71,9 @@ def _find_edge_rank(base_filter: GlobalFilter, direction: str) -> int | None:
 
 
 def _count_months(base_filter: GlobalFilter, starts: Sequence[date]) -> list[int]:
-    bounds = [conditions.to_milliseconds(start_of_day(first)) for first in [*starts, _next_month_start(starts[-1])]]
+    bounds = [
+        conditions.to_milliseconds(clock.start_of_day(first)) for first in [*starts, _next_month_start(starts[-1])]
+    ]
     values = ",".join(f"({first},{last})" for first, last in itertools.pairwise(bounds))
     where = conditions.match_index_key(base_filter).join(conditions.match_age(base_filter))
     subquery = f"SELECT 1 FROM search_shelf s WHERE {where.sql} AND s.rank >= m.first AND s.rank < m.last"

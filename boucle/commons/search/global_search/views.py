@@ -20,7 +20,7 @@ from boucle.commons.search.enums import DISTANCES_KM, Sort
 from boucle.commons.search.global_search import filters, histogram, results
 from boucle.commons.search.global_search.actions import save_search
 from boucle.commons.search.global_search.alerts import build_alert_filter, describe_search
-from boucle.commons.search.global_search.filters import GlobalFilter, list_phases
+from boucle.commons.search.global_search.filters import GlobalFilter
 from boucle.commons.search.global_search.histogram import MonthHistogram
 from boucle.commons.search.global_search.results import KindFacet, SearchResult
 from boucle.commons.search.lists.conditions import COUNT_LIMIT
@@ -33,7 +33,7 @@ from boucle.foundation.messages import rules
 from boucle.foundation.messages.enums import Frequency
 from boucle.foundation.messages.forms import BaseSubscriptionForm
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Phase
 from boucle.foundation.situations.queries import situations
 from boucle.foundation.situations.views import layout
 
@@ -76,7 +76,7 @@ def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> d
         "page": page,
         "shares": facets,
         "total": _count_total(search_filter, facets, page.batch),
-        "order": _format_sort_label(search_filter),
+        "order": _("what answers best first") if search_filter.sort == Sort.RELEVANCE else _("the last checked first"),
         "heading": _format_heading(search_filter),
         "fields": _build_filter_choices(search_filter),
         "kept": {name: value for name, value in search_filter.parameters().items() if name in {"quoi", "vue"}},
@@ -109,10 +109,6 @@ def _format_heading(search_filter: GlobalFilter) -> str:
     return f"{what}, {(search_filter.place or search_filter.territory).name}"
 
 
-def _format_sort_label(search_filter: GlobalFilter) -> str:
-    return _("what answers best first") if search_filter.sort == Sort.RELEVANCE else _("the last checked first")
-
-
 def _count_total(search_filter: GlobalFilter, facets: Sequence[KindFacet], batch: RowBatch) -> Total:
     if batch.total is not None and search_filter.q and search_filter.kind:
         return Total(min(batch.total, COUNT_LIMIT), batch.total > COUNT_LIMIT or batch.rest != 0)
@@ -127,7 +123,7 @@ def _build_filter_choices(search_filter: GlobalFilter) -> dict[str, list[Choice]
     themes = situations_queries.build_theme_choices(situations_queries.get_theme_tree())
     return {
         "theme": list_choices(search_filter.theme.slug if search_filter.theme else "", _("All themes"), themes),
-        "moment": list_choices(search_filter.phase, _("At any time"), list_phases()),
+        "moment": list_choices(search_filter.phase, _("At any time"), Phase.choices),
         "situation": list_choices(
             search_filter.situation.slug if search_filter.situation else "",
             _("Any situation"),
@@ -215,7 +211,7 @@ def follow_search(request: HttpRequest, slug: str) -> HttpResponseBase:
         raise Http404
     layout.set_nearest_page_context(request, place)
     form = BaseSubscriptionForm(request.POST if request.method == "POST" else None)
-    if form.is_bound and form.is_valid():
+    if form.is_valid():
         if not rules.consume_rate_limit(request):
             form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
         else:

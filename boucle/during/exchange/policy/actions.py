@@ -7,7 +7,7 @@ from django.db import transaction
 from boucle.during.exchange.enums import Sensitivity
 from boucle.during.exchange.models import HelpRules
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories.actions import bump_revisions
+from boucle.foundation.territories.actions.administration import bump_revisions
 from boucle.foundation.territories.models import Territory
 
 

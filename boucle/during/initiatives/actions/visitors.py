@@ -20,15 +20,6 @@ from boucle.foundation.messages import actions as messages_actions
 SENDER_RETENTION = timedelta(days=7)
 
 
-def _build_email_context(contribution: Contribution) -> dict[str, str]:
-    return {
-        "title": contribution.title,
-        "reference": contribution.reference,
-        "territory": contribution.territory.name,
-        "path": reverse("initiatives:fiche", args=[contribution.reference]),
-    }
-
-
 @transaction.atomic
 def create_report(
     *, contribution: Contribution, text: str, form_key: UUID, is_urgent: bool = False, email: str = ""
@@ -66,7 +57,7 @@ def relay_message(*, contribution: Contribution, text: str, email: str, form_key
         template="relay",
         dedupe=f"relay:{form_key}",
         contact=contact,
-        context=_build_email_context(contribution),
+        context=messages_actions.build_contribution_context(contribution),
         once={"message": text},
         reply_to=sender,
         language=contribution.language,
@@ -137,7 +128,7 @@ def approve_claim(*, claim: Claim, user: User) -> str:
         template="claim_approved",
         dedupe=f"claim:{locked.form_key}",
         contact=contact,
-        context=_build_email_context(contribution),
+        context=messages_actions.build_contribution_context(contribution),
         once={"private_path": reverse("initiatives:follow", args=[secret])},
         language=contribution.language,
     )

@@ -1,7 +1,5 @@
 """Figures on a situation's unmet needs, as far as its fiches show them."""
 
-from collections.abc import Iterable
-
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
@@ -11,7 +9,6 @@ from boucle.during.initiatives.models import Initiative
 from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.situations.queries import Branch
 
 # `side` describes the reader: a fiche for readers in need offers help.
 SEEKS_HELPERS = Q(side__in=[Side.GIVE, Side.BOTH])
@@ -46,11 +43,6 @@ def _count_uncovered_themes(situation: Situation, initiatives: QuerySet[Initiati
     """Count the situation's themes in which no fiche offers help, descendants included."""
     covered = set(initiatives.filter(OFFERS_HELP).values_list("contribution__theme", flat=True).distinct())
     return sum(
-        not covered & set(_iter_theme_ids(branch)) for branch in situations_queries.list_offered_themes(situation)
+        not covered & {theme.pk for theme in branch.list_themes()}
+        for branch in situations_queries.list_offered_themes(situation)
     )
-
-
-def _iter_theme_ids(branch: Branch) -> Iterable[int]:
-    yield branch.theme.pk
-    for child in branch.children:
-        yield from _iter_theme_ids(child)

@@ -15,8 +15,6 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import Reason, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.lifecycle.queries import HistoryEntry
-from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
@@ -40,19 +38,11 @@ def find_by_reference(reference: str) -> Contribution | None:
 
 def find_by_secret(secret: str) -> Contribution | None:
     contribution = lifecycle_queries.find_by_secret(secret)
-    return (
-        _select_fiches().filter(pk=contribution.pk).first()
-        if contribution is not None and contribution.kind == "initiative"
-        else None
-    )
+    return _select_fiches().filter(pk=contribution.pk).first() if contribution else None
 
 
 def get_home_territory(contribution: Contribution) -> Territory:
     return territories_queries.find_nearest_open(contribution.territory)
-
-
-def get_situation(contribution: Contribution, place: Territory) -> Situation | None:
-    return contribution.situation or situations_queries.get_current_situation(place)
 
 
 def get_postal_code(contribution: Contribution) -> str:

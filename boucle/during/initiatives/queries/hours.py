@@ -45,10 +45,6 @@ class DayRow:
     is_today: bool
 
 
-def get_open_state(hours: str, at: datetime, country: str = "FR") -> initiatives_hours.OpenState:
-    return initiatives_hours.get_state(hours, timezone.localtime(at).replace(tzinfo=None), country)
-
-
 def get_open_badge(initiative: Initiative, at: datetime | None = None) -> OpenBadge | None:
     schedule = Schedule(initiative.hours, initiative.starts_on, initiative.ends_on, _get_country(initiative))
     return build_schedule_badge(schedule, at or clock.now())
@@ -62,7 +58,10 @@ def build_schedule_badge(schedule: Schedule, when: datetime) -> OpenBadge | None
         return _build_badge("soon", _("Starts on %(day)s") % {"day": _format_day(schedule.starts_on, local.date())})
     if not schedule.hours:
         return None
-    status = _build_state_badge(get_open_state(schedule.hours, when, schedule.country), local)
+    status = _build_state_badge(
+        initiatives_hours.get_state(schedule.hours, timezone.localtime(when).replace(tzinfo=None), schedule.country),
+        local,
+    )
     return _add_school_holiday_caveat(status) if semantics.extract_school_holiday_hours(schedule.hours) else status
 
 
@@ -157,15 +156,10 @@ def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]
 
 def _format_school_holidays(hours: str, day: date) -> list[str]:
     holiday_hours = semantics.extract_school_holiday_hours(hours)
-    return (
-        [
-            _format_day_spans(
-                initiatives_hours.list_spans_by_day(holiday_hours, day - timedelta(days=day.weekday()))[day.weekday()]
-            )
-        ]
-        if holiday_hours
-        else []
-    )
+    if not holiday_hours:
+        return []
+    week = initiatives_hours.list_spans_by_day(holiday_hours, day - timedelta(days=day.weekday()))
+    return [_format_day_spans(week[day.weekday()])]
 
 
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:

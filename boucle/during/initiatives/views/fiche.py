@@ -22,6 +22,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 
 PHOTO_MAX_AGE_SECONDS = 365 * 24 * 60 * 60
@@ -40,7 +41,8 @@ def fiche_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     is_public = contribution.state in {State.PUBLISHED, State.ARCHIVED}
     if not is_public and not _can_see(request, contribution):
         raise Http404
-    response = _render_fiche(request, contribution)
+    set_page_context(request, contribution)
+    response = render(request, "initiatives/fiche.html", _build_context(contribution))
     return (
         page_cache.mark_public(response, layout.get_request_territory(request))
         if is_public
@@ -90,19 +92,18 @@ def _render_gone(request: HttpRequest, contribution: Contribution) -> HttpRespon
     """Render the 410 page; raise Http404 if the fiche was never published."""
     if contribution.published_at is None:
         raise Http404
-    territory = fiche.get_home_territory(contribution)
-    layout.set_page_context(request, territory, fiche.get_situation(contribution, territory))
+    set_page_context(request, contribution)
     context = {"row": contribution, "last": lifecycle_queries.get_last_transition(contribution)}
     return render(request, "initiatives/gone.html", context, status=410)
 
 
-def _render_fiche(request: HttpRequest, contribution: Contribution) -> HttpResponse:
-    territory = fiche.get_home_territory(contribution)
-    layout.set_page_context(request, territory, fiche.get_situation(contribution, territory))
-    return render(request, "initiatives/fiche.html", _build_context(request, contribution))
+def set_page_context(request: HttpRequest, contribution: Contribution) -> None:
+    """Show the fiche's nearest open territory, and its own situation or else the current one."""
+    place = fiche.get_home_territory(contribution)
+    layout.set_page_context(request, place, contribution.situation or situations_queries.get_current_situation(place))
 
 
-def _build_context(request: HttpRequest, contribution: Contribution) -> dict[str, Any]:
+def _build_context(contribution: Contribution) -> dict[str, Any]:
     initiative = contribution.initiative
     today = timezone.localdate(clock.now())
     week = hours.build_week_table(initiative.hours, today, contribution.territory.country) if initiative.hours else []

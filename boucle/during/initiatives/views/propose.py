@@ -9,12 +9,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.commons.search.fulltext import similarity
-from boucle.during.initiatives import actions
 from boucle.during.initiatives.actions import proposals
 from boucle.during.initiatives.forms import initiative, propose
 from boucle.during.initiatives.models import Initiative, PendingProposal
 from boucle.during.initiatives.queries import fiche
-from boucle.during.initiatives.views import lookups
+from boucle.during.initiatives.views.fiche import set_page_context
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import ids, text
 from boucle.foundation.guard import rules as guard_rules
@@ -53,8 +52,7 @@ class InitiativePages(ContributionPages):
         contribution = fiche.find_by_secret(secret)
         if contribution is None:
             return None
-        territory = fiche.get_home_territory(contribution)
-        layout.set_page_context(request, territory, fiche.get_situation(contribution, territory))
+        set_page_context(request, contribution)
         return contribution.initiative
 
     def get_extra_context(self, own: Initiative) -> dict[str, Any]:
@@ -84,7 +82,7 @@ class InitiativePages(ContributionPages):
         )
 
     def erase_all(self, *, contribution: Contribution, by: lifecycle_rules.Principal) -> None:
-        actions.erase_initiative(contribution=contribution, by=by)
+        proposals.erase_initiative(contribution=contribution, by=by)
 
 
 PAGES = InitiativePages()
@@ -96,7 +94,7 @@ PAGES = InitiativePages()
 def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Propose a fiche without an account. `situation` selects one other than the current situation."""
     territory = layout.get_open_territory_or_404(slug)
-    situation = lookups.get_requested_situation(territory, request.GET.get("situation", ""))
+    situation = layout.get_requested_situation(territory, request.GET.get("situation", ""))
     layout.set_page_context(request, territory, situation)
     if request.method != "POST" and situation is not None and situation.is_closed:
         situation = None
@@ -187,7 +185,7 @@ def confirm_fiche(request: HttpRequest, secret: str) -> HttpResponseBase:
 def similar_fiches(request: HttpRequest, slug: str) -> HttpResponse:
     """Return an HTML fragment of the fiches similar to the one being entered."""
     territory = layout.get_open_territory_or_404(slug)
-    situation = lookups.get_requested_situation(territory, request.GET.get("situation", ""))
+    situation = layout.get_requested_situation(territory, request.GET.get("situation", ""))
     data = {name: text.clean_line(request.POST.get(name, ""))[:500] for name in ("title", "text", "theme", "point")}
     point = geocoder.find_point(data["point"], inside=territory) if data["point"] else None
     lat, lon = point or (None, None)

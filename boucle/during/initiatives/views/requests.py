@@ -9,12 +9,14 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.initiatives import actions, rules
+from boucle.during.initiatives import rules
+from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import Claim, Report
 from boucle.during.initiatives.queries import fiche, requests
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -29,7 +31,7 @@ MAX_ROWS = 100
 @require_safe
 def request_list(request: HttpRequest) -> HttpResponseBase:
     """List the pending reports and claims in the user's scopes. For referents only."""
-    user = get_user(request)
+    user = current_user.get_member(request)
     if not accounts_queries.list_permitted_territories(user, Right.DECIDE).exists():
         raise PermissionDenied(_("This page is for referents."))
     context = {
@@ -44,7 +46,7 @@ def request_list(request: HttpRequest) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 def fiche_requests(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show and handle a fiche's pending reports and claims. Access to the senders' contacts is logged."""
-    user, contribution = get_user(request), fiche.find_by_reference(reference)
+    user, contribution = current_user.get_member(request), fiche.find_by_reference(reference)
     if contribution is None:
         raise Http404
     rules.check_decide(contribution, user)
@@ -64,30 +66,25 @@ def fiche_requests(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 def _handle_decision(request: HttpRequest, contribution: Contribution, user: User) -> HttpResponseBase:
     try:
-        notices.success(request, _run_command(request, contribution, user))
+        notices.success(request, _apply_decision(request, contribution, user))
     except lifecycle_rules.NotAllowedError as error:
         notices.error(request, str(error))
     return redirect("initiatives:requests", contribution.reference)
 
 
-def _run_command(request: HttpRequest, contribution: Contribution, user: User) -> str:
+def _apply_decision(request: HttpRequest, contribution: Contribution, user: User) -> str:
     verb, _space, number = request.POST.get("do", "").partition(" ")
     key = parse_int(number, 0)
     if verb == "handle":
         report = Report.objects.filter(pk=key, contribution=contribution).select_related("contribution").first()
         if report is not None:
-            actions.mark_report_handled(report=report, user=user)
+            visitors.mark_report_handled(report=report, user=user)
             return _("The report is marked as seen to.")
     claim = or_404(
         Claim.objects.filter(pk=key, contribution=contribution).first() if verb in {"approve", "refuse"} else None
     )
     if verb == "approve":
-        actions.approve_claim(claim=claim, user=user)
+        visitors.approve_claim(claim=claim, user=user)
         return _("The fiche is theirs: the email with their private link is queued.")
-    actions.refuse_claim(claim=claim, user=user)
+    visitors.refuse_claim(claim=claim, user=user)
     return _("The claim is refused, its address deleted.")
-
-
-def get_user(request: HttpRequest) -> User:
-    assert isinstance(request.user, User), "login_required lets nobody else in"
-    return request.user

@@ -10,9 +10,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.initiatives import actions
+from boucle.during.initiatives.actions import visitors as initiatives_visitors
 from boucle.during.initiatives.forms import visitors
 from boucle.during.initiatives.queries import fiche
+from boucle.during.initiatives.views.fiche import set_page_context
 from boucle.foundation.core import text
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
@@ -32,8 +33,7 @@ def _process_visitor_form(
     send: Sender,
     labels: dict[str, str],
 ) -> HttpResponse:
-    territory = fiche.get_home_territory(contribution)
-    layout.set_page_context(request, territory, fiche.get_situation(contribution, territory))
+    set_page_context(request, contribution)
     visitor = guard_rules.get_visitor(request)
     context: dict[str, Any] = {
         **labels,
@@ -69,7 +69,7 @@ def report_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Report a problem with a fiche."""
 
     def send(contribution: Contribution, data: dict[str, Any]) -> dict[str, Any]:
-        actions.create_report(
+        initiatives_visitors.create_report(
             contribution=contribution, text=data["text"], form_key=data["key"], is_urgent=data["form"].is_urgent
         )
         return {"said": _("Thank you. The referents read your report and correct the fiche, or take it away.")}
@@ -100,9 +100,9 @@ def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
             "form_key": data["key"],
         }
         if data["form"].is_urgent:
-            actions.create_report(**fields, is_urgent=True)
+            initiatives_visitors.create_report(**fields, is_urgent=True)
         if not data["form"].visitor.is_blocked:  # so that claiming danger cannot flood a mailbox
-            actions.relay_message(**fields)
+            initiatives_visitors.relay_message(**fields)
         return _describe_delivery(contribution, str(data["key"]))
 
     labels = {"heading": _("Write a message"), "button": _("Send the message")}
@@ -116,7 +116,7 @@ def claim_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Claim a fiche on behalf of the organisation it describes."""
 
     def send(contribution: Contribution, data: dict[str, Any]) -> dict[str, Any]:
-        actions.create_claim(
+        initiatives_visitors.create_claim(
             contribution=contribution,
             organisation=data["organisation"],
             reason=data["reason"],

@@ -16,7 +16,7 @@ def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
     """Sign in with a single-use link, optionally setting a password."""
     link_user = rules.find_link_user(secret)
     if link_user is None:
-        return _render_link_expired(request)
+        return render(request, "accounts/link_closed.html", status=410)
     form_data = request.POST if request.method == "POST" else None
     form = forms.JoinForm(form_data, email=link_user.email, initial={"name": link_user.name, "phone": link_user.phone})
     if not form.is_valid():
@@ -26,10 +26,6 @@ def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
         secret=secret, name=data["name"], password=data["password"] or None, phone=data["phone"]
     )
     if user is None:
-        return _render_link_expired(request)
+        return render(request, "accounts/link_closed.html", status=410)
     response: HttpResponse = perform_login(request, user, email_verification="none")
     return response
-
-
-def _render_link_expired(request: HttpRequest) -> HttpResponse:
-    return render(request, "accounts/link_closed.html", status=410)

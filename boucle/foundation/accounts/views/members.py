@@ -4,7 +4,7 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied, ValidationError
 from django.core.paginator import Paginator
-from django.http import Http404, HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -45,7 +45,7 @@ def member_list(request: HttpRequest) -> HttpResponse:
 def edit_scope(request: HttpRequest, number: int) -> HttpResponse:
     """Change a scope's rights, or remove it."""
     user = current_user.get_member(request)
-    scope = _get_scope_or_404(number)
+    scope = get_object_or_404(Scope.objects.select_related("user", "territory", "theme"), pk=number)
     rules.check_coordinate(user, scope.territory_id)
     if "remove" in request.POST:
         actions.remove_scope(by=user, scope=scope)
@@ -57,13 +57,6 @@ def edit_scope(request: HttpRequest, number: int) -> HttpResponse:
         return redirect("accounts:people")
     context = {"form": form, "scope": scope, "may_remove": rules.can_remove_scope(user, scope)}
     return render(request, "accounts/scope.html", context, status=get_form_status(form))
-
-
-def _get_scope_or_404(number: int) -> Scope:
-    scope = Scope.objects.select_related("user", "territory", "theme").filter(pk=number).first()
-    if scope is None:
-        raise Http404(_("This scope does not exist any more."))
-    return scope
 
 
 def _submit_rights(request: HttpRequest, scope: Scope, form: forms.RightsForm) -> bool:

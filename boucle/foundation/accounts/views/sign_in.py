@@ -16,7 +16,7 @@ from django.conf import settings
 from django.core.mail import EmailMessage, get_connection
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 
 from boucle.foundation.accounts import queries
 from boucle.foundation.guard import rules as guard_rules
@@ -32,12 +32,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
         return False
 
     def get_login_redirect_url(self, request: HttpRequest) -> str:
-        if queries.list_scopes(request.user).exists():
-            try:
-                return reverse("moderation:queue")
-            except NoReverseMatch:
-                return settings.LOGIN_REDIRECT_URL
-        return reverse("accounts:space")
+        return reverse("moderation:queue" if queries.list_scopes(request.user).exists() else "accounts:space")
 
     def get_client_ip(self, request: HttpRequest) -> str:
         """Rate-limit by the same IP address as forms."""

@@ -4,7 +4,7 @@ Themes that one seeks and the other offers or knows count most, then up to three
 research with practice are only bonuses: actors with no theme in common never match.
 """
 
-from collections.abc import Iterable, Set
+from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -84,7 +84,7 @@ def _list_theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
         (ReasonType.YOU_KNOW, you_know),
         (ReasonType.SHARED, shared),
     )
-    return [Reason(ground, _sort_themes(themes)) for ground, themes in found if themes]
+    return [Reason(ground, tuple(sorted(themes))) for ground, themes in found if themes]
 
 
 def _list_bonus_reasons(profile: Profile, other: Profile) -> list[Reason]:
@@ -114,7 +114,3 @@ def _score_reason(reason: Reason) -> int:
     if reason.ground == ReasonType.SHARED:
         return SHARED_POINTS * min(len(reason.themes), MAX_SHARED_THEMES)
     return POINTS[reason.ground] * max(1, len(reason.themes))
-
-
-def _sort_themes(themes: Set[int]) -> tuple[int, ...]:
-    return tuple(sorted(themes))

@@ -9,9 +9,8 @@ from dataclasses import dataclass
 from django.db.models import Case, IntegerField, Q, Sum, Value, When
 from django.utils.translation import gettext as _
 
-from boucle.foundation.actors import engine
-from boucle.foundation.actors.engine import Profile, ReasonType
-from boucle.foundation.actors.engine.matching import KNOWN_POINTS, OFFERED_POINTS, SHARED_POINTS
+from boucle.foundation.actors.engine import matching
+from boucle.foundation.actors.engine.matching import KNOWN_POINTS, OFFERED_POINTS, SHARED_POINTS, Profile, ReasonType
 from boucle.foundation.actors.enums import RESEARCH_ROLES, Side
 from boucle.foundation.actors.models import Actor, Subject
 from boucle.foundation.actors.queries import lookups, requests
@@ -52,14 +51,14 @@ def list_suggestions(actor: Actor, limit: int = MAX_SUGGESTIONS) -> list[Suggest
     ]
 
 
-def _list_matches(actor: Actor, limit: int) -> list[engine.Match]:
+def _list_matches(actor: Actor, limit: int) -> list[matching.Match]:
     around = _get_ancestor_levels(actor.contribution.territory_id)
     close = frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS)
     profile = _load_profiles([actor.pk], close).get(actor.pk)
     if profile is None or not profile.themes:
         return []
     others = _load_profiles(_list_candidate_ids(profile, list(around) or [profile.place]), close)
-    return engine.rank_matches(profile, others.values(), limit)
+    return matching.rank_matches(profile, others.values(), limit)
 
 
 def _get_ancestor_levels(territory_id: int) -> dict[int, str]:
@@ -128,12 +127,12 @@ def _build_profile(
     return Profile(pk, **sides, place=place, circles=circles, is_research=role in RESEARCH_ROLES)
 
 
-def _get_theme_names(matches: Iterable[engine.Match]) -> dict[int, str]:
+def _get_theme_names(matches: Iterable[matching.Match]) -> dict[int, str]:
     ids = {theme for match in matches for reason in match.reasons for theme in reason.themes}
     return {theme.pk: theme.name for theme in Theme.objects.filter(pk__in=ids)} if ids else {}
 
 
-def _format_reasons(match: engine.Match, other: Actor, names: Mapping[int, str]) -> list[str]:
+def _format_reasons(match: matching.Match, other: Actor, names: Mapping[int, str]) -> list[str]:
     lines: list[str] = []
     for reason in match.reasons:
         own = getattr(other, QUOTED_SIDES[reason.ground].value) if reason.ground in QUOTED_SIDES else ""
@@ -144,7 +143,7 @@ def _format_reasons(match: engine.Match, other: Actor, names: Mapping[int, str])
     return lines
 
 
-def _format_reason(reason: engine.Reason, other: Actor, names: Mapping[int, str]) -> str:
+def _format_reason(reason: matching.Reason, other: Actor, names: Mapping[int, str]) -> str:
     values = {
         "themes": ", ".join(_("“%(words)s”") % {"words": names[theme]} for theme in reason.themes),
         "name": other.contribution.title,
@@ -166,5 +165,5 @@ def _format_reason(reason: engine.Reason, other: Actor, names: Mapping[int, str]
 def explain_match(actor: Actor, other: Actor) -> list[str]:
     around = _get_ancestor_levels(actor.contribution.territory_id)
     both = _load_profiles([actor.pk, other.pk], frozenset(pk for pk, level in around.items() if level in NEAR_LEVELS))
-    match = engine.compute_match(both[actor.pk], both[other.pk]) if len(both) == 2 else None
+    match = matching.compute_match(both[actor.pk], both[other.pk]) if len(both) == 2 else None
     return _format_reasons(match, other, _get_theme_names([match])) if match is not None else []

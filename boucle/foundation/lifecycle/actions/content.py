@@ -18,7 +18,9 @@ def set_shared_fields(contribution: Contribution, content: dict[str, Any]) -> No
         contribution.text = text.clean(content["text"])
     if "theme" in content:
         contribution.theme = _get_theme(content["theme"]) if content["theme"] else None
-    if "territory" in content and content["territory"] != _get_territory_code(contribution):
+    if "territory" in content and content["territory"] != (
+        contribution.territory.code if contribution.territory_id else ""
+    ):
         contribution.territory = Territory.objects.get(code=content["territory"])
     if "lat" in content and "lon" in content:
         _set_location(contribution, content["lat"], content["lon"])
@@ -29,10 +31,6 @@ def _get_theme(slug: str) -> Theme:
     if theme is None:
         raise Theme.DoesNotExist(slug)
     return theme
-
-
-def _get_territory_code(contribution: Contribution) -> str:
-    return contribution.territory.code if contribution.territory_id else ""
 
 
 def _set_location(contribution: Contribution, lat: float | None, lon: float | None) -> None:

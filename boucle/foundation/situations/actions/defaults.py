@@ -30,7 +30,13 @@ def load_themes() -> LoadResult:
     themes = {theme.slug: theme for theme in Theme.objects.all()}
     roots = _upsert_by_slug(Theme, themes, _iter_theme_rows(_read_data_file("themes.json"), themes, parent=None))
     below = _upsert_by_slug(
-        Theme, themes, (row for root in _read_data_file("themes.json") for row in _iter_child_rows(root, themes))
+        Theme,
+        themes,
+        (
+            row
+            for root in _read_data_file("themes.json")
+            for row in _iter_theme_rows(root["children"], themes, themes[root["slug"]])
+        ),
     )
     return LoadResult(roots.created + below.created, roots.changed + below.changed)
 
@@ -42,10 +48,6 @@ def _iter_theme_rows(
         names = {key: row[key] for key in ("slug", "name_fr", "name_en", "inclusion")}
         icon = row.get("icon") or (parent.icon if parent else "liens")
         yield {**names, "icon": icon, "parent_id": parent.pk if parent else None, "rank": rank}
-
-
-def _iter_child_rows(root: dict[str, Any], themes: dict[str, Theme]) -> Iterator[dict[str, Any]]:
-    return _iter_theme_rows(root["children"], themes, themes[root["slug"]])
 
 
 @transaction.atomic

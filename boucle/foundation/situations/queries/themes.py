@@ -13,6 +13,10 @@ class Branch:
     theme: Theme
     children: tuple["Branch", ...] = ()
 
+    def list_themes(self) -> list[Theme]:
+        """Return this theme and all its descendants."""
+        return [self.theme, *(theme for child in self.children for theme in child.list_themes())]
+
 
 def get_theme_tree() -> list[Branch]:
     below: dict[int | None, list[Theme]] = defaultdict(list)
@@ -29,11 +33,12 @@ def list_root_themes() -> list[Theme]:
     return list(Theme.objects.filter(parent__isnull=True).order_by("rank", "slug"))
 
 
-def build_theme_choices(branches: Iterable[Branch], depth: int = 0) -> list[tuple[str, str]]:
+def build_theme_choices(branches: Iterable[Branch], depth: int = 0, indent: str = "\u2003") -> list[tuple[str, str]]:
+    """Return (slug, indented name) pairs. The default indent is an em space, which browsers do not collapse."""
     choices: list[tuple[str, str]] = []
     for each in branches:
-        choices.append((each.theme.slug, "\u2003" * depth + each.theme.name))  # em space: browsers collapse plain ones
-        choices += build_theme_choices(each.children, depth + 1)
+        choices.append((each.theme.slug, indent * depth + each.theme.name))
+        choices += build_theme_choices(each.children, depth + 1, indent)
     return choices
 
 

@@ -8,6 +8,7 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -84,3 +85,10 @@ def get_request_territory(request: HttpRequest) -> Territory:
     territory = cast(PageRequest, request).territory
     assert territory is not None
     return territory
+
+
+def get_requested_situation(territory: Territory, slug: str) -> Situation | None:
+    """Return the situation with this slug, or the current one if the slug is empty. Raise Http404 if unknown."""
+    if not slug:
+        return queries.get_current_situation(territory)
+    return or_404(queries.find_by_slug(territory, slug) if "\x00" not in slug else None)

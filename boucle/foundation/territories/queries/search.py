@@ -49,6 +49,12 @@ class PlaceSearchResult:
         near = [candidate for candidate in exact if candidate.is_inside] or exact or list(self.candidates)
         return near[0].territory if len(near) == 1 else None
 
+    @property
+    def best_inside(self) -> list[Candidate]:
+        """The exact matches inside the territory, or else every match inside it."""
+        inside = [candidate for candidate in self.candidates if candidate.is_inside]
+        return [candidate for candidate in inside if candidate.is_exact] or inside
+
 
 def search_places(
     text: str,

@@ -20,7 +20,12 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         with translation.override("en"):
-            pages = {"routes.md": _render_routes_page(), "commands.md": _render_commands_page()}
+            pages = {
+                "routes.md": _render_table(
+                    "Routes", "the root routes", "route", _iter_routes(get_resolver().url_patterns)
+                ),
+                "commands.md": _render_table("Commands", "the commands' own help", "command", _iter_commands()),
+            }
         for name, content in pages.items():
             path = FOLDER / name
             if not options["check"]:
@@ -34,10 +39,6 @@ def _render_table(title: str, source: str, head: str, rows: Iterator[tuple[str, 
     lines += [f"| {head} | what it does |", "|---|---|"]
     lines += [f"| `{name}` | {meaning} |" for name, meaning in sorted(rows)]
     return "\n".join(lines) + "\n"
-
-
-def _render_routes_page() -> str:
-    return _render_table("Routes", "the root routes", "route", _iter_routes(get_resolver().url_patterns))
 
 
 def _iter_routes(patterns: list[URLPattern | URLResolver], prefix: str = "/") -> Iterator[tuple[str, str]]:
@@ -55,10 +56,6 @@ def _summarize_view(view: Any) -> str:
     if not docstring.strip():
         raise CommandError(f"The view {view.__module__}.{view.__name__} needs a docstring.")
     return " ".join(docstring.split()).split(". ")[0].rstrip(".") + "."
-
-
-def _render_commands_page() -> str:
-    return _render_table("Commands", "the commands' own help", "command", _iter_commands())
 
 
 def _iter_commands() -> Iterator[tuple[str, str]]:

@@ -14,7 +14,6 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST
 
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.actors import actions
 from boucle.foundation.actors.actions import consent
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups
@@ -79,7 +78,7 @@ class ActorPages(ContributionPages):
     def rejoin(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Give consent again and restore the actor's page."""
         return self.dispatch_private(
-            request, secret, self.ask, what="return", act=actions.renew_consent, done=_("Welcome back.")
+            request, secret, self.ask, what="return", act=consent.renew_consent, done=_("Welcome back.")
         )
 
 

@@ -6,7 +6,8 @@ from typing import Any
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.actors import actions, rules
+from boucle.foundation.actors import rules
+from boucle.foundation.actors.actions import meetings, ties
 from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Meeting, Tie
 from boucle.foundation.actors.queries import lookups, requests
@@ -29,8 +30,8 @@ def answer_meeting(request: HttpRequest, secret: str) -> HttpResponseBase:
         request,
         row,
         "directory/answer/meeting.html",
-        accept=lambda: actions.accept_meeting(meeting=row),
-        decline=lambda: actions.decline_meeting(meeting=row),
+        accept=lambda: meetings.accept_meeting(meeting=row),
+        decline=lambda: meetings.decline_meeting(meeting=row),
     )
 
 
@@ -44,8 +45,8 @@ def answer_tie(request: HttpRequest, secret: str) -> HttpResponseBase:
         request,
         row,
         "directory/answer/tie.html",
-        accept=lambda: actions.accept_tie(tie=row),
-        decline=lambda: actions.decline_tie(tie=row),
+        accept=lambda: ties.accept_tie(tie=row),
+        decline=lambda: ties.decline_tie(tie=row),
     )
 
 

@@ -7,7 +7,6 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.actors import actions
 from boucle.foundation.actors.actions import ties
 from boucle.foundation.actors.models import Actor, Tie
 from boucle.foundation.core import text
@@ -61,6 +60,6 @@ def end_tie(request: HttpRequest, actor: Actor, by: rules.Principal, secret: str
     row = Tie.objects.filter(pk=tie).first()
     if row is not None:
         form_actions.run_with_message(
-            request, _("Done: this tie is no longer shown."), lambda: actions.end_tie(tie=row, actor=actor, by=by)
+            request, _("Done: this tie is no longer shown."), lambda: ties.end_tie(tie=row, actor=actor, by=by)
         )
     return redirect("directory:follow", secret)

@@ -14,10 +14,9 @@ def test_two_sectors() -> None:
     assert inoperability.at_rest(TWO, np.array([0, 0.6])) == pytest.approx([0.5714, 0.7143], abs=5e-5)
 
 
-def test_inoperability_of_four_sectors_never_exceeds_one() -> None:
+def test_inoperability_of_four_sectors_at_rest() -> None:
     lost = np.array([0, 0.5, 0, 0])
     assert inoperability.at_rest(FOUR, lost) == pytest.approx([0.7031, 0.7813, 1.328, 1.406], abs=5e-4)
-    assert inoperability.compute_capped_equilibrium(FOUR, lost) == pytest.approx([0.7031, 0.7813, 1, 1], abs=5e-5)
 
 
 def test_losses_converge_over_time() -> None:

@@ -196,7 +196,7 @@ def get_plan_or_404(request: HttpRequest, slug: str, *, must_manage: bool = Fals
 
 
 def get_scenario_or_404(plan: Plan, number: int) -> Scenario:
-    return or_404(queries.find_scenario(plan, number))
+    return or_404(Scenario.objects.filter(plan=plan, pk=number).select_related("plan__territory", "template").first())
 
 
 def _get_activation_or_404(request: HttpRequest, number: int) -> Activation:

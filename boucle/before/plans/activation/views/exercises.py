@@ -75,15 +75,14 @@ class LessonExerciseForm(ExerciseForm):
         self.offered = {str(past_lesson.contribution): past_lesson for past_lesson in offered}
         field = self.fields["lessons"]
         assert isinstance(field, forms.MultipleChoiceField)
-        field.choices = [(key, _format_lesson_label(past_lesson)) for key, past_lesson in self.offered.items()]
+        field.choices = [
+            (key, f"{past_lesson.title} ({past_lesson.event})" if past_lesson.event else past_lesson.title)
+            for key, past_lesson in self.offered.items()
+        ]
 
     def get_exercise_fields(self) -> dict[str, Any]:
         data = self.cleaned_data
         return {**data, "lessons": [self.offered[key] for key in data["lessons"]]}
-
-
-def _format_lesson_label(past_lesson: PastLesson) -> str:
-    return f"{past_lesson.title} ({past_lesson.event})" if past_lesson.event else past_lesson.title
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

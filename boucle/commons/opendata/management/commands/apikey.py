@@ -5,7 +5,8 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata import actions, rules
+from boucle.commons.opendata import rules
+from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.foundation.territories import queries as territories_queries
 
@@ -36,10 +37,10 @@ class Command(BaseCommand):
         territory = territories_queries.find_by_code(code) or territories_queries.find_by_slug(code) if code else None
         if code and territory is None:
             raise CommandError(_("No territory has the code “%(code)s”.") % {"code": code})
-        self.stdout.write(actions.create_key(name=options["name"], territory=territory, per_hour=options["per_hour"]))
+        self.stdout.write(keys.create_key(name=options["name"], territory=territory, per_hour=options["per_hour"]))
 
     def revoke(self, options: dict[str, Any]) -> None:
-        actions.revoke_key(name=options["name"])
+        keys.revoke_key(name=options["name"])
 
     def list(self, options: dict[str, Any]) -> None:
         for key in ApiKey.objects.select_related("territory"):

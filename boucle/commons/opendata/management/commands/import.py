@@ -9,9 +9,11 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata import actions, queries, rules
+from boucle.commons.opendata import rules
+from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.enums import Outcome
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -56,14 +58,14 @@ class Command(BaseCommand):
             run = _create_run(options)
         except rules.ImportRefusedError as error:
             raise CommandError(str(error)) from None
-        (actions.start_dry_run if options["dry_run"] else actions.start_import)(run=run)
-        while actions.process_batch(run_id=run.pk, limit=200):
+        (batches.start_dry_run if options["dry_run"] else batches.start_import)(run=run)
+        while batches.process_batch(run_id=run.pk, limit=200):
             if options["verbosity"] > 1:
-                self.stderr.write(f"{run.total - queries.count_outcomes(run)['waiting']} / {run.total}")
+                self.stderr.write(f"{run.total - imports.count_outcomes(run)['waiting']} / {run.total}")
         run.refresh_from_db(fields=["stage"])
         self.print_json(run) if options["json"] else self.print_lines(run)
         if options["dry_run"]:
-            actions.delete_run(run=run)
+            runs.delete_run(run=run)
 
     def print_json(self, run: ImportRun) -> None:
         head = {
@@ -71,10 +73,10 @@ class Command(BaseCommand):
             "total": run.total,
             "counts": _count_processed(run),
             "columns": run.mapping,
-            "notes": queries.format_run_notes(run),
+            "notes": imports.format_run_notes(run),
         }
         self.stdout.write(json.dumps(head, ensure_ascii=False)[:-1] + ', "rows": [', ending="")
-        for index, row in enumerate(queries.iter_report_rows(run)):
+        for index, row in enumerate(imports.iter_report_rows(run)):
             line = {
                 "row": row.number,
                 "outcome": row.outcome,
@@ -86,9 +88,9 @@ class Command(BaseCommand):
         self.stdout.write("\n]}")
 
     def print_lines(self, run: ImportRun) -> None:
-        for note in queries.format_run_notes(run):
+        for note in imports.format_run_notes(run):
             self.stdout.write(note)
-        for row in queries.iter_report_rows(run):
+        for row in imports.iter_report_rows(run):
             if row.outcome == Outcome.SKIPPED or (row.has_personal_data and row.sentence):
                 self.stdout.write(f"{row.number}\t{row.title}\t{row.sentence}")
         summary = ", ".join(f"{Outcome(name).label} {count}" for name, count in _count_processed(run).items())
@@ -97,11 +99,11 @@ class Command(BaseCommand):
 
 def _create_run(options: dict[str, Any]) -> ImportRun:
     territory = _resolve_territory(options["territory"])
-    if options["kind"] not in {kind.code for kind in queries.list_importable_kinds()}:
+    if options["kind"] not in {kind.code for kind in imports.list_importable_kinds()}:
         raise CommandError(_("The kind “%(kind)s” is not known.") % {"kind": options["kind"]})
     chosen = _load_mapping(options["mapping"])
     user = _resolve_user(options["user"], territory)
-    choices = actions.ImportChoices(
+    choices = runs.ImportChoices(
         columns=chosen.get("columns", {}),
         themes=chosen.get("themes", {}),
         places=chosen.get("places", {}),
@@ -113,7 +115,7 @@ def _create_run(options: dict[str, Any]) -> ImportRun:
     )
     try:
         with options["file"].open("rb") as file:
-            return actions.create_run(
+            return runs.create_run(
                 file=file,
                 name=options["file"].name,
                 territory=territory,
@@ -175,4 +177,4 @@ def _load_mapping(path: Path | None) -> dict[str, Any]:
 
 
 def _count_processed(run: ImportRun) -> dict[str, int]:
-    return {name: count for name, count in queries.count_outcomes(run).items() if name != "waiting"}
+    return {name: count for name, count in imports.count_outcomes(run).items() if name != "waiting"}

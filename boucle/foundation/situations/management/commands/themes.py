@@ -16,8 +16,14 @@ class Command(BaseCommand):
         parser.add_argument("verb", choices=["load"], help="load the bundled data")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        self.print_result(_("Themes: %(made)d new, %(changed)d brought up to date."), actions.load_themes())
-        self.print_result(_("Templates: %(made)d new, %(changed)d brought up to date."), actions.load_templates())
+        self.print_result(
+            _("Themes: %(made)d new, %(changed)d brought up to date."),
+            actions.load_themes(),
+        )
+        self.print_result(
+            _("Templates: %(made)d new, %(changed)d brought up to date."),
+            actions.load_templates(),
+        )
 
     def print_result(self, sentence: str, loaded: actions.LoadResult) -> None:
         self.stdout.write(sentence % {"made": loaded.created, "changed": loaded.changed})
