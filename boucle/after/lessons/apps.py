@@ -50,7 +50,6 @@ def _build_testimony_kind() -> "registry.Kind":
         apply=content.apply_testimony,
         labels=exports.LABELS,
         columns=exports.TESTIMONY_COLUMNS,
-        lookups=exports.TESTIMONY_LOOKUPS,
         url_name="lessons:testimony",
         follow_name="lessons:follow",
         review_days=REVIEW_DAYS,

@@ -15,7 +15,6 @@ class LibraryConfig(AppConfig):
         from boucle.after.library.articles import forms, images
         from boucle.after.library.articles import queries as articles_queries
         from boucle.after.library.articles.views import listing
-        from boucle.after.library.exports import columns
         from boucle.after.library.models import Article
         from boucle.after.library.queries import fields
         from boucle.foundation.core import page_cache
@@ -34,7 +33,7 @@ class LibraryConfig(AppConfig):
                 search_text=fields.get_search_text,
                 filters=articles_queries.FILTERS,
                 columns=exports.COLUMNS,
-                lookups=columns.LOOKUPS,
+                lookups=exports.LOOKUPS,
                 review_months=fields.get_review_months,
                 archives_when_overdue=False,
                 url_name="library:sheet",

@@ -43,7 +43,8 @@ def _register_consultations() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
-    from boucle.together.consultations import actions, exports
+    from boucle.together.consultations import exports
+    from boucle.together.consultations.actions import content as content_actions
     from boucle.together.consultations.models import Consultation
     from boucle.together.consultations.queries import content
 
@@ -55,7 +56,7 @@ def _register_consultations() -> None:
             plural=_("consultations"),
             model=Consultation,
             content=content.get_consultation_content,
-            apply=actions.apply_consultation,
+            apply=content_actions.apply_consultation,
             labels=exports.LABELS,
             columns=exports.COLUMNS,
             url_name="consultations:consultation",
@@ -69,7 +70,8 @@ def _register_statements() -> None:
     from django.utils.translation import gettext_lazy as _
 
     from boucle.foundation.lifecycle import registry
-    from boucle.together.consultations import actions, exports
+    from boucle.together.consultations import exports
+    from boucle.together.consultations.actions import content as content_actions
     from boucle.together.consultations.models import Statement
     from boucle.together.consultations.queries import content
 
@@ -81,9 +83,8 @@ def _register_statements() -> None:
             plural=_("statements"),
             model=Statement,
             content=content.get_statement_content,
-            apply=actions.apply_statement,
+            apply=content_actions.apply_statement,
             labels=exports.LABELS,
-            columns=exports.STATEMENT_COLUMNS,
             url_name="consultations:statement",
             follow_name="consultations:brought",
             is_correctable=False,

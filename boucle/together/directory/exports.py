@@ -1,33 +1,26 @@
 """Open data columns of the actors who consented to sharing."""
 
-from collections.abc import Callable
 from operator import attrgetter
-from typing import Any
 
 from django.db import connection
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.lifecycle.registry import Column
 
-
-def _actor_field_getter(name: str) -> Callable[[Any], Any]:
-    return attrgetter(f"actor.{name}")
-
-
 COLUMNS = (
-    Column("is_person", _("a person, rather than an organisation"), _actor_field_getter("is_person")),
-    Column("role", _("from which place they speak: researcher, authority, association…"), _actor_field_getter("role")),
-    Column("knows", _("what they know, in their words"), _actor_field_getter("knows")),
+    Column("is_person", _("a person, rather than an organisation"), attrgetter("actor.is_person")),
+    Column("role", _("from which place they speak: researcher, authority, association…"), attrgetter("actor.role")),
+    Column("knows", _("what they know, in their words"), attrgetter("actor.knows")),
     Column(
         "knows_themes",
         _("themes of what they know, see /api/v1/themes, separated by commas"),
-        _actor_field_getter("knows_themes"),
+        attrgetter("actor.knows_themes"),
     ),
-    Column("seeks", _("what they seek, in their words"), _actor_field_getter("seeks")),
-    Column("seeks_themes", _("themes of what they seek, separated by commas"), _actor_field_getter("seeks_themes")),
-    Column("offers", _("what they offer, in their words"), _actor_field_getter("offers")),
-    Column("offers_themes", _("themes of what they offer, separated by commas"), _actor_field_getter("offers_themes")),
-    Column("link", _("a public page of theirs"), _actor_field_getter("link")),
+    Column("seeks", _("what they seek, in their words"), attrgetter("actor.seeks")),
+    Column("seeks_themes", _("themes of what they seek, separated by commas"), attrgetter("actor.seeks_themes")),
+    Column("offers", _("what they offer, in their words"), attrgetter("actor.offers")),
+    Column("offers_themes", _("themes of what they offer, separated by commas"), attrgetter("actor.offers_themes")),
+    Column("link", _("a public page of theirs"), attrgetter("actor.link")),
 )
 
 

@@ -172,7 +172,7 @@ def test_a_lesson_is_exported_with_its_decision_diff_and_evidence(place: Territo
         assert words in said, words
     assert row.checks.get().evidence in said
     for name in ("pdf", "odt", "epub"):
-        assert documents.render_document(booklet, name).body
+        assert documents.build_document_response(booklet, name, "notebook").content
 
 
 def test_a_notebook_with_several_licences_shows_each_below_its_text(place: Territory, keeper: User) -> None:

@@ -39,7 +39,6 @@ LOOKUPS = {
     "verdict": f"COALESCE((SELECT d.verdict {LAST_DECISION_SQL}), '')",
     "reason": f"COALESCE((SELECT d.reason {LAST_DECISION_SQL}), '')",
 }
-TESTIMONY_LOOKUPS: dict[str, str] = {}
 LABELS = {
     "title": _("Title"),
     "text": _("Text"),

@@ -121,16 +121,10 @@ def _format_chart_description(counts: LoopStats) -> str:
 
 def _build_loop_table(counts: LoopStats) -> Table:
     delays = [*map(_format_days, counts.delays), ""]
-    rows = [
-        (name, counts.arrived[number], delays[number], stopped)
-        for number, (name, stopped) in enumerate(
-            zip(_get_station_labels(), _format_stopped_counts(counts), strict=True)
-        )
-    ]
     return Table(
         caption=_("From what somebody saw to a change that holds."),
         head=(_("Station"), _("Arrived"), _("Median delay to the next one"), _("Stopped there")),
-        rows=rows,
+        rows=list(zip(_get_station_labels(), counts.arrived, delays, _format_stopped_counts(counts), strict=True)),
         texts=(2, 3),
     )
 
@@ -151,39 +145,25 @@ def _format_stopped_counts(counts: LoopStats) -> tuple[str, ...]:
 
 
 def list_bottlenecks(counts: LoopStats) -> list[Bottleneck]:
-    builders = (
-        (counts.stage(Stage.DECIDED), _build_no_action_bottleneck),
-        (counts.late, _build_overdue_bottleneck),
-        (counts.stage(Stage.DONE), _build_unverified_bottleneck),
-        (counts.undecided, _build_undecided_bottleneck),
-        (counts.stage(Stage.REFUSED), _build_refused_bottleneck),
-    )
-    return [stop(number) for number, stop in builders if number]
-
-
-def _build_no_action_bottleneck(n: int) -> Bottleneck:
-    words = ngettext("%(n)s decision without an action", "%(n)s decisions without an action", n)
-    return Bottleneck("stuck", words % {"n": n}, _("Somebody must take it up, by a date."))
-
-
-def _build_overdue_bottleneck(n: int) -> Bottleneck:
-    words = ngettext("%(n)s action late", "%(n)s actions late", n)
-    return Bottleneck("stale", words % {"n": n}, _("The day has passed: whoever holds it is reminded."))
-
-
-def _build_unverified_bottleneck(n: int) -> Bottleneck:
-    words = ngettext("%(n)s change to check", "%(n)s changes to check", n)
-    return Bottleneck("stale", words % {"n": n}, _("By an exercise, a test done again, an indicator."))
-
-
-def _build_undecided_bottleneck(n: int) -> Bottleneck:
-    words = ngettext("%(n)s lesson without a decision", "%(n)s lessons without a decision", n)
-    return Bottleneck("proposed", words % {"n": n}, _("It waits for those who decide."))
-
-
-def _build_refused_bottleneck(n: int) -> Bottleneck:
-    words = ngettext("%(n)s refused, with its reason", "%(n)s refused, each with its reason", n)
-    return Bottleneck("rejected", words % {"n": n}, _("Read the reasons"), "refused")
+    bottlenecks = []
+    if n := counts.stage(Stage.DECIDED):
+        label = ngettext("%(n)s decision without an action", "%(n)s decisions without an action", n)
+        bottlenecks.append(Bottleneck("stuck", label % {"n": n}, _("Somebody must take it up, by a date.")))
+    if n := counts.late:
+        label = ngettext("%(n)s action late", "%(n)s actions late", n)
+        bottlenecks.append(
+            Bottleneck("stale", label % {"n": n}, _("The day has passed: whoever holds it is reminded."))
+        )
+    if n := counts.stage(Stage.DONE):
+        label = ngettext("%(n)s change to check", "%(n)s changes to check", n)
+        bottlenecks.append(Bottleneck("stale", label % {"n": n}, _("By an exercise, a test done again, an indicator.")))
+    if n := counts.undecided:
+        label = ngettext("%(n)s lesson without a decision", "%(n)s lessons without a decision", n)
+        bottlenecks.append(Bottleneck("proposed", label % {"n": n}, _("It waits for those who decide.")))
+    if n := counts.stage(Stage.REFUSED):
+        label = ngettext("%(n)s refused, with its reason", "%(n)s refused, each with its reason", n)
+        bottlenecks.append(Bottleneck("rejected", label % {"n": n}, _("Read the reasons"), "refused"))
+    return bottlenecks
 
 
 def _format_percentage(part: int, total: int) -> str:

@@ -38,7 +38,7 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
         "stops": summary.list_bottlenecks(counts),
         "health": summary.list_health_indicators(counts),
         **_build_example_context(place),
-        "may_keep": request.user.is_authenticated and rules.can_manage(place.pk, request.user),
+        "may_keep": rules.can_manage(place.pk, request.user),
     }
 
 

@@ -46,12 +46,7 @@ def select_testimonies() -> QuerySet[Testimony]:
 
 
 def find_testimony(reference: str) -> Testimony | None:
-    contribution = lifecycle_queries.find_by_reference(reference)
-    return (
-        select_testimonies().filter(pk=contribution.pk).first()
-        if contribution is not None and contribution.kind == "testimony"
-        else None
-    )
+    return find_contribution_testimony(lifecycle_queries.find_by_reference(reference))
 
 
 def find_contribution_testimony(contribution: Contribution | None) -> Testimony | None:

@@ -13,7 +13,7 @@ from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Check, Decision, Lesson
 from boucle.after.lessons.register import timeline
 from boucle.commons.moderation import engine as moderation_engine
-from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
@@ -29,7 +29,7 @@ def render_lesson(contribution: Contribution) -> str:
         contribution.text,
         *_render_analysis(lesson),
         *(
-            f"**{_('Recommended:')}** {documents_engine.escape_markdown(recommendation.text)}"
+            f"**{_('Recommended:')}** {escape_markdown(recommendation.text)}"
             for recommendation in lesson_timeline.recommendations
         ),
         *(_render_decision(decision) for decision in lesson_timeline.decisions),
@@ -48,28 +48,20 @@ def _render_analysis(lesson: Lesson) -> Iterator[str]:
         (_("Because"), lesson.why),
         (_("From now on"), lesson.next),
     )
-    yield from (f"**{name}.** {documents_engine.escape_markdown(text)}" for name, text in named if text)
+    yield from (f"**{name}.** {escape_markdown(text)}" for name, text in named if text)
 
 
 def _render_decision(decision: Decision) -> str:
-    body = documents_engine.escape_markdown(decision.body)
+    body = escape_markdown(decision.body)
     text = f"**{capfirst(decision.get_verdict_display())}**, {body}, {_format_date(decision.on)}."
-    reason = f"**{_('Reason:')}** {documents_engine.escape_markdown(decision.reason)}"
-    return _render_section(_("Decision"), [text, documents_engine.escape_markdown(decision.words), reason])
+    reason = f"**{_('Reason:')}** {escape_markdown(decision.reason)}"
+    return _render_section(_("Decision"), [text, escape_markdown(decision.words), reason])
 
 
 def _render_task(task: Task) -> str:
     status = pgettext("task", "done") if task.standing == TaskStatus.DONE else str(task.get_standing_display())
-    facts = filter(
-        None,
-        (
-            documents_engine.escape_markdown(task.role),
-            status,
-            documents_engine.escape_markdown(task.evidence),
-            documents_engine.escape_markdown(task.reason),
-        ),
-    )
-    return f"{documents_engine.escape_markdown(task.title)} ({', '.join(facts)})"
+    facts = filter(None, (escape_markdown(task.role), status, *map(escape_markdown, (task.evidence, task.reason))))
+    return f"{escape_markdown(task.title)} ({', '.join(facts)})"
 
 
 def _render_change(change: timeline.ChangeDisplay) -> str:
@@ -78,11 +70,11 @@ def _render_change(change: timeline.ChangeDisplay) -> str:
         _("New in the plan") if change.is_new else _("Plan changed") if change.title else pgettext("lesson", "Changed")
     )
     about = (
-        documents_engine.escape_markdown(change.title)
+        escape_markdown(change.title)
         if change.title
-        else f"{capfirst(row.get_target_display())} : {documents_engine.escape_markdown(row.words)}"
+        else f"{capfirst(row.get_target_display())} : {escape_markdown(row.words)}"
     )
-    proof = f"{capfirst(_('proof:'))} {documents_engine.escape_markdown(row.evidence)}" if row.evidence else ""
+    proof = f"{capfirst(_('proof:'))} {escape_markdown(row.evidence)}" if row.evidence else ""
     legend = f" ({_('in bold what was added, struck out what was removed')})" if change.pieces else ""
     return _render_section(
         name, [f"{about}, {_format_date(row.on)}{legend}", moderation_engine.render_markdown(change.pieces), proof]
@@ -91,16 +83,12 @@ def _render_change(change: timeline.ChangeDisplay) -> str:
 
 def _render_check(check: Check) -> str:
     name = pgettext("lesson", "Verified") if check.holds else _("Checked: it does not hold")
-    figure = (
-        f"{documents_engine.escape_markdown(check.measure)} : {check.before:g} → {check.after:g}"
-        if check.measure
-        else ""
-    )
+    figure = f"{escape_markdown(check.measure)} : {check.before:g} → {check.after:g}" if check.measure else ""
     return _render_section(
         name,
         [
             f"{capfirst(check.get_method_display())}, {_format_date(check.on)}",
-            documents_engine.escape_markdown(check.evidence),
+            escape_markdown(check.evidence),
             figure,
         ],
     )

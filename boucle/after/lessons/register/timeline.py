@@ -5,11 +5,10 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from django.db.models import Q
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
 
-from boucle.after.lessons.engine import levels
 from boucle.after.lessons.engine.before_after import Bar, BeforeAfterChart
 from boucle.after.lessons.models import Change, Check, Decision, Lesson, Move, Recommendation, Testimony
 from boucle.after.lessons.queries import lookups
@@ -57,10 +56,6 @@ class LessonTimeline:
         return (verified - self.moves[-1].lesson.observed_on).days if verified else None
 
 
-def get_debrief_level(lesson: Lesson) -> int:
-    return levels.get_debrief_level(lesson.novelty, lesson.severity)
-
-
 def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTimeline:
     """Linked testimonies and lessons may come from any territory, so they are filtered by visibility."""
     condition = lookups.visible_to(user)
@@ -79,16 +74,14 @@ def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTime
         tasks=list(Task.objects.filter(origin=lesson.pk).select_related("owner", "ended_by")),
         changes=[
             _build_change_display(change)
-            for change in lesson.changes.exclude(_in_closed_plan_q()).select_related("section")
+            for change in lesson.changes.exclude(
+                Q(section__in=Contribution.objects.filter(registry.match_hidden()))
+            ).select_related("section")
         ],
         checks=list(lesson.checks.select_related("event", "by")),
         moves=list(lesson.moves.select_related("by", "lesson")),
         corrections=_list_corrections(lesson),
     )
-
-
-def _in_closed_plan_q() -> Q:
-    return Q(section__in=Contribution.objects.filter(registry.match_hidden()))
 
 
 def _list_corrections(lesson: Lesson) -> list[versions.Change]:
@@ -112,12 +105,8 @@ def _build_change_display(change: Change) -> ChangeDisplay:
 
 
 def get_public_url(contribution: Contribution) -> str:
-    if not contribution.is_public:
-        return ""
-    try:
-        return reverse(registry.get_kind(contribution.kind).url_name, args=[contribution.reference])
-    except NoReverseMatch:
-        return ""
+    url_name = registry.get_kind(contribution.kind).url_name
+    return reverse(url_name, args=[contribution.reference]) if url_name and contribution.is_public else ""
 
 
 def list_nearby_sections(lesson: Lesson) -> list[tuple[Contribution, list[Revision]]]:

@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.after.lessons import rules
+from boucle.after.lessons.engine import levels
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.queries import facts, lookups
@@ -47,7 +48,7 @@ def lesson_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "counts": {name: sum(stages.get(stage, 0) for stage in group) for name, group in STAGE_FILTERS.items()},
         "total": sum(stages.values()),
         "lessons": Paginator(shown, PAGE_SIZE).get_page(request.GET.get("page")),
-        "may_keep": request.user.is_authenticated and rules.can_manage(place.pk, request.user),
+        "may_keep": rules.can_manage(place.pk, request.user),
     }
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "list", context), place)
 
@@ -57,7 +58,7 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a lesson with its full timeline, and the next step for its managers."""
     lesson = base.get_readable_lesson(request, reference)
     place = lesson.contribution.territory
-    can_manage = request.user.is_authenticated and rules.can_manage(place.pk, request.user)
+    can_manage = rules.can_manage(place.pk, request.user)
     context = build_lesson_context(lesson, request.user)
     context |= {"may_keep": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
     context["rehearsals"] = list_rehearsals([lesson.pk], request.user)
@@ -67,22 +68,17 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 def build_lesson_context(lesson: Lesson, user: accounts_queries.AnyUser) -> dict[str, Any]:
     lesson_timeline = timeline.build_timeline(lesson, user)
+    quoted = [each for each in lesson_timeline.testimonies if each.may_quote and each.contribution.is_public]
     return {
         "lesson": lesson,
         "row": lesson.contribution,
         "way": lesson_timeline,
-        "level": timeline.get_debrief_level(lesson),
+        "level": levels.get_debrief_level(lesson.novelty, lesson.severity),
         "facts": facts.get_event_facts(lesson.event),
         "proofs": [(check, timeline.build_check_chart(check)) for check in lesson_timeline.checks],
         "days_open": (clock.today() - lesson.observed_on).days,
         "alike": similarity.list_similar_lessons(lesson),
-        "quoted": (
-            quoted := [
-                testimony
-                for testimony in lesson_timeline.testimonies
-                if testimony.may_quote and testimony.contribution.is_public
-            ]
-        ),
+        "quoted": quoted,
         "silent": len(lesson_timeline.testimonies) - len(quoted),
         "others": len(lesson_timeline.testimonies) - 1,
     }
@@ -102,9 +98,7 @@ def _get_next_step_route(lesson: Lesson) -> str:
 def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a published testimony. Lesson managers can also read unpublished ones."""
     testimony = lookups.find_testimony(reference)
-    can_manage = (
-        testimony is not None and request.user.is_authenticated and rules.can_read_original(testimony, request.user)
-    )
+    can_manage = testimony is not None and rules.can_read_original(testimony, request.user)
     if testimony is None or not (testimony.contribution.is_public or can_manage):
         raise Http404
     place = layout.set_nearest_page_context(request, testimony.contribution.territory)

@@ -1,11 +1,9 @@
 """Forms to create, analyse, decide and act on a lesson."""
 
 from collections.abc import Sequence
-from datetime import datetime, time
 from typing import Any
 
 from django import forms
-from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -101,11 +99,6 @@ class AnalyseForm(forms.Form):
         if not has_ended:
             del self.fields["reason"]
 
-    def content(self) -> dict[str, Any]:
-        theme = self.cleaned_data["theme"]
-        own = {name: value for name, value in self.cleaned_data.items() if name != "reason"}
-        return {**own, "theme": theme.slug if theme else ""}
-
 
 class LinkSourceForm(forms.Form):
     reference = LineField(
@@ -156,9 +149,6 @@ class PublishErrorForm(forms.Form):
             "required": gettext_lazy("An error that is published says what happened and what was understood.")
         },
     )
-
-
-END_OF_DAY = time(18)
 
 
 class RecommendForm(forms.Form):
@@ -236,6 +226,3 @@ class TaskForm(forms.Form):
         if not data.get("role") and data.get("owner") is None:
             self.add_error("role", _("Say who does it: a service or a role, and if you can a person."))
         return data
-
-    def due_at(self) -> datetime:
-        return timezone.make_aware(datetime.combine(self.cleaned_data["due"], END_OF_DAY))

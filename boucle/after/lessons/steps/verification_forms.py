@@ -52,18 +52,16 @@ class ChangeForm(forms.Form):
         field.choices = [("", "—"), *_list_revision_choices(versions, since)]
 
     def clean(self) -> dict[str, Any]:
+        """Return the arguments of `record_change`: a section and two revisions, or else a description."""
         data: dict[str, Any] = super().clean() or self.cleaned_data
-        if data.get("target") == Target.SECTION and not data.get("section"):
+        choice = data.pop("section", "")
+        if data.get("target") != Target.SECTION:
+            return data
+        if not choice:
             self.add_error("section", _("Choose the section, and what it was before and after."))
-        return data
-
-    def get_change_fields(self) -> dict[str, Any]:
-        data = self.cleaned_data
-        common: dict[str, Any] = {"target": Target(data["target"]), "evidence": data["evidence"], "on": data["on"]}
-        if data["target"] != Target.SECTION:
-            return {**common, "words": data["words"]}
-        reference, before, after = data["section"].split(":")
-        return {**common, "section": self.sections[reference], "revisions": (int(before), int(after))}
+            return data
+        reference, before, after = choice.split(":")
+        return {**data, "words": "", "section": self.sections[reference], "revisions": (int(before), int(after))}
 
 
 def _list_revision_choices(versions: Versions, since: date) -> list[tuple[str, str]]:
@@ -94,7 +92,8 @@ class CheckForm(EventChoiceForm):
         widget=forms.RadioSelect,
         error_messages={"required": gettext_lazy("Say how it was checked.")},
     )
-    holds = forms.ChoiceField(
+    holds = forms.TypedChoiceField(
+        coerce=lambda value: value == "yes",
         label=gettext_lazy("Does the change hold?"),
         choices=[
             ("yes", gettext_lazy("Yes: the lesson closes with this proof")),
@@ -120,11 +119,3 @@ class CheckForm(EventChoiceForm):
     before = forms.FloatField(label=gettext_lazy("Before"), required=False)
     after = forms.FloatField(label=gettext_lazy("After"), required=False)
     on = DateField(label=gettext_lazy("Checked on"), required=False, validators=[validate_not_future])
-
-    def get_check_fields(self) -> dict[str, Any]:
-        data = self.cleaned_data
-        return {
-            "method": Method(data["method"]),
-            "holds": data["holds"] == "yes",
-            **{name: data[name] for name in ("evidence", "event", "measure", "before", "after", "on")},
-        }

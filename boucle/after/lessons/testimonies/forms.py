@@ -79,14 +79,9 @@ class TestimonyForm(EventChoiceForm):
         return data
 
     def get_testimony_fields(self) -> dict[str, Any]:
-        data = self.cleaned_data
         return {
-            "words": data["words"],
-            "speaker": Speaker(data["speaker"]),
-            "may_quote": data["may_quote"],
-            "event": data.get("event"),
-            "pseudonym": data["pseudonym"],
-            "seen_on": data["seen_on"],
+            name: self.cleaned_data.get(name)
+            for name in ("words", "speaker", "may_quote", "event", "pseudonym", "seen_on")
         }
 
 

@@ -10,38 +10,18 @@ from boucle.foundation.core import text
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
-SINGLE_LINE_FIELDS = ("keywords", "part", "link", "archived_link")
-TEXT_FIELDS = ("redo", "sources")
-PLAIN_FIELDS = (
-    "authors",
-    "themes",
-    "variety",
-    "phase",
-    "hazard",
-    "licence",
-    "review_months",
-    "item",
-    "pictures",
-    "speakers",
-    "position",
-)
+SINGLE_LINE_FIELDS, TEXT_FIELDS = ("keywords", "part", "link", "archived_link"), ("redo", "sources")
+CLEANERS = dict.fromkeys(SINGLE_LINE_FIELDS, text.clean_line) | dict.fromkeys(TEXT_FIELDS, text.clean)
 ARTICLE_RELATIONS = ("session", "reuse_of")
 
 
 def apply_article(contribution: Contribution, content: dict[str, Any]) -> None:
     article = fields.get_article(contribution) or Article(contribution=contribution)
-    for name in (*SINGLE_LINE_FIELDS, *TEXT_FIELDS):
-        if name in content:
-            setattr(
-                article,
-                name,
-                text.clean_line(content[name]) if name in SINGLE_LINE_FIELDS else text.clean(content[name]),
-            )
     if "byline" in content and "authors" not in content:
         content = {**content, "authors": _parse_byline(content["byline"])}
-    for name in PLAIN_FIELDS:
+    for name in fields.PLAIN_FIELDS:
         if name in content:
-            setattr(article, name, content[name])
+            setattr(article, name, CLEANERS[name](content[name]) if name in CLEANERS else content[name])
     if "held_on" in content:
         article.held_on = date.fromisoformat(content["held_on"]) if content["held_on"] else None
     for name in ARTICLE_RELATIONS:

@@ -75,13 +75,13 @@ def revise_article(
     """Submit the author's revision; the published text and images stay until it is moderated."""
     if upload is not None:
         _save_image(article.contribution, upload)
-        other_keys = [key for key in _list_image_keys(article.contribution) if key != upload[0].key]
+        other_keys = [
+            key
+            for key in list(lifecycle_queries.get_latest_content(article.contribution).get("pictures", []))
+            if key != upload[0].key
+        ]
         content = {**content, "pictures": [*other_keys, upload[0].key]}
     return lifecycle_actions.revise(contribution=article.contribution, content=content, by=by, note=note, seen=seen)
-
-
-def _list_image_keys(contribution: Contribution) -> list[str]:
-    return list(lifecycle_queries.get_latest_content(contribution).get("pictures", []))
 
 
 def _save_image(contribution: Contribution, upload: ImageUpload | None) -> None:

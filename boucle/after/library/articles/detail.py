@@ -11,7 +11,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext_lazy
 
 from boucle.after.library.articles import images as articles_images
-from boucle.after.library.engine import booklet, citations
+from boucle.after.library.engine import citations
 from boucle.after.library.enums import ArticleType, LinkState
 from boucle.after.library.models import Article, Check
 from boucle.after.library.queries import fields, lookups
@@ -19,6 +19,7 @@ from boucle.after.library.references.items import build_item
 from boucle.commons.search.fulltext import related
 from boucle.commons.search.lists import projection
 from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet, Link
@@ -118,7 +119,9 @@ def _list_article_themes(article: Article) -> list[tuple[str, str]]:
 
 
 def _fill_alt_text(text: str, descriptions: dict[str, str]) -> str:
-    return EMPTY_ALT_PATTERN.sub(lambda match: f"![{booklet.escape(descriptions.get(match[1], ''))}]({match[1]})", text)
+    return EMPTY_ALT_PATTERN.sub(
+        lambda match: f"![{escape_markdown(descriptions.get(match[1], ''))}]({match[1]})", text
+    )
 
 
 def _render_text(text: str, images: dict[str, documents_engine.Image], key: str) -> SafeString:

@@ -40,35 +40,6 @@ BIBTEX_TYPES = {
     "thesis": "phdthesis",
     "webpage": "online",
 }
-CSL_FIELDS = {
-    "title": "title",
-    "journal": "container-title",
-    "journaltitle": "container-title",
-    "booktitle": "container-title",
-    "publisher": "publisher",
-    "institution": "publisher",
-    "school": "publisher",
-    "organization": "publisher",
-    "address": "publisher-place",
-    "location": "publisher-place",
-    "volume": "volume",
-    "number": "issue",
-    "issue": "issue",
-    "pages": "page",
-    "doi": "DOI",
-    "isbn": "ISBN",
-    "issn": "ISSN",
-    "url": "URL",
-    "language": "language",
-    "langid": "language",
-    "edition": "edition",
-    "series": "collection-title",
-    "keywords": "keyword",
-    "note": "note",
-    "eventtitle": "event-title",
-    "abstract": "abstract",
-}
-LANGUAGES = {"french": "fr", "francais": "fr", "français": "fr", "english": "en", "german": "de", "dutch": "nl"}
 BIBTEX_FIELDS = {
     "title": "title",
     "publisher": "publisher",
@@ -87,6 +58,16 @@ BIBTEX_FIELDS = {
     "event-title": "eventtitle",
     "abstract": "abstract",
 }
+# Of several fields for one CSL variable, the first one present wins.
+CSL_FIELDS = {bibtex: csl for csl, bibtex in BIBTEX_FIELDS.items()} | {
+    **dict.fromkeys(("journal", "journaltitle", "booktitle"), "container-title"),
+    **dict.fromkeys(("institution", "school", "organization"), "publisher"),
+    "location": "publisher-place",
+    "issue": "issue",
+    "pages": "page",
+    "langid": "language",
+}
+LANGUAGES = {"french": "fr", "francais": "fr", "français": "fr", "english": "en", "german": "de", "dutch": "nl"}
 IN_BOOK_TYPES = frozenset({"chapter", "paper-conference"})
 NAME_FIELDS = ("author", "editor", "translator", "interviewer", "contributor")
 VERBATIM_FIELDS = frozenset({"url", "doi"})

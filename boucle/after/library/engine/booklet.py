@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.documents.engine import escape_markdown
 
 IMAGE_PATTERN = re.compile(r"!\[([^\]]*)\]\(image:(\d+)\)")
 FOOTNOTE_PATTERN = re.compile(r"\[\^([^\]\s]+)\]")
@@ -64,7 +64,7 @@ def rewrite_image_refs(text: str, figures: Sequence[Figure]) -> str:
         if not 0 <= number < len(figures):
             return match[1]
         figure = figures[number]
-        return f"![{match[1] or escape(figure.description)}]({figure.name})"
+        return f"![{match[1] or escape_markdown(figure.description)}]({figure.name})"
 
     return IMAGE_PATTERN.sub(replace, text)
 
@@ -77,14 +77,10 @@ def namespace_footnotes(text: str, replace: str) -> str:
 def list_unreferenced_images(texts: Sequence[str], figures: Sequence[Figure]) -> list[str]:
     referenced = {int(match[2]) - 1 for text in texts for match in IMAGE_PATTERN.finditer(text)}
     return [
-        f"![{escape(figure.description)}]({figure.name})"
+        f"![{escape_markdown(figure.description)}]({figure.name})"
         for number, figure in enumerate(figures)
         if number not in referenced
     ]
-
-
-def escape(text: str) -> str:
-    return documents_engine.escape_markdown(text)
 
 
 def as_list_item(text: str) -> str:
@@ -93,7 +89,7 @@ def as_list_item(text: str) -> str:
 
 
 def format_heading(text: str, level: int = 3) -> str:
-    return f"{'#' * level} {escape(text)}"
+    return f"{'#' * level} {escape_markdown(text)}"
 
 
 def join_blocks(blocks: Sequence[str]) -> str:

@@ -72,7 +72,7 @@ def build_coins(item: Item, referrer: str = "") -> str:
         ("rft.genre" if family != "dc" else "rft.type", genre),
         (title, item.get("title", "")),
         ("rft.jtitle" if family == "journal" else "rft.source", item.get("container-title", "")),
-        ("rft.date", _format_issued_date(item)),
+        ("rft.date", items.format_iso_date(items.get_date_parts(item, "issued"))),
         ("rft.volume", item.get("volume", "")),
         ("rft.issue", item.get("issue", "")),
         ("rft.pages", item.get("page", "")),
@@ -94,7 +94,7 @@ def build_meta_tags(item: Item) -> list[tuple[str, str]]:
     pairs = [
         ("citation_title", item.get("title", "")),
         *(("citation_author", name) for name in items.format_names(item)),
-        ("citation_publication_date", _format_issued_date(item, "/")),
+        ("citation_publication_date", items.format_iso_date(items.get_date_parts(item, "issued"), "/")),
         (container, item.get("container-title", "")),
         (publisher.get(item["type"], "citation_publisher"), item.get("publisher", "")),
         ("citation_volume", item.get("volume", "")),
@@ -108,8 +108,3 @@ def build_meta_tags(item: Item) -> list[tuple[str, str]]:
         ("citation_language", item.get("language", "")),
     ]
     return [(name, str(value)) for name, value in pairs if value]
-
-
-def _format_issued_date(item: Item, separator: str = "-") -> str:
-    parts = item.get("issued", {}).get("date-parts", [[]])[0]
-    return separator.join(str(part) if number == 0 else f"{part:02}" for number, part in enumerate(parts))

@@ -17,6 +17,7 @@ from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.models import Article, Entry, Notebook
 from boucle.after.library.publications import booklets
 from boucle.after.library.queries import lookups
+from boucle.foundation.documents.engine import escape_markdown
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -98,7 +99,12 @@ def _build_entry_display(entry: Entry) -> EntryDisplay:
 
 def build_notebook_booklet(notebook: Notebook) -> Booklet:
     gathered = list_chapters(notebook)
-    articles = {article.pk: article for article in lookups.select_public_articles().filter(_in_chapters_q(gathered))}
+    articles = {
+        article.pk: article
+        for article in lookups.select_public_articles().filter(
+            Q(pk__in=[entry.entry.contribution_id for part in gathered for entry in part.entries])
+        )
+    }
     pieces = _group_pieces_by_session(articles.values())
     pictures = images.get_figures_by_article(
         [*articles.values(), *(article for group in pieces.values() for article in group)]
@@ -123,10 +129,6 @@ def build_notebook_booklet(notebook: Notebook) -> Booklet:
 
 def _format_licence(contribution: Contribution) -> str:
     return str(Licence(contribution.licence).alone) if contribution.licence in Licence.values else contribution.licence
-
-
-def _in_chapters_q(gathered: list[NotebookChapter]) -> Q:
-    return Q(pk__in=[entry.entry.contribution_id for part in gathered for entry in part.entries])
 
 
 def _group_pieces_by_session(articles: Iterable[Article]) -> dict[int, list[Article]]:
@@ -158,7 +160,7 @@ def _render_chapter(
         article = articles.get(contribution.pk)
         blocks.append(booklet.format_heading(contribution.title))
         if entry.entry.why:
-            blocks.append(f"*{booklet.escape(entry.entry.why)}*")
+            blocks.append(f"*{escape_markdown(entry.entry.why)}*")
         if article and pieces.get(article.pk):
             blocks.append(booklets.render_session(article, pieces[article.pk], pictures, level=4))
         else:
@@ -168,5 +170,5 @@ def _render_chapter(
                 else [registry.get_kind(contribution.kind).whole(contribution)]
             )
         url = f"<{settings.ORIGIN}{entry.url}>"
-        blocks.append(f"{url}  \n{booklet.escape(_format_licence(contribution))}" if is_mixed else url)
+        blocks.append(f"{url}  \n{escape_markdown(_format_licence(contribution))}" if is_mixed else url)
     return booklet.join_blocks(blocks)

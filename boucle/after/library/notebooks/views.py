@@ -15,7 +15,6 @@ from boucle.after.library.notebooks import actions, queries
 from boucle.after.library.publications import documents
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import LineField, textarea
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.lifecycle.views import form_actions
@@ -92,12 +91,7 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 def download_notebook(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Download a notebook as HTML, PDF, ODT or EPUB."""
     notebook = _get_readable_notebook(request, slug)
-    if name not in dict(documents.FORMATS):
-        raise Http404
-    result = documents.render_document(queries.build_notebook_booklet(notebook), name)
-    response = HttpResponse(result.body, content_type=result.content_type)
-    if name != "html":
-        downloads.as_file(response, f"{notebook.slug}.{name}")
+    response = documents.build_document_response(queries.build_notebook_booklet(notebook), name, notebook.slug)
     return layout.cache_if_anonymous(request, response)
 
 
@@ -116,7 +110,7 @@ def create_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
             actions.create_notebook(territory=place, user=current_user.get_member(request), **form.cleaned_data)
         )
 
-    if form.is_bound and form_actions.run_form_action(form, create):
+    if form_actions.run_form_action(form, create):
         return redirect("library:edit_notebook", result[0].slug)
     context = {"form": form, "place": place}
     return layout.render_page(request, "library/notebooks/new.html", context, status=form_actions.get_form_status(form))
@@ -134,7 +128,7 @@ def edit_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     def save() -> None:
         actions.update_notebook(notebook=notebook, user=current_user.get_member(request), **form.cleaned_data)
 
-    if form.is_bound and form_actions.run_form_action(form, save):
+    if form_actions.run_form_action(form, save):
         messages.success(request, _("Kept."))
         return redirect("library:edit_notebook", notebook.slug)
     return _render_edit_page(request, notebook, form, EntryForm())

@@ -12,6 +12,7 @@ from boucle.after.library.engine.booklet import Booklet, Chapter, Figure
 from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.models import Article
 from boucle.after.library.queries import lookups
+from boucle.foundation.documents.engine import escape_markdown
 
 Figures = dict[int, list[Figure]]  # by article id
 Groups = dict[str, dict[str, list[Article]]]
@@ -88,7 +89,7 @@ def _namespace_text(article: Article, markdown: str, name: str, own: Sequence[Fi
 
 def render_full_article(article: Article, figures: Figures) -> list[str]:
     own = figures.get(article.pk, [])
-    blocks = [booklet.escape(article.byline), _render_article_text(article, figures)]
+    blocks = [escape_markdown(article.byline), _render_article_text(article, figures)]
     for key, name, markdown in (("b", _("How to do it again"), article.redo), ("c", _("Sources"), article.sources)):
         blocks += [booklet.format_heading(name, 4), _namespace_text(article, markdown, key, own)] if markdown else []
     return blocks
@@ -106,14 +107,14 @@ def _render_speakers(article: Article, level: int = 3) -> list[str]:
     if not article.speakers:
         return []
     lines = [
-        ", ".join(filter(None, (_format_speaker_name(speaker), booklet.escape(speaker["role"]))))
+        ", ".join(filter(None, (_format_speaker_name(speaker), escape_markdown(speaker["role"]))))
         for speaker in article.speakers
     ]
     return [booklet.format_heading(_("Who spoke"), level), "\n".join(booklet.as_list_item(line) for line in lines)]
 
 
 def _format_speaker_name(speaker: dict[str, str]) -> str:
-    return f"**{booklet.escape(speaker['name'])}**" if speaker["name"] else ""
+    return f"**{escape_markdown(speaker['name'])}**" if speaker["name"] else ""
 
 
 def _group_pieces(pieces: Iterable[Article]) -> Groups:

@@ -1,15 +1,16 @@
 """Render a publication as HTML, PDF, ODT or EPUB."""
 
 from collections.abc import Callable
-from dataclasses import dataclass
 from pathlib import Path
 
+from django.http import Http404, HttpResponse
 from django.template.loader import render_to_string
 from django.utils.translation import gettext as _
 
 from boucle.after.library.articles.images import load_jpegs
 from boucle.after.library.engine.booklet import Booklet, Figure
 from boucle.after.library.publications import booklets, epub, odt
+from boucle.foundation.core import downloads
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports
 
@@ -19,15 +20,13 @@ MAX_IMAGE_WIDTH, MAX_IMAGE_HEIGHT = 465.0, 280.0  # points
 FORMATS = (("html", "HTML"), ("pdf", "PDF"), ("odt", "ODT"), ("epub", "EPUB"))
 
 
-@dataclass(frozen=True)
-class RenderedDocument:
-    body: bytes
-    content_type: str
-
-
-def render_document(booklet: Booklet, name: str) -> RenderedDocument:
+def build_document_response(booklet: Booklet, name: str, basename: str) -> HttpResponse:
+    """Serve the publication in the format `name`, as a download unless it is HTML. Raise Http404 for an unknown one."""
+    if name not in RENDERERS:
+        raise Http404
     renderer, content_type = RENDERERS[name]
-    return RenderedDocument(renderer(booklet), content_type)
+    response = HttpResponse(renderer(booklet), content_type=content_type)
+    return response if name == "html" else downloads.as_file(response, f"{basename}.{name}")
 
 
 def render_html(booklet: Booklet) -> bytes:

@@ -90,7 +90,7 @@ def import_references(request: HttpRequest, slug: str) -> HttpResponseBase:
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
     form = ReferencesForm(form_actions.get_post_data(request), request.FILES or None)
-    if not (form.is_bound and form.is_valid()):
+    if not form.is_valid():
         context = {"form": form, "place": place}
         return layout.render_page(
             request, "library/keep/references.html", context, status=form_actions.get_form_status(form)

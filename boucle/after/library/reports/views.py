@@ -139,7 +139,7 @@ def import_report(request: HttpRequest, slug: str) -> HttpResponseBase:
             )
         )
 
-    if form.is_bound and form_actions.run_form_action(form, create):
+    if form_actions.run_form_action(form, create):
         return redirect("library:draft", saved[0].key)
     context = {"form": form, "place": place, "drafts": queries.list_drafts(place)}
     return layout.render_page(request, "library/keep/import.html", context, status=form_actions.get_form_status(form))
@@ -170,7 +170,7 @@ def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
         if "publish" in request.POST:
             publish.queue_draft(draft=draft, user=current_user.get_member(request))
 
-    if form.is_bound and form_actions.run_form_action(form, save):
+    if form_actions.run_form_action(form, save):
         if "publish" not in request.POST:
             messages.success(request, _("Kept. Nothing is published yet."))
         return redirect("library:draft", draft.key)

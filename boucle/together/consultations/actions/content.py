@@ -18,7 +18,6 @@ def apply_consultation(contribution: Contribution, content: dict[str, Any]) -> N
 
 def apply_statement(contribution: Contribution, content: dict[str, Any]) -> None:
     """The consultation is set once, on creation."""
-    statement = Statement.objects.filter(pk=contribution.pk).first() or Statement(contribution=contribution)
-    if statement._state.adding:
-        statement.consultation = Consultation.objects.get(contribution__reference=content["consultation"])
-        statement.save(force_insert=statement._state.adding)
+    if not Statement.objects.filter(pk=contribution.pk).exists():
+        consultation = Consultation.objects.get(contribution__reference=content["consultation"])
+        Statement.objects.create(contribution=contribution, consultation=consultation)

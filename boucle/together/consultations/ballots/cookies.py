@@ -22,11 +22,7 @@ def find_former_code(request: HttpRequest, code: str) -> str:
     if not stored or codes.format_code(codes.normalize_code(code)) in stored:
         return ""
     panellist = lookups.find_panellist_by_code(code)
-    return (
-        request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, panellist.consultation), "")
-        if panellist is not None
-        else ""
-    )
+    return request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, panellist.consultation), "") if panellist else ""
 
 
 def find_joined_code(request: HttpRequest, consultation: Consultation) -> str:

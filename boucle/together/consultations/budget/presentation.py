@@ -47,25 +47,13 @@ def format_summary(budget_results: results.BudgetResults) -> str:
     template = ngettext(
         "%(count)s line kept of %(total)s.", "%(count)s lines kept of %(total)s.", len(budget_results.winners)
     )
-    parts = [
-        template
-        % {
-            "count": formatting.format_integer(len(budget_results.winners)),
-            "total": formatting.format_integer(len(budget_results.lines)),
-        }
-    ]
+    parts = [template % formatting.format_integers(count=len(budget_results.winners), total=len(budget_results.lines))]
     if budget_results.tied:
         parts.append(_format_ties(budget_results))
     parts.append(format_ballot_count(budget_results))
     if budget_results.has_money:
         spent = _("%(spent)s spent of %(budget)s.")
-        parts.append(
-            spent
-            % {
-                "spent": formatting.format_integer(budget_results.spent),
-                "budget": formatting.format_integer(budget_results.budget),
-            }
-        )
+        parts.append(spent % formatting.format_integers(spent=budget_results.spent, budget=budget_results.budget))
     return " ".join(parts)
 
 
@@ -111,9 +99,7 @@ def build_option_row(budget_results: results.BudgetResults, line: results.Option
 
 
 def _format_votes(reason: Reason) -> str:
-    people = ngettext("%(count)s person", "%(count)s people", reason.votes) % {
-        "count": formatting.format_integer(reason.votes)
-    }
+    people = formatting.format_people_count(reason.votes)
     if reason.points == reason.votes:
         return people
     points = ngettext("%(count)s point", "%(count)s points", reason.points) % {
@@ -232,8 +218,5 @@ def build_group_table(consultation: Consultation, budget_results: results.Budget
 def _format_group_votes(group_votes: results.GroupVotes, number: str) -> str:
     if group_votes.supporters is None or group_votes.voters is None:
         return _("hidden")
-    values = {
-        "count": formatting.format_integer(group_votes.supporters.get(number, 0)),
-        "total": formatting.format_integer(group_votes.voters),
-    }
+    values = formatting.format_integers(count=group_votes.supporters.get(number, 0), total=group_votes.voters)
     return _("%(count)s of %(total)s") % values

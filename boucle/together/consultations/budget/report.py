@@ -11,7 +11,7 @@ from boucle.together.consultations.enums import BallotType
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section, Table
 from boucle.together.consultations.results.sections import describe_turnout
 
 
@@ -20,10 +20,13 @@ def build_budget_report(consultation: Consultation) -> Report:
     budget_results = results.compute_budget(consultation)
     participation = public.get_public_turnout(consultation)
     is_few = budget_results.voters < consultation.minimum_cell
+    source = _(
+        "We know of no reporting standard for such votes. In our own words, after what a file of Pabulib says of one. "
+        "What the platform knows is filled in; what it cannot know is said to be missing."
+    )
+    lines = _list_checklist_lines(consultation, participation, budget_results, is_few)
     return report.build_report(
-        consultation,
-        tuple(_list_sections(consultation, participation, budget_results, is_few)),
-        _build_checklist(consultation, participation, budget_results, is_few),
+        consultation, _list_sections(consultation, participation, budget_results, is_few), source, lines
     )
 
 
@@ -104,10 +107,7 @@ def _list_robustness_paragraphs(consultation: Consultation, budget_results: Budg
         len(budget_results.winners),
     )
     if budget_results.winners:
-        yield message % {
-            "same": formatting.format_integer(len(unanimous)),
-            "count": formatting.format_integer(len(budget_results.winners)),
-        }
+        yield message % formatting.format_integers(same=len(unanimous), count=len(budget_results.winners))
     yield sections.get_full_count_note()
     yield from sections.get_receipts_note(consultation)
 
@@ -119,21 +119,6 @@ def _build_recompute_section(consultation: Consultation, budget_results: BudgetR
     files = ((_("Ballots, Pabulib (.pb)"), "ballots_pb"), (_("Ballots, CSV"), "ballots_csv"))
     return sections.build_recompute_section(
         consultation, files, message, command=results.build_recompute_command(consultation, budget_results)
-    )
-
-
-def _build_checklist(
-    consultation: Consultation, participation: public.PublicTurnout, budget_results: BudgetResults, is_few: bool
-) -> Checklist:
-    return Checklist(
-        _get_checklist_source(), tuple(_list_checklist_lines(consultation, participation, budget_results, is_few))
-    )
-
-
-def _get_checklist_source() -> str:
-    return _(
-        "We know of no reporting standard for such votes. In our own words, after what a file of Pabulib says of one. "
-        "What the platform knows is filled in; what it cannot know is said to be missing."
     )
 
 

@@ -2,7 +2,6 @@
 
 from collections import Counter
 from dataclasses import dataclass
-from typing import Any
 
 from boucle.together.consultations.budget import queries
 from boucle.together.consultations.engine import allocation, equal_shares
@@ -109,12 +108,12 @@ def _allocate_budget(problem: allocation.Problem, rule: str) -> allocation.Alloc
 
 def _list_incompatible(box: queries.BallotBox) -> tuple[tuple[str, str], ...]:
     numbers = set(box.option_numbers())
-    pairs = [tuple(str(number) for number in pair) for pair in box.rule.get("incompatible") or [] if _is_pair(pair)]
+    pairs = [
+        tuple(str(number) for number in pair)
+        for pair in box.rule.get("incompatible") or []
+        if isinstance(pair, list) and len(pair) == 2
+    ]
     return tuple((first, other) for first, other in pairs if first in numbers and other in numbers)
-
-
-def _is_pair(value: Any) -> bool:
-    return isinstance(value, list) and len(value) == 2
 
 
 def _list_option_results(

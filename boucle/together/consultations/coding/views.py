@@ -8,8 +8,8 @@ from uuid import UUID
 from django import forms
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
-from django.shortcuts import redirect, render
+from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 from django.views.decorators.http import require_http_methods, require_safe
@@ -24,7 +24,7 @@ from boucle.together.consultations import rules
 from boucle.together.consultations.coding import actions, queries
 from boucle.together.consultations.coding.queries import CodedText, QuoteCandidate
 from boucle.together.consultations.delphi.labels import format_number, format_share
-from boucle.together.consultations.enums import ItemType, Method, Side
+from boucle.together.consultations.enums import Method, Side
 from boucle.together.consultations.models import Code, Consultation, Item
 from boucle.together.consultations.views.facilitate import layout
 
@@ -125,30 +125,25 @@ def _get_codable_consultation(request: HttpRequest, reference: str) -> tuple[Con
 def codebook(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show and edit the codebook, with coding progress, inter-coder agreement and derived items."""
     consultation, user = _get_codable_consultation(request, reference)
-    form = CodeForm(form_actions.get_post_data(request) if request.POST.get("do") == "code" else None)
+    form = CodeForm(request.POST if request.POST.get("do") == "code" else None)
     item_form = ItemForm(
-        form_actions.get_post_data(request) if request.POST.get("do") == "item" else None,
-        codes=queries.list_codes(consultation),
+        request.POST if request.POST.get("do") == "item" else None, codes=queries.list_codes(consultation)
     )
-    if form_actions.run_form_action(form, lambda: _save_new_code(consultation, user, form)):
+    if form_actions.run_form_action(
+        form, lambda: actions.add_code(consultation=consultation, user=user, **form.cleaned_data)
+    ):
         messages.success(request, _("The code is added."))
         return layout.redirect_to_route("coding", consultation)
     new: list[Item] = []
-    if item_form.is_bound and form_actions.run_form_action(
-        item_form, lambda: new.append(_save_new_item(consultation, user, item_form))
-    ):
+    if form_actions.run_form_action(item_form, lambda: new.append(_save_new_item(consultation, user, item_form))):
         messages.success(request, _("The item is made: choose the words that may stand beside it."))
         return redirect("consultations:quotes", consultation.contribution.reference, new[0].number)
     if request.POST.get("do") in ("coder", "no-coder"):
         _handle_coder_form(request, consultation, user)
         return layout.redirect_to_route("coding", consultation)
-    is_invalid = form.is_bound or item_form.is_bound
-    return _render_coding(
-        request,
-        consultation,
-        "coding",
-        _build_codebook_context(consultation, user, form, item_form),
-        status=layout.HTTP_UNPROCESSABLE if is_invalid else 200,
+
+    return layout.render_page(
+        request, consultation, "coding/coding", _build_codebook_context(consultation, user, form, item_form)
     )
 
 
@@ -199,21 +194,9 @@ def _build_agreement_rows(agreement: Any, user: User) -> list[CoderAgreement]:
     ]
 
 
-def _save_new_code(consultation: Consultation, user: User, form: CodeForm) -> Code:
-    return actions.add_code(consultation=consultation, user=user, **form.cleaned_data)
-
-
 def _save_new_item(consultation: Consultation, user: User, form: ItemForm) -> Item:
     settings = {"scale": consultation.rule.get("scale", [1, 9])}
-    data = form.cleaned_data
-    return actions.create_item_from_codes(
-        consultation=consultation,
-        user=user,
-        text=data["text"],
-        codes=data["codes"],
-        type=ItemType.SCALE,
-        settings=settings,
-    )
+    return actions.create_item_from_codes(consultation=consultation, user=user, settings=settings, **form.cleaned_data)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -221,9 +204,7 @@ def _save_new_item(consultation: Consultation, user: User, form: ItemForm) -> It
 def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit or delete a code."""
     consultation, user = _get_codable_consultation(request, reference)
-    code = queries.list_codes(consultation).filter(pk=number).first()
-    if code is None:
-        raise Http404
+    code = get_object_or_404(queries.list_codes(consultation), pk=number)
     if request.POST.get("do") == "remove":
         form_actions.run_with_message(
             request, _("The code is removed."), lambda: actions.remove_code(code=code, user=user)
@@ -234,9 +215,7 @@ def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponse
         layout.flash_saved(request)
         return layout.redirect_to_route("coding", consultation)
     shown = {"code": code, "form": form}
-    return _render_coding(
-        request, consultation, "code", shown, status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200
-    )
+    return layout.render_page(request, consultation, "coding/code", shown)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -244,14 +223,14 @@ def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponse
 def code_answers(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Code the answers to one open question, twenty per page."""
     consultation, user = _get_codable_consultation(request, reference)
-    item = _get_item_or_404(consultation, number)
+    item = get_object_or_404(consultation.items, number=number)
     answers = queries.list_codable_answers(consultation).filter(item=item).order_by("id")
     page = Paginator(answers, PAGE_SIZE).get_page(request.GET.get("page"))
     texts = queries.list_coded_texts(list(page.object_list), user)
     if request.method == "POST":
         return _save_codings(request, consultation, user, item, texts, page)
     shown = {"item": item, "texts": texts, "sheet": page, "codes": list(queries.list_codes(consultation))}
-    return _render_coding(request, consultation, "read", shown)
+    return layout.render_page(request, consultation, "coding/read", shown)
 
 
 def _save_codings(
@@ -284,7 +263,7 @@ def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResp
     """Choose the quotes shown with an item, editing them so that nobody can be recognised."""
     consultation, user = _get_codable_consultation(request, reference)
     rules.check_facilitate(consultation, user)
-    item = _get_item_or_404(consultation, number)
+    item = get_object_or_404(consultation.items, number=number)
     candidates = queries.list_quote_candidates(item)
     error_message = ""
     if request.method == "POST":
@@ -302,9 +281,7 @@ def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResp
         "refused": error_message,
         "least": consultation.minimum_cell,
     }
-    return _render_coding(
-        request, consultation, "quotes", shown, status=layout.HTTP_UNPROCESSABLE if error_message else 200
-    )
+    return layout.render_page(request, consultation, "coding/quotes", shown, status=422 if error_message else 200)
 
 
 def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[str, Any]:
@@ -319,23 +296,11 @@ def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[s
     }
 
 
-def _get_item_or_404(consultation: Consultation, number: int) -> Item:
-    item = consultation.items.filter(number=number).first()
-    if item is None:
-        raise Http404
-    return item
-
-
-def _render_coding(
-    request: HttpRequest, consultation: Consultation, template: str, shown: dict[str, Any], *, status: int = 200
-) -> HttpResponse:
-    context = {**layout.build_layout_context(request, consultation), **shown}
-    return render(request, f"consultations/coding/{template}.html", context, status=status)
-
-
 @require_safe
 @layout.private_login_required
 def reason_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List the reasons given with the answers of closed rounds, by item."""
     consultation, _user = layout.get_facilitated(request, reference, check=rules.check_code)
-    return layout.render_page(request, consultation, "reasons", {"lines": queries.list_reasons(consultation)})
+    return layout.render_page(
+        request, consultation, "facilitate/reasons", {"lines": queries.list_reasons(consultation)}
+    )

@@ -200,11 +200,11 @@ def amend_proposal(
     why = _clean_text(note, MAX_NOTE_LENGTH, _("Say in a few words what changed."))
     row = Version.objects.create(consultation=locked, number=number, text=cleaned, note=why, created_at=clock.now())
     for pk, resolution in (integrates or {}).items():
-        _resolve_objection(_get_objection(locked, pk), ObjectionOutcome.INTEGRATED, resolution, row)
+        _resolve_objection(get_objection(locked, pk), ObjectionOutcome.INTEGRATED, resolution, row)
     return row
 
 
-def _get_objection(consultation: Consultation, pk: int) -> Objection:
+def get_objection(consultation: Consultation, pk: int) -> Objection:
     objection = consultation.objections.filter(pk=pk).first()
     if objection is None:
         raise NotAllowedError(_("This objection is not one of this proposal."))

@@ -3,8 +3,9 @@
 from collections import Counter
 from dataclasses import dataclass
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import gettext_lazy, ngettext, pgettext
 
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
@@ -20,6 +21,7 @@ from boucle.together.consultations.enums import (
     RemarkType,
 )
 from boucle.together.consultations.models import Answer, Consultation, Objection, Participant, Remark, Version
+from boucle.together.consultations.vote import results as vote_results
 
 TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
@@ -121,12 +123,10 @@ def _compare_versions(versions: list[Version]) -> list[VersionDiff]:
 
 def compute_result(consultation: Consultation) -> ConsentResult:
     """Tally the final votes. Call only once the result may be shown."""
-    values = Answer.objects.filter(
-        sheet__round__consultation=consultation, sheet__is_sent=True, item__type=ItemType.PROPOSAL
-    ).values_list("value", flat=True)
+    values = _select_final_votes(consultation).values_list("value", flat=True)
     votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
-    poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), _count_invited(consultation))
-    quorate = quorum.compute_quorum(consultation, poll.cast, quorum.count_expected(consultation))
+    poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), consultation.panel.filter(left_on=None).count())
+    quorate = vote_results.compute_quorum(consultation, poll.cast, quorum.count_expected(consultation))
     upheld = Counter(consultation.objections.values_list("fate", flat=True))[ObjectionOutcome.UPHELD]
     return ConsentResult(
         compared=tally.compare(poll, quorate=quorate),
@@ -136,20 +136,15 @@ def compute_result(consultation: Consultation) -> ConsentResult:
     )
 
 
-def _count_invited(consultation: Consultation) -> int:
-    return consultation.panel.filter(left_on=None).count()
+def _select_final_votes(consultation: Consultation) -> QuerySet[Answer]:
+    return Answer.objects.filter(
+        sheet__round__consultation=consultation, sheet__is_sent=True, item__type=ItemType.PROPOSAL
+    )
 
 
 def count_final_votes(consultation: Consultation) -> int:
     """Count who cast a final vote, without revealing how."""
-    return (
-        Answer.objects.filter(
-            sheet__round__consultation=consultation, sheet__is_sent=True, item__type=ItemType.PROPOSAL
-        )
-        .values("sheet__voice")
-        .distinct()
-        .count()
-    )
+    return _select_final_votes(consultation).values("sheet__voice").distinct().count()
 
 
 STYLES = ("f-loop", "f-line", "f-clay")
@@ -218,14 +213,14 @@ def list_verdicts(result: ConsentResult) -> list[tuple[str, str, bool, str]]:
 def _explain_consent_verdict(verdict: tally.Verdict, result: ConsentResult, passes: bool) -> str:
     if verdict is result.compared.consent and result.upheld:
         return _("an objection is upheld")
-    return FAILURE_REASONS[verdict.reason]() if not passes else _("yes")
+    return str(FAILURE_REASONS[verdict.reason]) if not passes else _("yes")
 
 
 FAILURE_REASONS = {
-    "objected": lambda: _("somebody says no"),
-    "not_all": lambda: _("not everybody says yes"),
-    "too_few": lambda: _("too few yes"),
-    "tied": lambda: _("as many yes as no"),
-    "no_quorum": lambda: _("too few people answered"),
-    "nobody_voted": lambda: _("nobody answered"),
+    "objected": gettext_lazy("somebody says no"),
+    "not_all": gettext_lazy("not everybody says yes"),
+    "too_few": gettext_lazy("too few yes"),
+    "tied": gettext_lazy("as many yes as no"),
+    "no_quorum": gettext_lazy("too few people answered"),
+    "nobody_voted": gettext_lazy("nobody answered"),
 }

@@ -1,11 +1,10 @@
 """Count the invitees who responded at the objections step; silence does not count as consent."""
 
 from dataclasses import dataclass
-from fractions import Fraction
 
-from boucle.together.consultations.engine import tally
 from boucle.together.consultations.enums import Access, ConsentStep, RemarkType
 from boucle.together.consultations.models import Consultation, Participant, Version
+from boucle.together.consultations.vote import results as vote_results
 
 
 @dataclass(frozen=True)
@@ -13,7 +12,6 @@ class ResponseCounts:
     """`needed` is the quorum, 0 if nobody was invited by name."""
 
     spoke: int
-    no_objection: int
     panel: int
     needed: int
 
@@ -29,17 +27,14 @@ class ResponseCounts:
 def count_responses(consultation: Consultation) -> ResponseCounts:
     version = consultation.versions.last()
     if version is None:
-        return ResponseCounts(0, 0, 0, 0)
+        return ResponseCounts(0, 0, 0)
     harmless = set(
         consultation.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).values_list("voice", flat=True)
     )
     objecting = set(consultation.objections.filter(version=version).values_list("voice", flat=True))
     people = count_expected(consultation)
     return ResponseCounts(
-        len(harmless | objecting),
-        len(harmless - objecting),
-        people,
-        compute_quorum(consultation, 0, people).needed,
+        len(harmless | objecting), people, vote_results.compute_quorum(consultation, 0, people).needed
     )
 
 
@@ -58,8 +53,3 @@ def has_declared_no_objection(participant: Participant) -> bool:
 def count_expected(consultation: Consultation) -> int:
     """Count active panellists; 0 with open access, where nobody can be missing."""
     return consultation.panel.filter(left_on=None).count() if consultation.access == Access.PANEL else 0
-
-
-def compute_quorum(consultation: Consultation, answered: int, people: int) -> tally.Quorum:
-    share = Fraction(consultation.rule.get("quorum_share") or 0, 100)
-    return tally.quorum(answered, people, share=share, number=consultation.quorum or 0)

@@ -14,8 +14,9 @@ from boucle.together.consultations.enums import ConsentStep, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
 from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section, Table
 from boucle.together.consultations.results.sections import describe_turnout
+from boucle.together.consultations.vote import results as vote_results
 
 
 def build_consent_report(consultation: Consultation) -> Report:
@@ -23,10 +24,14 @@ def build_consent_report(consultation: Consultation) -> Report:
     history = process.load_proposal_history(consultation)
     result = process.compute_result(consultation) if consultation.is_over else None
     participation = public.get_public_turnout(consultation)
+    source = _(
+        "We know of no reporting standard for consent. In our own words, after the headings of ACCORD (PLoS Medicine "
+        "2024, for methods of consensus) that fit, and after the steps of the process. What the platform knows is "
+        "filled in; what it cannot know is said to be missing."
+    )
+    lines = _list_checklist_lines(consultation, participation, history, result)
     return report.build_report(
-        consultation,
-        tuple(_list_sections(consultation, participation, history, result)),
-        _build_checklist(consultation, participation, history, result),
+        consultation, _list_sections(consultation, participation, history, result), source, lines
     )
 
 
@@ -143,25 +148,6 @@ def _build_recompute_section(consultation: Consultation, result: ConsentResult) 
     return sections.build_recompute_section(consultation, ((_("Answers, CSV"), "ballots_csv"),), message)
 
 
-def _build_checklist(
-    consultation: Consultation,
-    participation: public.PublicTurnout,
-    history: ProposalHistory,
-    result: ConsentResult | None,
-) -> Checklist:
-    return Checklist(
-        _get_checklist_source(), tuple(_list_checklist_lines(consultation, participation, history, result))
-    )
-
-
-def _get_checklist_source() -> str:
-    return _(
-        "We know of no reporting standard for consent. In our own words, after the headings of ACCORD (PLoS Medicine "
-        "2024, for methods of consensus) that fit, and after the steps of the process. What the platform knows is "
-        "filled in; what it cannot know is said to be missing."
-    )
-
-
 def _list_checklist_lines(
     consultation: Consultation,
     participation: public.PublicTurnout,
@@ -194,10 +180,7 @@ def _list_process_lines(history: ProposalHistory) -> Iterator[Line]:
     ]
     yield Line(_("Versions of the proposal, and their dates"), _("; ").join(dated))
     answered = sum(bool(getattr(remark.row, "answer", "")) for remark in history.questions)
-    counts = {
-        "questions": formatting.format_integer(len(history.questions)),
-        "answered": formatting.format_integer(answered),
-    }
+    counts = formatting.format_integers(questions=len(history.questions), answered=answered)
     yield Line(_("Questions of clarification"), _("%(questions)s asked, %(answered)s answered.") % counts)
     heard = _("%(count)s heard, none answered.") % {"count": formatting.format_integer(len(history.reactions))}
     yield Line(_("Reactions"), heard if history.reactions else _("No reaction."))
@@ -209,7 +192,7 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     harm = _("A reason why the proposal would do harm, and, if its owner knows, what would lift it.")
     yield Line(_("What an objection is"), harm)
     yield Line(_("Who judged that an objection is upheld, and how"), "")
-    needed = quorum.compute_quorum(consultation, 0, quorum.count_expected(consultation)).needed
+    needed = vote_results.compute_quorum(consultation, 0, quorum.count_expected(consultation)).needed
     least = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), least if needed else _("No quorum."))
 

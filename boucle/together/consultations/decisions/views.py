@@ -94,7 +94,7 @@ def decision_page(request: HttpRequest, reference: str) -> HttpResponseBase:
     }
     if context["decision"] is not None or not consultation.is_over:
         return layout.render_page(
-            request, consultation, "decision", context, status=409 if request.method == "POST" else 200
+            request, consultation, "facilitate/decision", context, status=409 if request.method == "POST" else 200
         )
     form = DecisionForm(
         form_actions.get_post_data(request),
@@ -104,13 +104,7 @@ def decision_page(request: HttpRequest, reference: str) -> HttpResponseBase:
     if form_actions.run_form_action(form, lambda: _publish_from_form(consultation, user, form)):
         messages.success(request, _("The decision is published. Emails are queued for those who left an address."))
         return layout.redirect_to_route("facilitate", consultation)
-    return layout.render_page(
-        request,
-        consultation,
-        "decision",
-        {**context, "form": form},
-        status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
-    )
+    return layout.render_page(request, consultation, "facilitate/decision", {**context, "form": form})
 
 
 def _publish_from_form(consultation: Consultation, user: Any, form: DecisionForm) -> Decision:

@@ -110,14 +110,6 @@ def draw_feedback(feedback: Feedback) -> Figure | None:
     return draw(feedback) if draw is not None and not feedback.is_hidden else None
 
 
-def _build_axis(feedback: Feedback) -> Axis:
-    return Axis(*feedback.scale)
-
-
-def _get_hidden_label() -> str:
-    return _("hidden, to protect a small group")
-
-
 def _build_quartile_row(line: GroupStats, note: str) -> QuartileRow:
     if line.n is None:
         return QuartileRow(line.name, "", note=note)
@@ -128,8 +120,8 @@ def _build_bands(
     feedback: Feedback, lines: tuple[GroupStats, ...], own: float | None, *, has_ends: bool = False
 ) -> Bands:
     return Bands(
-        _build_axis(feedback),
-        [_build_quartile_row(line, _get_hidden_label()) for line in lines],
+        Axis(*feedback.scale),
+        [_build_quartile_row(line, _("hidden, to protect a small group")) for line in lines],
         own,
         (_("median"), _("middle half"), _("your answer")),
         (_format_with_unit(feedback, feedback.scale[0]), _format_with_unit(feedback, feedback.scale[1]))
@@ -147,7 +139,7 @@ def _draw_scale(feedback: Feedback) -> Figure:
     )
     overall = QuartileRow("", _format_interquartile_range(feedback), feedback.q1, feedback.median, feedback.q3)
     chart = delphi_charts.Histogram(
-        _build_axis(feedback),
+        Axis(*feedback.scale),
         [int(count) for _mark, count in feedback.distribution],
         [format_number(float(rating)) for rating, _count in feedback.distribution],
         overall,

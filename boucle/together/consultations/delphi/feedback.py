@@ -108,11 +108,10 @@ class Origin:
 
 @dataclass(frozen=True)
 class Lineage:
-    """Provenance of an item: `answers` open answers carry one of its codes, and `quoted` may be shown."""
+    """Provenance of an item; `answers` counts the open answers that carry one of its codes."""
 
     origins: tuple[Origin, ...]
     answers: int
-    quoted: int
     parents: tuple[Item, ...]
     children: tuple[Item, ...]
 
@@ -126,7 +125,6 @@ def get_lineage(item: Item) -> Lineage:
     return Lineage(
         origins=tuple(Origin(code, code.answers) for code in codes),
         answers=Coding.objects.filter(code__items=item).values("answer").distinct().count(),
-        quoted=Quote.objects.filter(item=item, answer__may_quote=True).count(),
         parents=tuple(item.parents.filter(is_withdrawn=False).order_by("number")),
         children=tuple(item.children.filter(is_withdrawn=False).order_by("number")),
     )

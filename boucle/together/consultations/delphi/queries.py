@@ -31,7 +31,7 @@ def parse_rule(consultation: Consultation) -> Rule:
     return replace(parsed, minimum_cell=max(stated, consultation.minimum_cell))
 
 
-def _get_scale(item: Item, rule: Rule) -> tuple[float, float] | None:
+def _get_scale(item: Item) -> tuple[float, float] | None:
     if item.settings.get("scale"):
         low, high = item.settings["scale"]
         return float(low), float(high)
@@ -44,12 +44,12 @@ def _is_judged(item: Item, rule: Rule) -> bool:
     """Return whether the rule applies to the item: its thresholds only make sense on its own scale."""
     if item.type == ItemType.CHOICE:
         return True
-    return item.type in (ItemType.SCALE, ItemType.ESTIMATE) and _get_scale(item, rule) == rule.scale
+    return item.type in (ItemType.SCALE, ItemType.ESTIMATE) and _get_scale(item) == rule.scale
 
 
 def fit_rule(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
     """Adapt the rule to the item's scale, for statistics on items that get no verdict."""
-    scale = _get_scale(item, rule)
+    scale = _get_scale(item)
     if scale == rule.scale:
         return rule
     low, high = scale or (min(values, default=0.0), max(values, default=1.0))
@@ -169,10 +169,8 @@ def _list_asked_items(rounds: Sequence[Round]) -> tuple[tuple[Item, ...], dict[i
     rounds_by_item: dict[int, tuple[int, ...]] = {}
     for asked_item in asked_items.order_by("item__number", "round__number"):
         items[asked_item.item.number] = asked_item.item
-        rounds_by_item[asked_item.item.number] = (
-            *rounds_by_item.get(asked_item.item.number, ()),
-            asked_item.round.number,
-        )
+        number = asked_item.item.number
+        rounds_by_item[number] = (*rounds_by_item.get(number, ()), asked_item.round.number)
     return tuple(items.values()), rounds_by_item
 
 
@@ -256,12 +254,10 @@ def count_turnout(answers: DelphiAnswers) -> PanelTurnout:
         ),
         lines=tuple(_build_group_turnout(group, invited, shown) for group in groups),
         rounds=tuple(line.number for line in answers.rounds),
-        stopped=_suppress_small_dropout(consultation, sum(line["stopped"] for line in panel)),
+        stopped=sum(line["stopped"] for line in panel)
+        if public.can_show_count(consultation, sum(line["stopped"] for line in panel))
+        else None,
     )
-
-
-def _suppress_small_dropout(consultation: Consultation, stopped: int) -> int | None:
-    return stopped if public.can_show_count(consultation, stopped) else None
 
 
 def _count_ballots(answers: DelphiAnswers) -> dict[object, Counts]:

@@ -13,7 +13,7 @@ from boucle.together.consultations.delphi.verdicts import JudgedItem
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Coding, Consultation, ShownFeedback
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section, Table
 from boucle.together.consultations.setup import rule_text
 
 
@@ -22,9 +22,12 @@ def build_delphi_report(consultation: Consultation) -> Report:
     answers = queries.load_answers(consultation)
     judged = [] if answers.is_hidden else verdicts.judge_items(answers)
     turnout = queries.count_turnout(answers)
-    return report.build_report(
-        consultation, tuple(_build_sections(answers, judged, turnout)), _build_checklist(answers, judged, turnout)
+    source = _(
+        "After the headings of ACCORD (PLoS Medicine 2024) and DELPHISTAR (PLoS One 2024), in our own words. "
+        "What the platform knows is filled in; what it cannot know is said to be missing."
     )
+    lines = _list_checklist_lines(answers, judged, turnout)
+    return report.build_report(consultation, _build_sections(answers, judged, turnout), source, lines)
 
 
 def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Section]:
@@ -53,15 +56,11 @@ def _build_turnout_table(turnout: PanelTurnout) -> Table:
             line.name or _("Everybody"),
             format_number(line.population),
             format_number(line.invited),
-            *(_format_count(count) for count in line.sent),
+            *(_("hidden") if count is None else format_number(count) for count in line.sent),
         )
         for line in (*turnout.lines, turnout.total)
     ]
     return Table(_("Sheets sent in each round."), head, tuple(rows))
-
-
-def _format_count(sent: int | None) -> str:
-    return _("hidden") if sent is None else format_number(sent)
 
 
 def _build_summary(answers: DelphiAnswers, judged: list[JudgedItem]) -> tuple[str, ...]:
@@ -113,17 +112,6 @@ def _build_recompute_section(consultation: Consultation) -> Section:
     files = ((_("The answers, without names"), "answers_csv"), (_("Answers, JSON"), "answers_json"))
     command = f"boucle recompute delphi {name}-answers.csv --rule {name}-rule.json"
     return sections.build_recompute_section(consultation, files, message, command=command)
-
-
-def _build_checklist(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Checklist:
-    return Checklist(_get_checklist_source(), tuple(_list_checklist_lines(answers, judged, turnout)))
-
-
-def _get_checklist_source() -> str:
-    return _(
-        "After the headings of ACCORD (PLoS Medicine 2024) and DELPHISTAR (PLoS One 2024), in our own words. "
-        "What the platform knows is filled in; what it cannot know is said to be missing."
-    )
 
 
 def _list_checklist_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Line]:

@@ -31,8 +31,6 @@ class DropoutImpact:
     is_worst: bool
     verdict: Verdict
     share: float | None  # share agreeing, 0 to 1
-    agreeing: int | None
-    total: int
     holds: bool
 
 
@@ -95,17 +93,12 @@ def _judge_item(answers: DelphiAnswers, item: Item, rounds: dict[int, ItemResult
 
 
 def _compute_agreeing_share(ratings: Sequence[float | None], rule: Rule) -> float | None:
-    agreeing, total = _count_agreeing(ratings, rule)
-    return agreeing / total if agreeing is not None and total else None
-
-
-def _count_agreeing(ratings: Sequence[float | None], rule: Rule) -> tuple[int | None, int]:
-    """Return (agreeing, total) opinions; agreeing is None if the rule has no agreement threshold."""
+    """Return the share of opinions that agree; None without opinions or without an agreement threshold."""
     opinions = [rating for rating in ratings if rating is not None]
     threshold = stability.get_agreement_threshold(rule)
-    if threshold is None:
-        return None, len(opinions)
-    return sum(rating >= threshold - delphi_summary.TOLERANCE for rating in opinions), len(opinions)
+    if threshold is None or not opinions:
+        return None
+    return sum(rating >= threshold - delphi_summary.TOLERANCE for rating in opinions) / len(opinions)
 
 
 def _compute_dropout_impact(
@@ -125,9 +118,8 @@ def _compute_dropout_impact(
     )
     combined = current + left
     other = delphi_verdict.compute_verdict(delphi_summary.summarize(combined, answers.rule), answers.rule)
-    agreeing, total = _count_agreeing(combined, answers.rule)
-    share = agreeing / total if agreeing is not None and total else None
-    return DropoutImpact(asked_item.dropout.leavers.n, is_worst, other, share, agreeing, total, other == verdict)
+    share = _compute_agreeing_share(combined, answers.rule)
+    return DropoutImpact(asked_item.dropout.leavers.n, is_worst, other, share, other == verdict)
 
 
 def build_worst_case_ratings(asked_item: ItemResult, rule: Rule) -> Ratings:

@@ -98,7 +98,7 @@ def item_result(request: HttpRequest, reference: str, number: int) -> HttpRespon
         "zones": zone_chart.draw_zones(answers, judged) if judged else None,
         "seen": stats,
         "figure": charts.draw_feedback(stats) if stats else None,
-        "measures": _list_measures(judged) if judged else [],
+        "measures": [*_list_dispersion_measures(judged), *_list_stability_measures(judged)] if judged else [],
         "lineage": feedback.get_lineage(item),
         "outcome": next(
             (outcome for outcome in decisions_actions.list_outcomes(consultation) if outcome.item_id == item.pk), None
@@ -127,23 +127,14 @@ def item_quotes(request: HttpRequest, reference: str, number: int) -> HttpRespon
 
 def _get_item_or_404(request: HttpRequest, reference: str, number: int) -> tuple[Consultation, DelphiAnswers, Item]:
     """Raise Http404 while results are hidden, so that the URL reveals nothing."""
-    consultation = _get_delphi_or_404(request, reference)
+    consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
+    if consultation.method != Method.DELPHI or not access.can_read_results(consultation, request):
+        raise Http404
     answers = queries.load_answers(consultation)
     item = answers.item(number)
     if item is None:
         raise Http404
     return consultation, answers, item
-
-
-def _get_delphi_or_404(request: HttpRequest, reference: str) -> Consultation:
-    consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
-    if consultation.method != Method.DELPHI or not access.can_read_results(consultation, request):
-        raise Http404
-    return consultation
-
-
-def _list_measures(judged: JudgedItem) -> list[tuple[str, str]]:
-    return [*_list_dispersion_measures(judged), *_list_stability_measures(judged)]
 
 
 def _list_dispersion_measures(judged: JudgedItem) -> Iterator[tuple[str, str]]:

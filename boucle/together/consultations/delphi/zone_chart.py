@@ -1,6 +1,6 @@
 """Verdict chart: shares of low and high ratings by round, with and without dropouts."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -81,8 +81,8 @@ def _build_previous_row(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBou
     return _build_zone_row(name, earlier, cut)
 
 
-def _drop_no_opinions(ratings: object) -> list[float]:
-    return [rating for rating in ratings if rating is not None]  # type: ignore[attr-defined]  # any iterable of ratings
+def _drop_no_opinions(ratings: Iterable[float | None]) -> list[float]:
+    return [rating for rating in ratings if rating is not None]
 
 
 def _list_ratings(answers: DelphiAnswers, judged: JudgedItem, round_: int) -> list[float]:

@@ -1,7 +1,7 @@
 """Request a panel draw and show its progress and result."""
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -26,9 +26,7 @@ def draw_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     if form_actions.run_form_action(form, lambda: draws.append(_queue_draw_from_form(consultation, user, form))):
         return redirect(_get_draw_url(consultation, draws[0]))
     context = {"form": form, "draws": draw_files.list_draws(consultation)}
-    return layout.render_page(
-        request, consultation, "draw", context, status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200
-    )
+    return layout.render_page(request, consultation, "facilitate/draw", context)
 
 
 def _queue_draw_from_form(consultation: Consultation, user: User, form: DrawForm) -> Draw:
@@ -49,25 +47,20 @@ def _get_draw_url(consultation: Consultation, draw: Draw) -> str:
 def draw_detail(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Show a draw's result or why it is infeasible. The page polls while the draw runs."""
     consultation, _user = layout.get_facilitated(request, reference)
-    draw = _get_draw_or_404(consultation, number)
+    draw = get_object_or_404(consultation.draws, pk=number)
     if request.headers.get("HX-Request"):
         return _render_progress(request, consultation, draw)
     if draw.state == DrawState.DONE:
-        return layout.render_page(request, consultation, "drawn", {"draw": draw_files.build_draw_result(draw)})
+        return layout.render_page(
+            request, consultation, "facilitate/drawn", {"draw": draw_files.build_draw_result(draw)}
+        )
     if draw.state == DrawState.IMPOSSIBLE:
         return layout.render_page(
-            request, consultation, "undrawable", {"draw": draw, "why": draw_files.format_draw_error(draw)}
+            request, consultation, "facilitate/undrawable", {"draw": draw, "why": draw_files.format_draw_error(draw)}
         )
     return layout.render_page(
-        request, consultation, "drawing", {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
+        request, consultation, "facilitate/drawing", {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
     )
-
-
-def _get_draw_or_404(consultation: Consultation, number: int) -> Draw:
-    draw = consultation.draws.filter(pk=number).first()
-    if draw is None:
-        raise Http404
-    return draw
 
 
 def _render_progress(request: HttpRequest, consultation: Consultation, draw: Draw) -> HttpResponse:

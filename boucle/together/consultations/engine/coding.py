@@ -40,7 +40,7 @@ def compare(readings: Mapping[str, CodesByAnswer], codebook: Collection[str] = (
     coders = tuple(sorted(readings))
     answers = _list_double_coded(readings)
     names = sorted(
-        set(codebook) | {code for coder in coders for answer in answers for code in _get_codes(readings, coder, answer)}
+        set(codebook) | {code for coder in coders for answer in answers for code in readings[coder].get(answer, ())}
     )
     decisions = {name: [_list_decisions(readings, coders, answer, name) for answer in answers] for name in names}
     all_units = [unit for units in decisions.values() for unit in units]
@@ -56,10 +56,6 @@ def compare(readings: Mapping[str, CodesByAnswer], codebook: Collection[str] = (
 def _list_double_coded(readings: Mapping[str, CodesByAnswer]) -> list[str]:
     all_answers = sorted({answer for reading in readings.values() for answer in reading})
     return [answer for answer in all_answers if sum(answer in reading for reading in readings.values()) > 1]
-
-
-def _get_codes(readings: Mapping[str, CodesByAnswer], coder: str, answer: str) -> Collection[str]:
-    return readings[coder].get(answer, ())
 
 
 def _list_decisions(

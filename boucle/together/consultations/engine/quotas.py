@@ -158,10 +158,5 @@ def choose_size(quotas: Sequence[Quota], size: int | None, pool: int) -> int:
     return chosen
 
 
-def list_violated_quotas(panel: Iterable[str], pool: Pool, quotas: Sequence[Quota]) -> list[Quota]:
-    counts = count_by_value(panel, pool)
-    return [quota for quota in quotas if not quota.least <= counts[quota.category, quota.value] <= quota.most]
-
-
 def count_by_value(panel: Iterable[str], pool: Pool) -> Counter[tuple[str, str]]:
     return Counter(pair for name in panel for pair in zip(pool.categories, pool.people[name], strict=True))

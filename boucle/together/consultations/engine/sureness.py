@@ -19,7 +19,6 @@ from boucle.together.consultations.engine.votes import Counts, Votes
 
 MIN_RAND_INDEX = 0.65
 MIN_JACCARD = 0.5
-INTERVAL_PERCENTILES = bootstrap.INTERVAL_PERCENTILES
 BINOMIAL_DRAWS = 1000  # cheap: no clustering involved
 
 Labels = NDArray[np.int64]
@@ -140,7 +139,7 @@ def _summarize(
     if not found.count:
         return BootstrapResult(resample_count, trials, (), (), np.empty((len(found.people), 0)))
     scale = len(found.people) / sample
-    low, high = np.percentile(np.array(totals.sizes) * scale, INTERVAL_PERCENTILES, axis=0)
+    low, high = np.percentile(np.array(totals.sizes) * scale, bootstrap.INTERVAL_PERCENTILES, axis=0)
     with np.errstate(invalid="ignore"):
         shares = totals.members / np.where(totals.drawn, totals.drawn, np.nan)[:, None]
     return BootstrapResult(
@@ -161,5 +160,7 @@ def compute_consensus_interval(counts: Counts, statement: int, way: str, seed: i
     seen = counts.seen[:, statement]
     rng = np.random.default_rng((seed, statement))
     new_labels = rng.binomial(seen, agreeing / np.maximum(seen, 1), (BINOMIAL_DRAWS, len(seen)))
-    low, high = np.percentile(np.prod(representative.smooth_share(new_labels, seen), axis=1), INTERVAL_PERCENTILES)
+    low, high = np.percentile(
+        np.prod(representative.smooth_share(new_labels, seen), axis=1), bootstrap.INTERVAL_PERCENTILES
+    )
     return float(low), float(high)

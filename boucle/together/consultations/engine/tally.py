@@ -1,5 +1,6 @@
 """Count simple votes and straw polls: shares, quorum, and verdicts by majority, consent and consensus."""
 
+import math
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -74,7 +75,7 @@ def _compute_shares(counts: dict[str, int], total: int) -> dict[str, float | Non
 
 def quorum(cast: int, panel: int, *, share: Fraction = Fraction(0), number: int = 0) -> Quorum:
     """Require `share` of the panel (rounded up) and at least `number` votes; abstentions count."""
-    needed = max(number, _ceiling(share * panel))
+    needed = max(number, math.ceil(share * panel))
     return Quorum(needed, cast, cast >= needed)
 
 
@@ -94,7 +95,7 @@ def decide(
     """
     yes, no, abstain = (found.counts.get(option, 0) for option in (YES, NO, ABSTAIN))
     total = {EXPRESSED: yes + no, CAST: found.cast, PANEL: found.panel}[base]
-    needed = {SIMPLE: no + 1, ABSOLUTE: total // 2 + 1, QUALIFIED: max(1, _ceiling(share * total))}[majority]
+    needed = {SIMPLE: no + 1, ABSOLUTE: total // 2 + 1, QUALIFIED: max(1, math.ceil(share * total))}[majority]
     if not found.cast:
         reason = "nobody_voted"
     elif quorate and not quorate.met:
@@ -121,7 +122,3 @@ def compare(found: Poll, *, quorate: Quorum | None = None) -> Comparison:
         consensus=Verdict(consensus == "adopted", consensus, yes, no, abstain, found.cast),
         majority=majority,
     )
-
-
-def _ceiling(number: Fraction) -> int:
-    return -(-number.numerator // number.denominator)

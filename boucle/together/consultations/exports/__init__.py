@@ -18,7 +18,6 @@ COLUMNS = (
     Column("closed_at", _("closed, UTC"), attrgetter("consultation.closed_at")),
     Column("rule_hash", _("SHA-256 of the rule, locked before the first round"), attrgetter("consultation.rule_hash")),
 )
-STATEMENT_COLUMNS = ()
 LABELS = {
     "title": _("Title"),
     "text": _("What it is about"),

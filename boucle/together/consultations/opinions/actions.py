@@ -60,20 +60,14 @@ def submit_statement(
 def sync_statement_item(transition_id: int) -> None:
     """Ask a published statement, or withdraw an unpublished one while retaining its answers."""
     transition = Transition.objects.select_related("contribution").get(pk=transition_id)
-    statement = Statement.objects.select_related("consultation__contribution", "contribution").filter(
-        contribution=transition.contribution_id
-    )
-    row = statement.first()
+    statements = Statement.objects.select_related("consultation__contribution", "contribution")
+    row = statements.filter(contribution=transition.contribution_id).first()
     if row is None:
         return
-    item = Item.objects.filter(source=row.contribution).first()
-    if row.contribution.state != State.PUBLISHED:
-        Item.objects.filter(source=row.contribution).update(is_withdrawn=True)
-        return
-    if item is None:
+    is_published = row.contribution.state == State.PUBLISHED
+    has_item = Item.objects.filter(source=row.contribution).update(is_withdrawn=not is_published)
+    if is_published and not has_item:
         _create_statement_item(row)
-    else:
-        Item.objects.filter(pk=item.pk).update(is_withdrawn=False)
 
 
 def _create_statement_item(statement: Statement) -> None:

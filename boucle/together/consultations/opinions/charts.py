@@ -5,7 +5,6 @@ from dataclasses import dataclass
 
 import numpy as np
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 from numpy.typing import NDArray
 
 from boucle.foundation.figures.engine.figure import Figure, Table
@@ -104,22 +103,18 @@ def _build_cloud(opinion_map: OpinionMap, group: int, rows: NDArray[np.int64]) -
     return Cloud(
         name=get_group_label(opinion_map, group),
         short=_("Group %(letter)s") % {"letter": GROUP_LETTERS[group]},
-        size=format_people_count(size),
+        size=formatting.format_people_count(size),
         points=_scale_points(opinion_map, rows),
         outline=convex_hull.compute_hull(everybody),
     )
 
 
-def format_people_count(count: int) -> str:
-    return ngettext("%(count)s person", "%(count)s people", count) % {"count": formatting.format_integer(count)}
-
-
 def _format_map_headline(opinion_map: OpinionMap) -> str:
     if not opinion_map.found.count:
-        return _("%(people)s, no clear groups") % {"people": format_people_count(opinion_map.people)}
+        return _("%(people)s, no clear groups") % {"people": formatting.format_people_count(opinion_map.people)}
     template = _("%(people)s, %(count)s ways of seeing it")
     return template % {
-        "people": format_people_count(opinion_map.people),
+        "people": formatting.format_people_count(opinion_map.people),
         "count": formatting.spell_out(opinion_map.found.count),
     }
 
@@ -139,7 +134,7 @@ def _explain_map(opinion_map: OpinionMap) -> str:
 
 def _describe_map(opinion_map: OpinionMap, others_count: int) -> str:
     parts = [
-        f"{get_group_label(opinion_map, group)}, {format_people_count(size)}"
+        f"{get_group_label(opinion_map, group)}, {formatting.format_people_count(size)}"
         for group, size in enumerate(opinion_map.sizes)
     ]
     if others_count:
@@ -175,10 +170,7 @@ def _build_group_row(opinion_map: OpinionMap, group: int) -> tuple[str, ...]:
     if not stability.sizes:
         return name, formatting.format_integer(opinion_map.sizes[group]), "", formatting.format_integer(seen), ""
     low, high = stability.sizes[group]
-    between = _("%(low)s and %(high)s") % {
-        "low": formatting.format_integer(low),
-        "high": formatting.format_integer(high),
-    }
+    between = _("%(low)s and %(high)s") % formatting.format_integers(low=low, high=high)
     return (
         name,
         formatting.format_integer(opinion_map.sizes[group]),

@@ -57,7 +57,7 @@ def explain_no_groups(opinion_map: OpinionMap) -> str:
     return sentences[opinion_map.found.why or Why.FEW_PEOPLE] % values
 
 
-def format_map_counts(consultation: Consultation, opinion_map: OpinionMap) -> str:
+def format_map_counts(opinion_map: OpinionMap) -> str:
     message = ngettext("%(count)s statement", "%(count)s statements", len(opinion_map.statements))
     cast = ngettext("%(count)s vote", "%(count)s votes", opinion_map.cast)
     people = ngettext("%(count)s person", "%(count)s people", opinion_map.people)
@@ -103,15 +103,13 @@ def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
     return message % {"letter": GROUP_LETTERS[group], **values}
 
 
-def describe_sample(consultation: Consultation, turnout: public.PublicTurnout) -> str:
+def describe_sample(turnout: public.PublicTurnout) -> str:
     """Warn that participants are self-selected, and compare them with the population."""
     sentences = [_("This is not a poll: participants chose themselves.")]
     if turnout.population and turnout.taking:
         share = formatting.format_small_percentage(turnout.taking / turnout.population)
         message = _("%(people)s took part, of %(population)s who live here: %(share)s.")
-        people = ngettext("%(count)s person", "%(count)s people", turnout.taking) % {
-            "count": formatting.format_integer(turnout.taking)
-        }
+        people = formatting.format_people_count(turnout.taking)
         sentences.append(
             message % {"people": people, "population": formatting.format_integer(turnout.population), "share": share}
         )
@@ -119,37 +117,19 @@ def describe_sample(consultation: Consultation, turnout: public.PublicTurnout) -
 
 
 def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
-    groups = [entry for entry in turnout.families if entry.group.population and entry.answered is not None]
-    everybody = sum(entry.group.population or 0 for entry in turnout.families)
-    if not everybody or any(not entry.group.population for entry in turnout.families):
+    """Describe the two stakeholder groups that are most over- or under-represented; needs every group's population."""
+    if not all(entry.group.population for entry in turnout.families):
         return []
-    distances = []
-    for entry in groups:
-        sample_share, population_share = (
-            (entry.answered or 0) / turnout.taking,
-            (entry.group.population or 0) / everybody,
-        )
-        distances.append(
-            (
-                max(
-                    sample_share / population_share, population_share / sample_share if sample_share else 2 * SKEW_RATIO
-                ),
-                entry.group.name,
-                sample_share,
-                population_share,
-            )
-        )
+    everybody = sum(entry.group.population or 0 for entry in turnout.families)
     message = _("%(name)s: %(came)s of those who took part, %(lives)s of those it concerns.")
-    return [
-        message
-        % {
-            "name": name,
-            "came": formatting.format_percentage(sample_share),
-            "lives": formatting.format_percentage(population_share),
-        }
-        for ratio, name, sample_share, population_share in sorted(distances, key=lambda item: (-item[0], item[1]))[:2]
-        if ratio >= SKEW_RATIO
-    ]
+    skewed = []
+    for entry in turnout.families:
+        if entry.answered is not None:
+            sample, population = entry.answered / turnout.taking, (entry.group.population or 0) / everybody
+            ratio = max(sample / population, population / sample if sample else 2 * SKEW_RATIO)
+            shares = {"came": formatting.format_percentage(sample), "lives": formatting.format_percentage(population)}
+            skewed.append((-ratio, entry.group.name, message % {"name": entry.group.name, **shares}))
+    return [text for ratio, _name, text in sorted(skewed)[:2] if -ratio >= SKEW_RATIO]
 
 
 def describe_own_position(opinion_map: OpinionMap, position: OwnPosition | None) -> str:

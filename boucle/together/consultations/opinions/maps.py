@@ -147,10 +147,6 @@ def get_cached_map(consultation_id: int) -> OpinionMap | None:
     return cached if isinstance(cached, OpinionMap) else None
 
 
-def _is_map_cached(consultation_id: int) -> bool:
-    return cache.has_key(build_cache_key(consultation_id))
-
-
 def _is_map_stale(consultation: Consultation, cached: OpinionMap) -> bool:
     if cached.limits != _get_limits(consultation):
         return True
@@ -206,20 +202,6 @@ def find_own_position(opinion_map: OpinionMap, participant: Participant) -> OwnP
     )
 
 
-def compute_consensus(opinion_map: OpinionMap) -> NDArray[np.float64]:
-    """Return the group-informed consensus by statement; without groups, everybody counts as one."""
-    counts = (
-        opinion_map.counts
-        if opinion_map.found.count
-        else Counts(*(part[None] for part in _unpack_counts(opinion_map.totals)))
-    )
-    return bridges.compute_consensus(counts)
-
-
-def _unpack_counts(counts: Counts) -> tuple[NDArray[np.int64], ...]:
-    return counts.agree, counts.disagree, counts.passed
-
-
 logger = logging.getLogger("boucle.work")
 RECHECK_PERIOD = timedelta(hours=1)
 THREAD_NAME = "opinion-maps"
@@ -241,7 +223,7 @@ def _needs_refresh(consultation: Consultation) -> bool:
     """Long after the close, only check that the map is still cached."""
 
     if consultation.closed_at is not None and clock.now() > consultation.closed_at + RECHECK_PERIOD:
-        return not _is_map_cached(consultation.pk)
+        return not cache.has_key(build_cache_key(consultation.pk))
     cached = get_cached_map(consultation.pk)
     return cached is None or _is_map_stale(consultation, cached)
 

@@ -96,7 +96,7 @@ def load_votes(consultation_id: int, last_id: int = MAX_VOTE_ID) -> VoteLog:
 
 def _to_statement_numbers(items: NDArray[np.int64], consultation_id: int) -> NDArray[np.int64]:
     """Call after loading the votes, so that every voted item exists."""
-    numbers = _get_statement_numbers(consultation_id)
+    numbers = dict(Item.objects.filter(consultation=consultation_id).values_list("pk", "number"))
     distinct, indexes = np.unique(items, return_inverse=True)
     return np.array([numbers[item] for item in distinct.tolist()], np.int64)[indexes]
 
@@ -104,10 +104,6 @@ def _to_statement_numbers(items: NDArray[np.int64], consultation_id: int) -> NDA
 def _to_hex(participant: object) -> str:
     """Return an id in hex: SQLite returns a string, PostgreSQL a UUID."""
     return participant.hex if isinstance(participant, uuid.UUID) else str(participant)
-
-
-def _get_statement_numbers(consultation_id: int) -> dict[int, int]:
-    return dict(Item.objects.filter(consultation=consultation_id).values_list("pk", "number"))
 
 
 def build_votes(vote_log: VoteLog) -> votes.Votes:

@@ -13,7 +13,7 @@ from boucle.together.consultations.opinions.charts import StatementChart
 from boucle.together.consultations.opinions.maps import OpinionMap
 from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section, Table
 
 
 @dataclass(frozen=True)
@@ -28,11 +28,13 @@ def build_opinions_report(consultation: Consultation) -> Report:
     turnout = public.get_public_turnout(consultation)
     data = _load_map_data(consultation) if turnout.taking >= consultation.minimum_cell else None
     opinion_map = data.opinion_map if data is not None else None
-    return report.build_report(
-        consultation,
-        tuple(_build_sections(consultation, turnout, data)),
-        _build_checklist(consultation, turnout, opinion_map),
+    source = _(
+        "We know of no reporting standard for opinion maps. In our own words, after what the makers of Polis say of "
+        "their method (Small et al., Recerca 26, 2021). What the platform knows is filled in; what it cannot know is "
+        "said to be missing."
     )
+    lines = _list_checklist_lines(consultation, turnout, opinion_map)
+    return report.build_report(consultation, _build_sections(consultation, turnout, data), source, lines)
 
 
 def _load_map_data(consultation: Consultation) -> MapData:
@@ -50,7 +52,7 @@ def _build_sections(
     consultation: Consultation, turnout: public.PublicTurnout, data: MapData | None
 ) -> Iterator[Section]:
     yield from sections.build_intro_sections(consultation)
-    yield sections.build_turnout_section(consultation, turnout, labels.describe_sample(consultation, turnout))
+    yield sections.build_turnout_section(consultation, turnout, labels.describe_sample(turnout))
     if data is None:
         yield Section(_("What came out"), sections.get_too_few_note())
     else:
@@ -69,7 +71,7 @@ def _build_outcome_section(data: MapData) -> Section:
     bridging = charts.draw_bridging_statements(opinion_map, data.items)
     sentences = (
         labels.summarize_map(opinion_map, bridging),
-        labels.format_map_counts(data.consultation, opinion_map),
+        labels.format_map_counts(opinion_map),
     )
     ungrouped = opinion_map.people - sum(opinion_map.sizes)
     table = (
@@ -144,31 +146,17 @@ def _build_recompute_section(data: MapData) -> Section:
     )
 
 
-def _build_checklist(
-    consultation: Consultation, turnout: public.PublicTurnout, opinion_map: OpinionMap | None
-) -> Checklist:
-    return Checklist(_get_checklist_source(), tuple(_list_checklist_lines(consultation, turnout, opinion_map)))
-
-
-def _get_checklist_source() -> str:
-    return _(
-        "We know of no reporting standard for opinion maps. In our own words, after what the makers of Polis say of "
-        "their method (Small et al., Recerca 26, 2021). What the platform knows is filled in; what it cannot know is "
-        "said to be missing."
-    )
-
-
 def _list_checklist_lines(
     consultation: Consultation, turnout: public.PublicTurnout, opinion_map: OpinionMap | None
 ) -> Iterator[Line]:
     yield from checklist.list_first_lines(consultation)
     yield from _list_statement_lines(consultation)
     yield from checklist.list_people_lines(consultation, turnout)
-    yield Line(_("Who came, against who lives there"), labels.describe_sample(consultation, turnout))
+    yield Line(_("Who came, against who lives there"), labels.describe_sample(turnout))
     yield checklist.build_dates_line(consultation)
     yield checklist.build_rule_line(consultation)
     if opinion_map is not None:
-        yield from _list_count_lines(consultation, opinion_map)
+        yield from _list_count_lines(opinion_map)
     yield from _list_computation_lines()
     if opinion_map is not None:
         yield from _list_group_lines(opinion_map)
@@ -185,7 +173,7 @@ def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
         "Participants could bring their own: %(count)s was brought, %(asked)s were asked of everybody.",
         "Participants could bring their own: %(count)s were brought, %(asked)s were asked of everybody.",
         submitted,
-    ) % {"count": formatting.format_integer(submitted), "asked": formatting.format_integer(asked)}
+    ) % formatting.format_integers(count=submitted, asked=asked)
     closed = _("Participants could not bring their own.")
     yield Line(
         _("Statements that participants brought"),
@@ -198,18 +186,12 @@ def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
     yield Line(_("In which order statements were shown"), order)
 
 
-def _list_count_lines(consultation: Consultation, opinion_map: OpinionMap) -> Iterator[Line]:
-    yield Line(_("How many people, statements and votes"), labels.format_map_counts(consultation, opinion_map))
-    values = {
-        "last": formatting.format_integer(float(np.sum(opinion_map.totals.seen))),
-        "cast": formatting.format_integer(opinion_map.cast),
-    }
+def _list_count_lines(opinion_map: OpinionMap) -> Iterator[Line]:
+    yield Line(_("How many people, statements and votes"), labels.format_map_counts(opinion_map))
+    values = formatting.format_integers(last=float(np.sum(opinion_map.totals.seen)), cast=opinion_map.cast)
     both = _("%(last)s last votes, which count, of %(cast)s cast: changing one's mind is allowed.") % values
     yield Line(_("Both counts: last votes, and every vote"), both)
-    placed = {
-        "placed": formatting.format_integer(len(opinion_map.found.people)),
-        "people": formatting.format_integer(opinion_map.people),
-    }
+    placed = formatting.format_integers(placed=len(opinion_map.found.people), people=opinion_map.people)
     yield Line(_("Who has a place on the map"), _("%(placed)s of %(people)s people.") % placed)
 
 
@@ -233,4 +215,4 @@ def _list_group_lines(opinion_map: OpinionMap) -> Iterator[Line]:
     yield Line(_("Stability of the groups"), f"{stability.headline}. {stability.reading}" if stability else "")
     drawn = _("Seed %(seed)s; the order of the votes changes nothing.") % {"seed": opinion_map.limits.seed}
     yield Line(_("What was left to chance"), drawn)
-    yield Line(_("The smallest group that may be shown"), charts.format_people_count(opinion_map.limits.smallest))
+    yield Line(_("The smallest group that may be shown"), formatting.format_people_count(opinion_map.limits.smallest))

@@ -1,8 +1,7 @@
 """Parse an uploaded or pasted list of people, and invite them without duplicates."""
 
-import io
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import BinaryIO
 
 from django.core.exceptions import ValidationError
@@ -58,10 +57,6 @@ def parse_people(file: BinaryIO) -> list[ListedPerson]:
     return people
 
 
-def text_to_file(text: str) -> BinaryIO:
-    return io.BytesIO(text.encode())
-
-
 def _find_person_columns(columns: list[str]) -> dict[str, str]:
     """Map our column names to the file's. Raise InvalidListError without a name or email column."""
     person_columns = match_columns(columns)
@@ -84,7 +79,7 @@ def _parse_person(row: files.Row, columns: dict[str, str]) -> ListedPerson:
     name = " ".join(cells[part] for part in ("first_name", "name") if cells.get(part))
     person = ListedPerson(row.line, name, cells.get("email", ""), cells.get("group", ""))
     problem = next(_list_person_problems(row, person), "")
-    return ListedPerson(person.line, person.name, person.email, person.group, problem)
+    return replace(person, problem=problem)
 
 
 def _list_person_problems(row: files.Row, person: ListedPerson) -> Iterator[str]:

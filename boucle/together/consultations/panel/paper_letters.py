@@ -40,7 +40,9 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
     if request.method != "POST":
         _log_contact_access(candidates, user)
         selected = _parse_ids(request.GET.get("who", "")) or _get_default_selection(consultation, candidates)
-        return layout.render_page(request, consultation, "letters", {"waiting": candidates, "chosen": selected})
+        return layout.render_page(
+            request, consultation, "facilitate/letters", {"waiting": candidates, "chosen": selected}
+        )
     selected_ids = set(request.POST.getlist("who"))
     people: list[Panellist] = [panellist for panellist in candidates if str(panellist.pk) in selected_ids]
     if not people:
@@ -59,7 +61,7 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
         "site": request.get_host(),
     }
     return page_cache.mark_private(
-        layout.render_page(request, consultation, "print", {**context, "lines": _list_printed_items(round_)})
+        layout.render_page(request, consultation, "facilitate/print", {**context, "lines": _list_printed_items(round_)})
     )
 
 
@@ -69,7 +71,9 @@ def print_blank_ballot(request: HttpRequest, reference: str) -> HttpResponseBase
     """Print a blank ballot to photocopy for a meeting or a front desk."""
     consultation, _user = layout.get_facilitated(request, reference)
     round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
-    return layout.render_page(request, consultation, "sheet", {"here": round_, "lines": _list_printed_items(round_)})
+    return layout.render_page(
+        request, consultation, "facilitate/sheet", {"here": round_, "lines": _list_printed_items(round_)}
+    )
 
 
 def _list_printed_items(round_: Round | None) -> list[tuple[Item, range]]:

@@ -12,6 +12,7 @@ from boucle.together.consultations.models import Attendance, Consultation, Group
 from boucle.together.consultations.queries import lookups, small_cells
 
 Counts = dict[str, int]
+COUNT_NAMES = ("invited", "came", "sent", "left")
 
 
 @dataclass(frozen=True)
@@ -41,10 +42,10 @@ def count_turnout(consultation: Consultation, round_: Round | None) -> TurnoutCo
     groups: list[Group | None] = list(consultation.groups.all())
     if None in counts and groups:
         groups.append(None)
-    if _is_aggregated(consultation, round_):
+    if consultation.is_anonymous and round_ is not None and round_.closed_at is not None:
         counts = _with_stored_turnout(counts, round_)
     lines = [_build_turnout_line(group, counts.get(group.pk if group else None, {})) for group in groups]
-    total = _sum_lines(_build_turnout_line(None, row) for row in counts.values())
+    total = _build_turnout_line(None, {name: sum(row[name] for row in counts.values()) for name in COUNT_NAMES})
     participants, on_paper = _count_respondents(consultation, round_)
     return TurnoutCounts(total, lines, max(0, participants - total.sent), on_paper)
 
@@ -61,10 +62,6 @@ def _count_by_group(consultation: Consultation, round_: Round | None) -> Iterabl
     return counted
 
 
-def _is_aggregated(consultation: Consultation, round_: Round | None) -> bool:
-    return consultation.is_anonymous and round_ is not None and round_.closed_at is not None
-
-
 def _with_stored_turnout(counts: dict[int | None, Counts], round_: Round | None) -> dict[int | None, Counts]:
     """Take `sent` from the Turnout rows of a closed anonymous round, whose attendances were deleted."""
     sent: dict[int | None, int] = dict(Turnout.objects.filter(round=round_).values_list("group", "sent"))
@@ -75,21 +72,7 @@ def _with_stored_turnout(counts: dict[int | None, Counts], round_: Round | None)
 
 def _build_turnout_line(group: Group | None, row: Counts) -> TurnoutLine:
     population = group.population if group else None
-    return TurnoutLine(group, population, *(row.get(name, 0) for name in ("invited", "came", "sent", "left")))
-
-
-def _sum_lines(lines: Iterable[TurnoutLine]) -> TurnoutLine:
-    total = TurnoutLine(None)
-    for line in lines:
-        total = TurnoutLine(
-            None,
-            None,
-            total.invited + line.invited,
-            total.came + line.came,
-            total.sent + line.sent,
-            total.left + line.left,
-        )
-    return total
+    return TurnoutLine(group, population, *(row.get(name, 0) for name in COUNT_NAMES))
 
 
 def _count_respondents(consultation: Consultation, round_: Round | None) -> tuple[int, int]:
@@ -152,8 +135,23 @@ class DisplayTurnout:
 def get_display_turnout(consultation: Consultation, round_: Round | None) -> DisplayTurnout:
     counts = count_turnout(consultation, round_)
     if not consultation.is_anonymous:
-        lines = [_to_display_line(line) for line in counts.lines]
-        return DisplayTurnout(_to_display_line(counts.total), lines, counts.others, counts.on_paper)
+        lines = [
+            DisplayTurnoutLine(line.group, line.population, line.invited, line.came, line.sent, line.left)
+            for line in counts.lines
+        ]
+        return DisplayTurnout(
+            DisplayTurnoutLine(
+                counts.total.group,
+                counts.total.population,
+                counts.total.invited,
+                counts.total.came,
+                counts.total.sent,
+                counts.total.left,
+            ),
+            lines,
+            counts.others,
+            counts.on_paper,
+        )
     minimum, total = consultation.minimum_cell, counts.total
     sent = hide_extremes(total.sent, total.invited, minimum) if round_ is not None else 0
     came, left = (
@@ -167,10 +165,6 @@ def get_display_turnout(consultation: Consultation, round_: Round | None) -> Dis
         others,
         counts.on_paper,
     )
-
-
-def _to_display_line(line: TurnoutLine) -> DisplayTurnoutLine:
-    return DisplayTurnoutLine(line.group, line.population, line.invited, line.came, line.sent, line.left)
 
 
 def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayTurnoutLine]:

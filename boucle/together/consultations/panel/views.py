@@ -6,8 +6,8 @@ from typing import Any
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
@@ -29,6 +29,11 @@ from boucle.together.consultations.views.facilitate import layout
 MAX_FILE_BYTES = 2_000_000
 ACCEPTED_EXTENSIONS = ".xlsx,.xls,.ods,.csv,.tsv,.txt"
 MAX_SEED = 2**31 - 1  # limit of the database column
+
+
+def _validate_file_size(file: Any) -> None:
+    if file.size > MAX_FILE_BYTES:
+        raise ValidationError(_("This file weighs more than 2 MB: cut it in two."))
 
 
 class GroupField(forms.ModelChoiceField):  # type: ignore[type-arg]  # no type argument at run time
@@ -97,11 +102,13 @@ class DrawForm(forms.Form):
         label=gettext_lazy("Who can be drawn (pool.csv)"),
         help_text=gettext_lazy("Columns: id, then one for each category; name and email to invite."),
         widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
+        validators=[_validate_file_size],
     )
     quotas = forms.FileField(
         label=gettext_lazy("The quotas (quotas.csv)"),
         help_text=gettext_lazy("Columns: category, value, min, max."),
         widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
+        validators=[_validate_file_size],
     )
     seed = forms.IntegerField(
         label=gettext_lazy("Public seed"),
@@ -116,18 +123,6 @@ class DrawForm(forms.Form):
         max_value=2000,
         required=False,
     )
-
-    def clean_pool(self) -> Any:
-        return _check_file_size(self.cleaned_data["pool"])
-
-    def clean_quotas(self) -> Any:
-        return _check_file_size(self.cleaned_data["quotas"])
-
-
-def _check_file_size(file: Any) -> Any:
-    if file.size > MAX_FILE_BYTES:
-        raise ValidationError(_("This file weighs more than 2 MB: cut it in two."))
-    return file
 
 
 MAX_LISTED = 500
@@ -156,14 +151,11 @@ def _invite_from_form(consultation: Consultation, user: Any, form: InviteForm) -
 def _redirect_after_invite(
     request: HttpRequest, consultation: Consultation, invitation: actions.Invitation
 ) -> HttpResponse:
-    name = (
-        str(invitation.panellist.contact.name or invitation.panellist.contact.email)
-        if invitation.panellist.contact
-        else ""
-    )
+    contact = invitation.panellist.contact
+    name = (contact.name or contact.email) if contact else ""
     if not invitation.is_new:
         messages.warning(request, _("%(name)s is invited already: nothing was sent.") % {"name": name})
-    elif invitation.panellist.contact and invitation.panellist.contact.email:
+    elif contact and contact.email:
         message = _("%(name)s is invited: the mail leaves when the next round opens.")
         if consultation.stage == Stage.OPEN:
             message = _("%(name)s is invited: the email is queued.")
@@ -186,7 +178,7 @@ def _render_panel(request: HttpRequest, consultation: Consultation, user: User, 
     lifecycle_actions.log_contact_access(
         contacts=[panellist.contact for panellist in people if panellist.contact], reader=user
     )
-    has_errors = any(form.is_bound for form in forms.values())
+
     context = {
         "form": InviteForm(consultation=consultation),
         "list_form": ImportPeopleForm(),
@@ -200,9 +192,7 @@ def _render_panel(request: HttpRequest, consultation: Consultation, user: User, 
         "can_remind": _can_remind(consultation),
         "letters": turnout.list_letter_recipients(consultation).count(),
     }
-    return layout.render_page(
-        request, consultation, "panel", context, status=layout.HTTP_UNPROCESSABLE if has_errors else 200
-    )
+    return layout.render_page(request, consultation, "facilitate/panel", context)
 
 
 def _can_remind(consultation: Consultation) -> bool:
@@ -233,10 +223,7 @@ def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated(request, reference)
     form = ImportPeopleForm(request.POST, request.FILES)
     results: list[imports.InvitedRow] = []
-    if not (
-        form.is_valid()
-        and form_actions.run_form_action(form, lambda: results.extend(_import_from_form(consultation, user, form)))
-    ):
+    if not form_actions.run_form_action(form, lambda: results.extend(_import_from_form(consultation, user, form))):
         return _render_panel(request, consultation, user, list_form=form)
     invited = [row.panellist for row in results if row.is_new and row.panellist]
     paper = [panellist for panellist in invited if not (panellist.contact and panellist.contact.email)]
@@ -248,13 +235,13 @@ def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
         "paper": len(paper),
         "letters_url": _get_letters_url(consultation, paper) if paper else "",
     }
-    return layout.render_page(request, consultation, "report", context)
+    return layout.render_page(request, consultation, "facilitate/report", context)
 
 
 def _import_from_form(consultation: Consultation, user: Any, form: ImportPeopleForm) -> list[imports.InvitedRow]:
     """Raise NotAllowedError if the list cannot be parsed."""
     file = form.cleaned_data["file"]
-    source = io.BytesIO(file.read()) if file else imports.text_to_file(form.cleaned_data["text"])
+    source = io.BytesIO(file.read()) if file else io.BytesIO(form.cleaned_data["text"].encode())
     try:
         people = imports.parse_people(source)
     except imports.InvalidListError as error:
@@ -262,19 +249,12 @@ def _import_from_form(consultation: Consultation, user: Any, form: ImportPeopleF
     return imports.invite_many(consultation=consultation, user=user, people=people)
 
 
-def _get_panellist_or_404(consultation: Consultation, number: int) -> Panellist:
-    panellist = turnout.list_panel(consultation, None).filter(pk=number).first()
-    if panellist is None:
-        raise Http404
-    return panellist
-
-
 @require_POST
 @layout.private_login_required
 def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Remove a person from the panel; their answers remain."""
     consultation, user = layout.get_facilitated(request, reference)
-    panellist = _get_panellist_or_404(consultation, number)
+    panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
     message = _("They receive no letter any more. What they sent stays.")
     form_actions.run_with_message(request, message, lambda: actions.remove_panellist(panellist=panellist, user=user))
     return layout.redirect_to_route("panel", consultation)
@@ -285,7 +265,7 @@ def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpR
 def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Email a panellist a new access code, or redirect to print their letter."""
     consultation, user = layout.get_facilitated(request, reference)
-    panellist = _get_panellist_or_404(consultation, number)
+    panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
     if not (panellist.contact and panellist.contact.email):
         return redirect(_get_letters_url(consultation, [panellist]))
     message = _("An email with another link is queued. Earlier links still work.")

@@ -2,13 +2,18 @@
 
 from django.utils.formats import number_format
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import ngettext, pgettext
 
 MIN_SHOWN_SHARE = 0.001
 
 
 def format_integer(number: float) -> str:
     return number_format(round(number), 0, use_l10n=True, force_grouping=True)
+
+
+def format_integers(**numbers: float) -> dict[str, str]:
+    """Format each number, as parameters for a translated message."""
+    return {name: format_integer(number) for name, number in numbers.items()}
 
 
 def format_decimal(number: float, places: int = 2) -> str:
@@ -39,3 +44,7 @@ def join_names(names: list[str]) -> str:
     if len(names) < 2:
         return "".join(names)
     return _("%(first)s and %(last)s") % {"first": ", ".join(names[:-1]), "last": names[-1]}
+
+
+def format_people_count(count: int) -> str:
+    return ngettext("%(count)s person", "%(count)s people", count) % {"count": format_integer(count)}

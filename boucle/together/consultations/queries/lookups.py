@@ -1,11 +1,11 @@
 """Look up consultations, rounds, and the holders of access codes."""
 
-from django.db.models import Prefetch, QuerySet
+from django.db.models import QuerySet
 
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.ballots import codes
-from boucle.together.consultations.enums import ConsentStep, Method, Stage
+from boucle.together.consultations.enums import Access, ConsentStep, Method, Stage
 from boucle.together.consultations.models import (
     Ballot,
     Consultation,
@@ -18,6 +18,7 @@ from boucle.together.consultations.models import (
     RoundItem,
 )
 
+MIN_PANEL_SIZE = 2  # the answers of a panel of one could not stay anonymous
 COUNTED_STEPS = (ConsentStep.OBJECT, ConsentStep.DECIDE)  # consent steps at which each person counts once
 
 
@@ -84,8 +85,8 @@ def find_participant_by_code(code: str) -> Participant | None:
 
 
 def find_ballot(participant: Participant, round_: Round) -> Ballot | None:
-    answers = Prefetch("answers")
-    return Ballot.objects.filter(voice=participant, round=round_).prefetch_related(answers).first()
+
+    return Ballot.objects.filter(voice=participant, round=round_).prefetch_related("answers").first()
 
 
 def has_answered(panellist: Panellist) -> bool:
@@ -105,3 +106,8 @@ def select_nonrespondents(round_: Round) -> QuerySet[Panellist]:
     panel = Panellist.objects.filter(consultation=round_.consultation_id, invited_on__isnull=False, left_on=None)
     panellists = panel.exclude(attendances__round=round_).order_by("id")
     return panellists.select_related("contact", "consultation__contribution__territory")
+
+
+def needs_panellists(consultation: Consultation) -> bool:
+    """Return whether an invitation-only consultation has too few active panellists to open a round."""
+    return consultation.access == Access.PANEL and consultation.panel.filter(left_on=None).count() < MIN_PANEL_SIZE

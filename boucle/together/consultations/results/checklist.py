@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from django.utils.translation import gettext as _
 
+from boucle.foundation.documents import engine as documents_engine
 from boucle.together.consultations.delphi.labels import format_number
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation, Round
@@ -17,7 +18,7 @@ def list_first_lines(consultation: Consultation) -> Iterator[Line]:
     yield Line(
         _("The title names the method"), f"{consultation.contribution.title} ({consultation.get_method_display()})"
     )
-    yield Line(_("The question, and why it is asked"), report.strip_markdown(consultation.contribution.text))
+    yield Line(_("The question, and why it is asked"), documents_engine.to_plain_text(consultation.contribution.text))
     yield Line(_("Why this method and not another one"), "")
     values = {"day": report.format_date(consultation.rule_locked_at), "hash": consultation.rule_hash[:12]}
     yield Line(_("A protocol written beforehand"), _("The rule, locked on %(day)s, print %(hash)s…") % values)

@@ -3,6 +3,7 @@
 Typst builds the PDF from this package's template and bundled fonts, without network access.
 """
 
+from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
@@ -61,12 +62,6 @@ class Line:
 
 
 @dataclass(frozen=True)
-class Checklist:
-    source: str
-    lines: tuple[Line, ...]
-
-
-@dataclass(frozen=True)
 class Report:
     title: str
     place: str
@@ -82,16 +77,18 @@ class Report:
         return sum(bool(line.said) for line in self.checklist)
 
 
-def build_report(consultation: Consultation, sections: tuple[Section, ...], checklist: Checklist) -> Report:
+def build_report(
+    consultation: Consultation, sections: Iterable[Section], checklist_source: str, checklist: Iterable[Line]
+) -> Report:
     return Report(
         title=consultation.contribution.title,
         place=consultation.contribution.territory.name,
         method=capfirst(consultation.get_method_display()),
-        made_on=_format_today(),
+        made_on=format_date(clock.now()),
         reference=consultation.contribution.reference,
-        sections=sections,
-        checklist_source=checklist.source,
-        checklist=checklist.lines,
+        sections=tuple(sections),
+        checklist_source=checklist_source,
+        checklist=tuple(checklist),
     )
 
 
@@ -110,10 +107,6 @@ def get_missing_label() -> str:
     return _("Not in the data: whoever facilitates has to say it.")
 
 
-def serialize_report(report: Report) -> dict[str, Any]:
-    return asdict(report)
-
-
 def render_pdf(report: Report) -> bytes:
     return documents_exports.render_pdf(TEMPLATE, {"report": asdict(report), "words": _get_pdf_labels()})
 
@@ -122,13 +115,5 @@ def format_date(timestamp: Any) -> str:
     return date_format(localtime(timestamp), "j F Y") if timestamp else "–"
 
 
-def _format_today() -> str:
-    return format_date(clock.now())
-
-
-def strip_markdown(text: str) -> str:
-    return documents_engine.to_plain_text(text)
-
-
 def split_paragraphs(text: str) -> tuple[str, ...]:
-    return tuple(paragraph for part in text.split("\n\n") if (paragraph := strip_markdown(part)))
+    return tuple(paragraph for part in text.split("\n\n") if (paragraph := documents_engine.to_plain_text(part)))

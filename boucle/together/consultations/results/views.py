@@ -1,6 +1,7 @@
 """Results and report pages, dispatched by method."""
 
 from collections.abc import Callable
+from dataclasses import asdict
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
@@ -39,17 +40,13 @@ def results_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     if consultation.method == Method.CONSENT:
         return redirect("consultations:consent", reference)
     if not access.can_read_results(consultation, request):
-        return _render_hidden_results(request, consultation)
+        return render(
+            request,
+            "consultations/results/hidden.html",
+            {"row": consultation, "round": lookups.find_open_round(consultation)},
+        )
     response = RENDERERS[Method(consultation.method)](request, consultation)
     return response if access.are_results_public(consultation) else page_cache.mark_private(response)
-
-
-def _render_hidden_results(request: HttpRequest, consultation: Consultation) -> HttpResponse:
-    return render(
-        request,
-        "consultations/results/hidden.html",
-        {"row": consultation, "round": lookups.find_open_round(consultation)},
-    )
 
 
 REPORT_BUILDERS: dict[Method, Callable[[Consultation], Report]] = {
@@ -64,7 +61,7 @@ REPORT_BUILDERS: dict[Method, Callable[[Consultation], Report]] = {
 @require_safe
 def report_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a consultation's report and method checklist. Forbidden for an exercise or while results are hidden."""
-    consultation = _get_published_or_404(request, reference)
+    consultation = access.get_published_or_404(request, reference, *Method)
     try:
         content = _build_report(consultation)
     except report.NotReadyError:
@@ -79,7 +76,7 @@ def report_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 def download_report_pdf(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Download the report as PDF."""
     try:
-        content = report.render_pdf(_build_report(_get_published_or_404(request, reference)))
+        content = report.render_pdf(_build_report(access.get_published_or_404(request, reference, *Method)))
     except report.NotReadyError:
         return access.retry_later_response()
     response = HttpResponse(content, content_type="application/pdf")
@@ -90,13 +87,9 @@ def download_report_pdf(request: HttpRequest, reference: str) -> HttpResponseBas
 def download_report_json(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Download the report as JSON."""
     try:
-        return access.json_response(report.serialize_report(_build_report(_get_published_or_404(request, reference))))
+        return access.json_response(asdict(_build_report(access.get_published_or_404(request, reference, *Method))))
     except report.NotReadyError:
         return access.retry_later_response()
-
-
-def _get_published_or_404(request: HttpRequest, reference: str) -> Consultation:
-    return access.get_published_or_404(request, reference, *Method)
 
 
 def _build_report(consultation: Consultation) -> Report:

@@ -10,8 +10,7 @@ from django.utils.translation import ngettext
 from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Access, ItemType, Method, Stage
 from boucle.together.consultations.models import Consultation, Round
-
-MIN_PANEL_SIZE = 2
+from boucle.together.consultations.queries import lookups
 
 
 @dataclass(frozen=True)
@@ -51,7 +50,8 @@ def get_next_step(consultation: Consultation, rounds: Sequence[Round]) -> Facili
             said = _("Say what is kept, what is not, and why.")
         return FacilitatorStep(_("Decide"), said, "decision", _("Write the decision"))
     if consultation.method == Method.CONSENT:
-        return _get_consent_step(consultation)
+        text = _("The proposal, its questions, its objections and its steps are on one page.")
+        return FacilitatorStep(_("Lead the proposal"), text, "consent_desk", _("To the proposal"))
     if consultation.opened_at is None:
         return _get_setup_step(consultation, rounds)
     return _get_running_step(consultation, rounds)
@@ -62,11 +62,6 @@ def _can_notify_participants(consultation: Consultation) -> bool:
     return consultation.access != Access.PUBLIC or consultation.panel.exists()
 
 
-def _get_consent_step(consultation: Consultation) -> FacilitatorStep:
-    text = _("The proposal, its questions, its objections and its steps are on one page.")
-    return FacilitatorStep(_("Lead the proposal"), text, "consent_desk", _("To the proposal"))
-
-
 def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> FacilitatorStep:
     if not consultation.items.exists():
         return FacilitatorStep(
@@ -75,7 +70,7 @@ def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> Faci
             "items",
             _("Write"),
         )
-    if _needs_panellists(consultation):
+    if lookups.needs_panellists(consultation):
         text = _("Two people at least. Each receives a private link by mail, or a letter with a code.")
         return FacilitatorStep(_("Invite people"), text, "panel", _("Invite"))
     if not rounds:
@@ -83,10 +78,6 @@ def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> Faci
         return FacilitatorStep(_("Plan the first round"), text, "rounds", _("Plan"))
     text = _("Opening locks the rule, publishes the consultation and takes the first answers.")
     return FacilitatorStep(_("Open the first round"), text, "rounds", _("To the rounds"))
-
-
-def _needs_panellists(consultation: Consultation) -> bool:
-    return consultation.access == Access.PANEL and consultation.panel.filter(left_on=None).count() < MIN_PANEL_SIZE
 
 
 def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> FacilitatorStep:
@@ -142,7 +133,7 @@ def list_setup_checks(consultation: Consultation, rounds: Sequence[Round]) -> li
     if consultation.access == Access.PANEL:
         count = consultation.panel.filter(left_on=None).count()
         label = ngettext("%(count)s person invited", "%(count)s people invited", count) % {"count": count}
-        checks.append(SetupCheck(label, count >= MIN_PANEL_SIZE, "panel"))
+        checks.append(SetupCheck(label, count >= lookups.MIN_PANEL_SIZE, "panel"))
     if consultation.method != Method.CONSENT:
         checks.append(SetupCheck(_("a first round, with its end"), bool(rounds), "rounds"))
     return checks

@@ -6,7 +6,8 @@ from typing import Any
 
 from django import forms
 from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -19,6 +20,7 @@ from boucle.together.consultations.delphi import verdicts
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Item, Round
 from boucle.together.consultations.panel import turnout
+from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.results import access
 from boucle.together.consultations.rounds import next_step
 from boucle.together.consultations.rounds.actions import rounds, schedule
@@ -73,24 +75,13 @@ class RoundForm(DeadlineForm):
         return data
 
     def round_fields(self) -> dict[str, Any]:
-        data = self.cleaned_data
-        chosen = set(data["items"])
-        return {
-            "items": [item for key, item in self.rows.items() if key in chosen],
-            "introduction": data["introduction"],
-            "opens_at": data["opens_at"],
-            "closes_at": data["closes_at"],
-        }
+        items = [item for key, item in self.rows.items() if key in self.cleaned_data["items"]]
+        return {**self.cleaned_data, "items": items}
 
 
 def _build_initial(round_: Round) -> dict[str, Any]:
-    asked = [str(pk) for pk in round_.asked.values_list("item", flat=True)]
-    return {
-        "items": asked,
-        "introduction": round_.introduction,
-        "opens_at": round_.opens_at,
-        "closes_at": round_.closes_at,
-    }
+    items = [str(pk) for pk in round_.asked.values_list("item", flat=True)]
+    return {**forms.model_to_dict(round_, ["introduction", "opens_at", "closes_at"]), "items": items}
 
 
 DEFAULT_DURATION, FAST_DURATION = timedelta(days=14), timedelta(hours=24)
@@ -154,17 +145,8 @@ def _render_rounds(
         "can_plan": consultation.stage in (Stage.DRAFT, Stage.BETWEEN, Stage.OPEN),
         **extra,
     }
-    has_errors = form.is_bound or any(getattr(value, "is_bound", False) for value in extra.values())
-    return layout.render_page(
-        request, consultation, "rounds", context, status=layout.HTTP_UNPROCESSABLE if has_errors else 200
-    )
 
-
-def _get_round_or_404(consultation: Consultation, number: int) -> Round:
-    consultation_round = consultation.rounds.filter(number=number).first()
-    if consultation_round is None:
-        raise Http404
-    return consultation_round
+    return layout.render_page(request, consultation, "facilitate/rounds", context)
 
 
 @require_POST
@@ -172,7 +154,7 @@ def _get_round_or_404(consultation: Consultation, number: int) -> Round:
 def open_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Open a planned round."""
     consultation, user = layout.get_facilitated(request, reference)
-    round_ = _get_round_or_404(consultation, number)
+    round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is open.") % {"number": number}
     form_actions.run_with_message(request, message, lambda: rounds.open_round(round=round_, by=Principal(user=user)))
     return layout.redirect_to_route("rounds", consultation)
@@ -183,7 +165,7 @@ def open_round(request: HttpRequest, reference: str, number: int) -> HttpRespons
 def extend_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Change the open round's deadline."""
     consultation, user = layout.get_facilitated(request, reference)
-    round_ = _get_round_or_404(consultation, number)
+    round_ = get_object_or_404(consultation.rounds, number=number)
     form = DeadlineForm(request.POST)
     if form_actions.run_form_action(form, lambda: schedule.extend_round(round=round_, user=user, **form.cleaned_data)):
         layout.flash_saved(request)
@@ -199,7 +181,7 @@ def extend_round(request: HttpRequest, reference: str, number: int) -> HttpRespo
 def close_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Close the open round."""
     consultation, user = layout.get_facilitated(request, reference)
-    round_ = _get_round_or_404(consultation, number)
+    round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is closed: it takes no more answers.") % {"number": number}
     form_actions.run_with_message(request, message, lambda: rounds.close_round(round=round_, by=Principal(user=user)))
     return layout.redirect_to_route("rounds", consultation)
@@ -216,7 +198,10 @@ def close_consultation(request: HttpRequest, reference: str) -> HttpResponseBase
             request, message, lambda: rounds.close_consultation(consultation=consultation, by=Principal(user=user))
         )
         return layout.redirect_to_route("facilitate" if done else "rounds", consultation)
-    last = consultation.rounds.filter(opened_at__isnull=False).last()
+    last = lookups.find_last_round(consultation)
     return layout.render_page(
-        request, consultation, "close", {"people": turnout.get_display_turnout(consultation, last), "here": last}
+        request,
+        consultation,
+        "facilitate/close",
+        {"people": turnout.get_display_turnout(consultation, last), "here": last},
     )

@@ -30,6 +30,10 @@ def get_or_404(reference: str) -> Consultation:
 def get_public_or_404(reference: str) -> Consultation:
     """Raise Http404 for a draft or a consultation that is no longer public."""
     consultation = get_or_404(reference)
-    if consultation.stage == Stage.DRAFT or consultation.contribution.state not in (State.PUBLISHED, State.ARCHIVED):
+    if not is_public(consultation):
         raise Http404
     return consultation
+
+
+def is_public(consultation: Consultation) -> bool:
+    return consultation.stage != Stage.DRAFT and consultation.contribution.state in (State.PUBLISHED, State.ARCHIVED)

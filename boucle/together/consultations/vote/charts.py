@@ -1,5 +1,6 @@
 """Charts and verdict texts of a vote."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
@@ -10,7 +11,7 @@ from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
 from boucle.together.consultations.engine import tally
 from boucle.together.consultations.models import Consultation, Group
 from boucle.together.consultations.queries import formatting
-from boucle.together.consultations.vote.results import ChoiceResult, ProposalResult
+from boucle.together.consultations.vote.results import ANSWER_KEYS, ChoiceResult, ProposalResult
 
 
 @dataclass(frozen=True)
@@ -59,19 +60,12 @@ def _summarize_proposal(consultation: Consultation, result: ProposalResult) -> V
     )
 
 
-ANSWER_KEYS = [tally.YES, tally.NO, tally.ABSTAIN]
-
-
 def _get_answer_label(answer: str) -> str:
     return {tally.YES: _("yes"), tally.NO: _("no"), tally.ABSTAIN: _("neither")}[answer]
 
 
 def _format_counts(verdict: tally.Verdict) -> str:
-    values = {
-        "yes": formatting.format_integer(verdict.yes),
-        "no": formatting.format_integer(verdict.no),
-        "abstain": formatting.format_integer(verdict.abstain),
-    }
+    values = formatting.format_integers(yes=verdict.yes, no=verdict.no, abstain=verdict.abstain)
     return _("%(yes)s yes, %(no)s no, %(abstain)s neither") % values
 
 
@@ -92,10 +86,7 @@ def _explain_majority(verdict: tally.Verdict) -> str:
 def _describe_quorum(quorum: tally.Quorum) -> str:
     if not quorum.needed:
         return ""
-    values = {
-        "reached": formatting.format_integer(quorum.reached),
-        "needed": formatting.format_integer(quorum.needed),
-    }
+    values = formatting.format_integers(reached=quorum.reached, needed=quorum.needed)
     if quorum.met:
         return _("Quorum reached: %(reached)s voted, %(needed)s were needed.") % values
     return _("Quorum not reached: %(reached)s voted, %(needed)s were needed. Nothing is decided.") % values
@@ -133,7 +124,7 @@ def _explain_consent(verdict: tally.Verdict) -> str:
 
 def _explain_consensus(verdict: tally.Verdict) -> str:
     if verdict.reason in ("objected", "not_all"):
-        values = {"yes": formatting.format_integer(verdict.yes), "cast": formatting.format_integer(verdict.needed)}
+        values = formatting.format_integers(yes=verdict.yes, cast=verdict.needed)
         return _("%(yes)s of %(cast)s say yes.") % values
     return _("Everybody says yes.") if verdict.met else _explain_majority(verdict)
 
@@ -242,7 +233,7 @@ def _draw_choice(result: ChoiceResult) -> Figure:
 
 
 def _build_groups_table(
-    consultation: Consultation, result: ProposalResult | ChoiceResult, answers: list[str]
+    consultation: Consultation, result: ProposalResult | ChoiceResult, answers: Sequence[str]
 ) -> Table | None:
     if not result.by_group:
         return None

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import checklist, report, sections
-from boucle.together.consultations.results.report import Checklist, Line, Report, Section, Table
+from boucle.together.consultations.results.report import Line, Report, Section, Table
 from boucle.together.consultations.results.sections import describe_turnout
 from boucle.together.consultations.vote import charts, results
 from boucle.together.consultations.vote.charts import VoteSummary
@@ -24,11 +24,13 @@ def build_vote_report(consultation: Consultation) -> Report:
     )
     turnout = public.get_public_turnout(consultation)
     paper_count = sum(cast_vote.is_paper for cast_vote in cast)
-    return report.build_report(
-        consultation,
-        tuple(_build_sections(consultation, turnout, summaries, too_few)),
-        _build_checklist(consultation, turnout, summaries, paper_count),
+    source = _(
+        "We know of no reporting standard for such votes. In our own words, after the questions that any count has to "
+        "answer: who may vote, how secret it is, what decides. What the platform knows is filled in; what it cannot "
+        "know is said to be missing."
     )
+    lines = _list_checklist_lines(consultation, turnout, summaries, paper_count)
+    return report.build_report(consultation, _build_sections(consultation, turnout, summaries, too_few), source, lines)
 
 
 def _build_sections(
@@ -62,7 +64,11 @@ def _build_question_sections(consultation: Consultation, summary: VoteSummary) -
     if summary.rules:
         head = (_("Rule"), _("Result"), _("Why"))
         rows = tuple(
-            (_get_rule_label(rule_verdict), _format_passes(rule_verdict.passes), rule_verdict.why)
+            (
+                _get_rule_label(rule_verdict),
+                _("It passes") if rule_verdict.passes else _("It does not pass"),
+                rule_verdict.why,
+            )
             for rule_verdict in summary.rules
         )
         yield Section(_format_title(summary, _("The same votes by three rules")), (), Table("", head, rows))
@@ -82,33 +88,12 @@ def _get_rule_label(rule_verdict: charts.RuleVerdict) -> str:
     )
 
 
-def _format_passes(passes: bool) -> str:
-    return _("It passes") if passes else _("It does not pass")
-
-
 def _build_recompute_section(consultation: Consultation) -> Section:
     text = _(
         "One line of the file is one ballot, one column is one question: 1 is yes, 0 neither, -1 no; of a choice, the "
         "places of what was chosen, from 0. Add each column up in any spreadsheet: the totals are those of this report."
     )
     return sections.build_recompute_section(consultation, ((_("Ballots, CSV"), "ballots_csv"),), text)
-
-
-def _build_checklist(
-    consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], paper_count: int
-) -> Checklist:
-    """`summaries` is empty if too few voted; `paper_count` is the number of paper ballots."""
-    return Checklist(
-        _get_checklist_source(), tuple(_list_checklist_lines(consultation, turnout, summaries, paper_count))
-    )
-
-
-def _get_checklist_source() -> str:
-    return _(
-        "We know of no reporting standard for such votes. In our own words, after the questions that any count has to "
-        "answer: who may vote, how secret it is, what decides. What the platform knows is filled in; what it cannot "
-        "know is said to be missing."
-    )
 
 
 def _list_checklist_lines(

@@ -50,6 +50,3 @@ class PrivateLinkForm(forms.Form):
     @property
     def secret(self) -> str:
         return next((part for part in reversed(self.cleaned_data["link"].split("/")) if part), "")
-
-    def get_invalid_link_error(self) -> str:
-        return _("This link opens nothing. Copy it whole, as it was shown or mailed to you.")

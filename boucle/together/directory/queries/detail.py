@@ -35,15 +35,15 @@ class ActorDetail:
 
 
 def get_actor_detail(actor: Actor) -> ActorDetail:
-    return ActorDetail(list_sides(actor), _list_partners(actor), _list_linked_contributions(actor.contribution))
+    return ActorDetail(
+        list_sides(actor),
+        [Partner(tie, ties.get_other_actor(tie, actor)) for tie in ties.list_actor_ties(actor)],
+        _list_linked_contributions(actor.contribution),
+    )
 
 
 def list_sides(actor: Actor) -> list[SideSummary]:
     return listing.list_side_summaries(actor, listing.get_theme_names([actor.pk]).get(actor.pk, {}))
-
-
-def _list_partners(actor: Actor) -> list[Partner]:
-    return [Partner(tie, ties.get_other_actor(tie, actor)) for tie in ties.list_actor_ties(actor)]
 
 
 def _list_linked_contributions(contribution: Contribution) -> list[LinkedContribution]:

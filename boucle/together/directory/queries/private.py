@@ -69,7 +69,3 @@ def _summarize_request(row: Any, actor: Actor) -> RequestSummary:
 def search_other_actors(actor: Actor, territory: Territory, q: str) -> list[projection.ListRow]:
     search_filter, _errors = parser.parse_filter({"q": q}, territory, "actor")
     return [row for row in pagination.get_page(search_filter).rows if row.id != actor.pk] if q else []
-
-
-def list_match_reasons(actor: Actor, other: Actor) -> list[str]:
-    return suggestions.explain_match(actor, other)

@@ -3,6 +3,7 @@
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.template.loader import render_to_string
+from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.commons.maps.queries import static_map
@@ -10,12 +11,11 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.queries import lookups
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.forms.requests import PrivateLinkForm
 from boucle.together.directory.queries import charts, detail
 from boucle.together.directory.views import base
-
-HTTP_UNPROCESSABLE = 422
 
 
 @require_safe
@@ -57,18 +57,18 @@ def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseB
     actor = base.get_visible_actor(request, reference)
     if not actor.contribution.is_public:
         raise Http404
-    form = PrivateLinkForm(request.POST if request.method == "POST" else None)
-    if form.is_bound and form.is_valid():
+    form = PrivateLinkForm(form_actions.get_post_data(request))
+    if form.is_valid():
         if lookups.find_by_contribution(lifecycle_queries.find_by_secret(form.secret)) is not None:
             return redirect("directory:ask_to_meet", form.secret, actor.contribution.reference)
-        form.add_error("link", form.get_invalid_link_error())
+        form.add_error("link", _("This link opens nothing. Copy it whole, as it was shown or mailed to you."))
     own_actors = [
         candidate
         for candidate in lookups.list_user_actors(current_user.get_member_or_none(request))
         if candidate.pk != actor.pk
     ]
     context = {"actor": actor, "row": actor.contribution, "form": form, "mine": own_actors}
-    status = HTTP_UNPROCESSABLE if form.is_bound else 200
+    status = form_actions.get_form_status(form)
     return page_cache.mark_private(layout.render_page(request, "directory/meet.html", context, status=status))
 
 

@@ -9,11 +9,11 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.actors.actions import meetings
 from boucle.foundation.actors.models import Actor
+from boucle.foundation.actors.queries import suggestions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.forms.requests import MeetingRequestForm
-from boucle.together.directory.queries import private
 from boucle.together.directory.views import base
 from boucle.together.directory.views.decorators import with_other_actor
 
@@ -41,10 +41,10 @@ def request_meeting(
             answer=_get_answer_path,
         )
 
-    if form.is_bound and form_actions.run_form_action(form, send):
+    if form_actions.run_form_action(form, send):
         message = _("Your message to %(name)s is queued. If they accept, each of you gets the other’s address.")
         messages.success(request, message % {"name": other.contribution.title})
         return redirect("directory:follow", secret)
     context = {"form": form, "other": other, "secret": secret, "must_prove": visitor.is_busy}
-    context["reasons"] = private.list_match_reasons(actor, other)
+    context["reasons"] = suggestions.explain_match(actor, other)
     return layout.render_page(request, "directory/follow/meet.html", context, status=form_actions.get_form_status(form))

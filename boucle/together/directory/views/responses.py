@@ -10,11 +10,10 @@ from boucle.foundation.actors import rules
 from boucle.foundation.actors.actions import meetings, ties
 from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Meeting, Tie
-from boucle.foundation.actors.queries import lookups, requests
+from boucle.foundation.actors.queries import lookups, requests, suggestions
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.views import layout
-from boucle.together.directory.queries import private
 from boucle.together.directory.views.private import PAGES
 
 HTTP_CONFLICT = 409
@@ -70,7 +69,7 @@ def _handle_answer(
         "state": state,
     }
     if state == RequestStatus.ASKED:
-        context["reasons"] = private.list_match_reasons(row.asked, row.asker)
+        context["reasons"] = suggestions.explain_match(row.asked, row.asker)
     return page_cache.mark_private(layout.render_page(request, template, context, status=status))
 
 

@@ -45,7 +45,7 @@ def request_tie(request: HttpRequest, actor: Actor, other: Actor, by: rules.Prin
     def send() -> None:
         ties.request_tie(asker=actor, asked=other, by=by, answer=_get_answer_path, theme=form.selected_theme)
 
-    if form.is_bound and form_actions.run_form_action(form, send):
+    if form_actions.run_form_action(form, send):
         message = _("%(name)s will be asked to confirm. Nothing is shown before.")
         messages.success(request, message % {"name": other.contribution.title})
         return redirect("directory:follow", secret)

@@ -6,8 +6,8 @@ from uuid import UUID, uuid4
 
 from django import forms
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -18,6 +18,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateField, EmailField, textarea
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.cards.actions import cards as cards_actions
 from boucle.together.workshops.cards.actions import conversion, marks, projects
 from boucle.together.workshops.enums import StepType
@@ -28,7 +29,6 @@ from boucle.together.workshops.steps.views import (
     facilitator_action,
     get_facilitated,
     get_posted_step,
-    private_login_required,
 )
 
 
@@ -38,10 +38,8 @@ def _list_cards_by_id(workshop: Workshop, numbers: list[str]) -> list[Card]:
 
 
 def _get_posted_card(request: HttpRequest, workshop: Workshop) -> Card:
-    cards = _list_cards_by_id(workshop, [request.POST.get("card", "")])
-    if not cards:
-        raise Http404
-    return cards[0]
+    cards = Card.objects.select_related("step__workshop")
+    return get_object_or_404(cards, step__workshop=workshop, pk=get_post_int(request, "card"))
 
 
 def get_form_key(request: HttpRequest) -> UUID | None:
@@ -176,10 +174,7 @@ class ProjectForm(forms.Form):
 def edit_project(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Create a project sheet from a card, or edit an existing one."""
     workshop, user = get_facilitated(request, reference)
-    cards = _list_cards_by_id(workshop, [str(number)])
-    if not cards:
-        raise Http404
-    card = cards[0]
+    card = get_object_or_404(Card, step__workshop=workshop, pk=number)
     board = load_board(workshop)
     is_project = card.step.way == StepType.PROJECT
     step = (

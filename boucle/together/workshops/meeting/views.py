@@ -5,7 +5,7 @@ from typing import Any
 
 from django import forms
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -17,12 +17,13 @@ from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.meeting import actions, attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
 from boucle.together.workshops.people import cookies, emails
 from boucle.together.workshops.people.views import get_workshop_or_404
-from boucle.together.workshops.steps.views import get_facilitated, private_login_required
+from boucle.together.workshops.steps.views import get_facilitated
 
 
 class DateForm(forms.Form):
@@ -64,11 +65,7 @@ def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _get_date_or_404(request: HttpRequest, workshop: Workshop, name: str) -> ProposedDate:
-    date = workshop.dates.filter(pk=get_post_int(request, name)).first()
-    if date is None:
-        raise Http404
-    date.workshop = workshop
-    return date
+    return get_object_or_404(workshop.dates, pk=get_post_int(request, name))
 
 
 ACTIONS_BY_BUTTON: dict[str, Callable[[HttpRequest, Workshop, User], object]] = {

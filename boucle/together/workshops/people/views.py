@@ -7,7 +7,7 @@ from uuid import uuid4
 
 from django import forms
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
@@ -137,10 +137,7 @@ def _participant_action(act: Callable[[HttpRequest, Step, Participant], object])
         participant = cookies.find_request_participant(request, workshop)
         if participant is None:
             return redirect("workshops:take_part", workshop.code)
-        step = workshop.steps.filter(number=get_post_int(request, "step")).first()
-        if step is None:
-            raise Http404
-        step.workshop = workshop
+        step = get_object_or_404(workshop.steps, number=get_post_int(request, "step"))
         is_background = live_views.is_background_write(request)
         try:
             act(request, step, participant)
@@ -164,10 +161,7 @@ def _render_error(request: HttpRequest, workshop: Workshop, message: str) -> Htt
 
 
 def _get_card_or_404(step: Step, number: int) -> Card:
-    card = Card.objects.filter(step__workshop=step.workshop_id, pk=number).select_related("step__workshop").first()
-    if card is None:
-        raise Http404
-    return card
+    return get_object_or_404(Card.objects.select_related("step__workshop"), step__workshop=step.workshop_id, pk=number)
 
 
 @_participant_action

@@ -13,13 +13,14 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
+from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Photo, Workshop
 from boucle.together.workshops.results import document, exports, printouts, queries, report
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.board import Board, load_board
-from boucle.together.workshops.steps.views import get_facilitated, private_login_required
+from boucle.together.workshops.steps.views import get_facilitated
 
 MAX_LISTED = 200
 

@@ -7,16 +7,13 @@ from uuid import uuid4
 
 from django import forms
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateTimeField, ImageField, LineField, textarea
 from boucle.foundation.core.params import get_post_int, parse_int
@@ -24,8 +21,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.views.facilitate.layout import get_coordinated_territory, private_login_required
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import conversion
 from boucle.together.workshops.enums import Stage
@@ -41,10 +37,6 @@ from boucle.together.workshops.steps.actions import workshop as steps_workshop
 
 View = Callable[..., HttpResponseBase]
 MAX_LANE_LENGTH, MAX_EVENT_LENGTH = 60, 300
-
-
-def private_login_required(view: View) -> View:
-    return never_cache(login_required(view))
 
 
 class WorkshopForm(forms.Form):
@@ -107,17 +99,6 @@ class StepForm(forms.Form):
         return [line for line in lines if line][:8]
 
 
-def _get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """Raise Http404 for an unknown territory, and a permission error unless the user coordinates it."""
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
-    accounts_rules.check_coordinate(request.user, territory.pk)
-    assert isinstance(request.user, User)
-    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
-    return territory, request.user
-
-
 def get_facilitated(request: HttpRequest, reference: str) -> tuple[Workshop, User]:
     workshop = results_queries.find_workshop(reference)
     if workshop is None:
@@ -132,7 +113,7 @@ def get_facilitated(request: HttpRequest, reference: str) -> tuple[Workshop, Use
 @private_login_required
 def workshop_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's workshops by stage for its coordinators."""
-    territory, _user = _get_coordinated_territory(request, slug)
+    territory, _user = get_coordinated_territory(request, slug)
     workshops = Workshop.objects.select_related("contribution").filter(contribution__territory=territory)[:200]
     parts = [(stage.label, [item for item in workshops if item.stage == stage]) for stage in Stage]
     return render(
@@ -144,7 +125,7 @@ def workshop_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @private_login_required
 def create_workshop(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a workshop from a format."""
-    territory, user = _get_coordinated_territory(request, slug)
+    territory, user = get_coordinated_territory(request, slug)
     form = WorkshopForm(form_actions.get_post_data(request))
     created: list[Workshop] = []
 
@@ -222,11 +203,7 @@ def go_to_step(request: HttpRequest, workshop: Workshop, user: User) -> None:
 
 
 def get_posted_step(request: HttpRequest, workshop: Workshop) -> Step:
-    step = workshop.steps.filter(number=get_post_int(request, "on")).first()
-    if step is None:
-        raise Http404
-    step.workshop = workshop
-    return step
+    return get_object_or_404(workshop.steps, number=get_post_int(request, "on"))
 
 
 @facilitator_action
@@ -310,10 +287,7 @@ def add_step(request: HttpRequest, workshop: Workshop, user: User) -> str:
 def edit_step(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit a step's texts, duration, columns and events, or delete it."""
     workshop, user = get_facilitated(request, reference)
-    step = workshop.steps.filter(number=number).first()
-    if step is None:
-        raise Http404
-    step.workshop = workshop
+    step = get_object_or_404(workshop.steps, number=number)
     if "remove" in request.POST:
         form_actions.run_with_message(
             request, _("The step is taken out."), lambda: steps_workshop.delete_step(step=step, user=user)

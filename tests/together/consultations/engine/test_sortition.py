@@ -1,5 +1,5 @@
 import hashlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations
 from random import Random
 
@@ -14,6 +14,13 @@ from boucle.together.consultations.engine import errors, quotas, sortition
 # Eight women and two men; a panel of four with as many men as women: every man is on it.
 LOPSIDED = {str(at): ("man" if at < 2 else "woman",) for at in range(10)}
 HALVES = (quotas.Quota("gender", "man", 2, 2), quotas.Quota("gender", "woman", 2, 2))
+
+
+def list_violated_quotas(
+    panel: Iterable[str], people: quotas.Pool, asked: Sequence[quotas.Quota]
+) -> list[quotas.Quota]:
+    counts = quotas.count_by_value(panel, people)
+    return [quota for quota in asked if not quota.least <= counts[quota.category, quota.value] <= quota.most]
 
 
 def pool(people: Mapping[str, tuple[str, ...]], *categories: str) -> quotas.Pool:
@@ -85,7 +92,7 @@ def test_the_panel_is_replaced_with_people_who_keep_its_quotas() -> None:
     assert second.probabilities == dict.fromkeys(
         sorted(set(LOPSIDED) - set(first.panel)), pytest.approx(1 / 6, abs=1e-8)
     )
-    assert quotas.list_violated_quotas([*(set(first.panel) - {gone}), new], pool(LOPSIDED), HALVES) == []
+    assert list_violated_quotas([*(set(first.panel) - {gone}), new], pool(LOPSIDED), HALVES) == []
 
 
 def test_a_man_who_leaves_cannot_be_replaced_where_there_is_no_other() -> None:
@@ -135,7 +142,7 @@ def test_the_lottery_is_maximally_fair_meets_the_quotas_and_ignores_order(
 ) -> None:
     people, asked, size = case
     found = sortition.draw(people, asked, seed, size)
-    assert quotas.list_violated_quotas(found.panel, people, asked) == []
+    assert list_violated_quotas(found.panel, people, asked) == []
     assert len(found.panel) == size
     assert sum(found.probabilities.values()) == pytest.approx(size, abs=1e-7)
     assert found.maximin == pytest.approx(slow(people, asked, size), abs=2e-5)
@@ -162,9 +169,7 @@ def slow(people: quotas.Pool, asked: tuple[quotas.Quota, ...], size: int) -> flo
 
 
 def feasible(people: quotas.Pool, asked: tuple[quotas.Quota, ...], size: int) -> Iterator[tuple[str, ...]]:
-    return (
-        panel for panel in combinations(people.people, size) if not quotas.list_violated_quotas(panel, people, asked)
-    )
+    return (panel for panel in combinations(people.people, size) if not list_violated_quotas(panel, people, asked))
 
 
 @settings(max_examples=30)
@@ -182,7 +187,7 @@ def test_no_smaller_change_of_the_quotas_would_do(
         relaxed = error.relaxed
     assert sum(abs(one.needed - one.asked) for one in relaxed) == least
     held = tuple(changed(quota, relaxed) for quota in crowded)
-    assert quotas.list_violated_quotas(sortition.draw(people, held, seed, size).panel, people, held) == []
+    assert list_violated_quotas(sortition.draw(people, held, seed, size).panel, people, held) == []
 
 
 def violations(panel: tuple[str, ...], people: quotas.Pool, asked: tuple[quotas.Quota, ...]) -> int:

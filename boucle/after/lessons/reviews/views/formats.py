@@ -30,13 +30,6 @@ TYPST_TEMPLATE = Path(__file__).parents[2] / "templates" / "lessons" / "paper" /
 EMPTY_ROWS = 6
 
 
-def _render_format_pdf(
-    meeting_format: catalogue.MeetingFormat, place: Territory, event: Situation | None, facts: Sequence[Fact], url: str
-) -> bytes:
-    """Render the worksheet with the event's statistics (`facts`) and a QR code to `url`, which is absolute."""
-    return documents_exports.render_pdf(TYPST_TEMPLATE, build_typst_data(meeting_format, place, event, facts, url))
-
-
 def build_typst_data(
     meeting_format: catalogue.MeetingFormat, place: Territory, event: Situation | None, facts: Sequence[Fact], url: str
 ) -> dict[str, Any]:
@@ -129,7 +122,7 @@ def format_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 def format_detail(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Show a debrief format step by step. For lesson managers, `?event=` adds an event's statistics."""
     place, meeting_format = _get_format_or_404(request, slug, name)
-    can_manage = _can_read_facts(request, place)
+    can_manage = rules.can_manage(place.pk, request.user)
     events = _list_readable_events(request, place)
     event = _get_requested_event(request, events)
     context = {
@@ -150,7 +143,9 @@ def download_format(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     place, meeting_format = _get_format_or_404(request, slug, name)
     event = _get_requested_event(request, _list_readable_events(request, place))
     url = settings.ORIGIN + reverse("lessons:format", args=[slug, name]) + _build_event_query_string(event)
-    body = _render_format_pdf(meeting_format, place, event, facts.get_event_facts(event), url)
+    body = documents_exports.render_pdf(
+        TYPST_TEMPLATE, build_typst_data(meeting_format, place, event, facts.get_event_facts(event), url)
+    )
     response = HttpResponse(body, content_type="application/pdf")
     return page_cache.mark_public_if_anonymous(
         request, downloads.as_file(response, f"{slug}-{name}.pdf", inline=True), place
@@ -165,11 +160,6 @@ def _get_format_or_404(request: HttpRequest, slug: str, name: str) -> tuple[Terr
     return place, meeting_format
 
 
-def _can_read_facts(request: HttpRequest, place: Territory) -> bool:
-    """An event's statistics (silent communes, late roles, injects) are for lesson managers only."""
-    return request.user.is_authenticated and rules.can_manage(place.pk, request.user)
-
-
 def _list_readable_events(request: HttpRequest, place: Territory) -> list[Situation]:
     """Return the events whose statistics the user may read.
 
@@ -178,13 +168,9 @@ def _list_readable_events(request: HttpRequest, place: Territory) -> list[Situat
     if not request.user.is_authenticated:
         return []
     events = lookups.list_events(place)
-    if _can_read_facts(request, place):
+    if rules.can_manage(place.pk, request.user):
         return events
-    managed_ids = {
-        territory_id
-        for territory_id in {event.territory_id for event in events}
-        if rules.can_manage(territory_id, request.user)
-    }
+    managed_ids = {pk for pk in {event.territory_id for event in events} if rules.can_manage(pk, request.user)}
     return [event for event in events if event.territory_id in managed_ids]
 
 

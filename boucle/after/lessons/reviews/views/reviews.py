@@ -70,16 +70,12 @@ STYLES = {"solid": "published", "fair": "stale", "thin": "stuck"}
 def review_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's reviews with their validity scores and the lessons they raised."""
     place = layout.enter_territory(request, slug)
-    can_manage = _can_manage_reviews(request, place)
+    can_manage = rules.can_manage(place.pk, request.user)
     page = Paginator(queries.list_reviews(place), PAGE_SIZE).get_page(request.GET.get("page"))
     raised = queries.group_lessons_by_review([review.pk for review in page], request.user)
     items = [_build_review_context(review, raised[review.pk]) for review in page]
     context = {"place": place, "page": page, "reviews": items, "may_keep": can_manage}
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "reviews", context), place)
-
-
-def _can_manage_reviews(request: HttpRequest, place: Territory) -> bool:
-    return request.user.is_authenticated and rules.can_manage(place.pk, request.user)
 
 
 @require_safe
@@ -89,7 +85,7 @@ def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseB
     review = queries.find_review(place, number)
     if review is None:
         raise Http404
-    can_manage = _can_manage_reviews(request, review.territory)
+    can_manage = rules.can_manage(review.territory.pk, request.user)
     raised = queries.group_lessons_by_review([review.pk], request.user)
     context = {"place": place, "one": _build_review_context(review, raised[review.pk]), "may_keep": can_manage}
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "review", context), place)
@@ -127,11 +123,5 @@ def create_review(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _save_review(place: Territory, user: User, form: ReviewForm) -> Review:
-    data = form.cleaned_data
-    return actions.create_review(
-        territory=place,
-        user=user,
-        form=ReviewFormat(data["format"]),
-        form_key=data["key"],
-        **{name: data[name] for name in ("event", "held_on", "people", "kept", "changed", "answers")},
-    )
+    data = dict(form.cleaned_data)
+    return actions.create_review(territory=place, user=user, form=data.pop("format"), form_key=data.pop("key"), **data)

@@ -151,11 +151,7 @@ def link_source(*, lesson: Lesson, user: User, source: Contribution) -> Link:
 def set_review(*, lesson: Lesson, user: User, review: Review) -> Lesson:
     """Set or replace the review that raised a lesson. Raises for a review from an unrelated territory."""
     locked = stages.lock_lesson(lesson, user)
-    if (
-        not reviews_queries.select_reviews()
-        .filter(reviews_queries.held_nearby_q(locked.contribution.territory), pk=review.pk)
-        .exists()
-    ):
+    if reviews_queries.find_review(locked.contribution.territory, review.pk) is None:
         raise NotAllowedError(_("This review was held elsewhere: choose one of this place, around it or in it."))
     locked.review = review
     locked.save(update_fields=["review"])

@@ -54,7 +54,10 @@ def dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
 def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a lesson. `?from=` names its source testimonies, and `?review=` its review."""
     place, user = base.get_managed_territory(request, slug)
-    chosen, review = _get_requested_testimonies(request, place), _get_requested_review(request, place)
+    chosen, review = (
+        _get_requested_testimonies(request),
+        reviews_queries.find_review(place, parse_int(request.GET.get("review"), 0)),
+    )
     initial = (
         _get_initial_from_testimonies(chosen)
         if review is None
@@ -75,7 +78,7 @@ def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
 
-def _get_requested_testimonies(request: HttpRequest, place: Territory) -> list[Testimony]:
+def _get_requested_testimonies(request: HttpRequest) -> list[Testimony]:
     testimonies = (lookups.find_testimony(reference) for reference in request.GET.getlist("from")[:20])
     return [
         testimony
@@ -89,15 +92,6 @@ def _get_initial_from_testimonies(chosen: list[Testimony]) -> dict[str, Any]:
     return {"raw": "\n\n".join(testimony.words for testimony in chosen), "event": event, "key": uuid4()}
 
 
-def _get_requested_review(request: HttpRequest, place: Territory) -> Review | None:
-    number = parse_int(request.GET.get("review"), 0)
-    return (
-        reviews_queries.select_reviews().filter(reviews_queries.held_nearby_q(place), pk=number).first()
-        if number
-        else None
-    )
-
-
 def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
     lines = review.lines
     chosen = lines[int(line) - 1] if 0 < parse_int(line, 0) <= len(lines) else ""
@@ -108,18 +102,9 @@ def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
 def _save_new_lesson(
     place: Territory, user: User, form: NewLessonForm, chosen: list[Testimony], review: Review | None
 ) -> Lesson:
-    data = form.cleaned_data
-    return lessons.create_lesson(
-        territory=place,
-        user=user,
-        title=data["title"],
-        raw=data["raw"],
-        event=data["event"],
-        is_positive=data["is_positive"],
-        form_key=data["key"],
-        testimonies=chosen,
-        review=review,
-    )
+    data = dict(form.cleaned_data)
+    key = data.pop("key")
+    return lessons.create_lesson(territory=place, user=user, form_key=key, testimonies=chosen, review=review, **data)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -165,7 +150,13 @@ def edit_embargo(request: HttpRequest, reference: str) -> HttpResponseBase:
         form_actions.get_post_data(request),
         initial={"is_inquired": testimony.is_inquired, "embargo_until": testimony.embargo_until},
     )
-    if form_actions.run_form_action(form, lambda: _save_embargo(testimony, current_user.get_member(request), form)):
+
+    def save() -> None:
+        is_inquired, until = form.cleaned_data["is_inquired"], form.cleaned_data["embargo_until"]
+        user = current_user.get_member(request)
+        testimonies_actions.set_embargo(testimony=testimony, user=user, is_inquired=is_inquired, until=until)
+
+    if form_actions.run_form_action(form, save):
         messages.success(request, _("It is saved."))
         return redirect("lessons:testimony", reference)
     form_page = base.FormPage(
@@ -175,10 +166,3 @@ def edit_embargo(request: HttpRequest, reference: str) -> HttpResponseBase:
         back=reverse("lessons:testimony", args=[reference]),
     )
     return base.render_form(request, form, form_page, {"place": place})
-
-
-def _save_embargo(testimony: Testimony, user: User, form: EmbargoForm) -> object:
-    data = form.cleaned_data
-    return testimonies_actions.set_embargo(
-        testimony=testimony, user=user, is_inquired=data["is_inquired"], until=data["embargo_until"]
-    )

@@ -1,19 +1,21 @@
 """One staff view per step of a lesson: analyse, publish, recommend, decide, act and verify."""
 
 from collections.abc import Callable
+from datetime import date, datetime, time
+from functools import partial
 from typing import Any
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 from django.contrib import messages
 from django.db import transaction
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.after.lessons import rules
-from boucle.after.lessons.enums import Verdict
 from boucle.after.lessons.models import Lesson, Review
 from boucle.after.lessons.queries import facts, lookups
 from boucle.after.lessons.register import timeline
@@ -31,29 +33,27 @@ from boucle.after.lessons.steps.forms import (
 from boucle.after.lessons.steps.verification_forms import ChangeForm, CheckForm
 from boucle.after.lessons.views import base
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.models import Theme
+
+END_OF_DAY = time(18)
+Labels = tuple[Any, Any, Any]  # a page's title, introduction and button
+ANALYSIS_FIELDS = ("expected", "happened", "why", "next", "novelty", "severity", "loop", "is_positive")
 
 
 def _handle_step_form(
-    request: HttpRequest,
-    lesson: Lesson,
-    form: Any,
-    action: Callable[[], object],
-    words: tuple[Any, Any, Any],
-    **extra_context: Any,
+    request: HttpRequest, lesson: Lesson, form: Any, action: Callable[..., object], labels: Labels, **extra_context: Any
 ) -> HttpResponseBase:
-    """Run `action` on a valid form and redirect to the lesson. `labels` are the title, lede and button."""
-    reference = lesson.contribution.reference
-    if form_actions.run_form_action(form, action):
+    """Show a step's form; if it is valid, call `action(lesson=, user=, **cleaned_data)` and redirect to the lesson."""
+    url, user = reverse("lessons:lesson", args=[lesson.contribution.reference]), current_user.get_member(request)
+    if form_actions.run_form_action(form, lambda: action(lesson=lesson, user=user, **form.cleaned_data)):
         messages.success(request, _("It is written."))
-        return redirect("lessons:lesson", reference)
-    title, lede, button = words
-    form_page = base.FormPage(title=title, lede=lede, button=button, back=reverse("lessons:lesson", args=[reference]))
-    return base.render_form(
-        request, form, form_page, {"lesson": lesson, "place": lesson.contribution.territory, **extra_context}, "step"
-    )
+        return redirect(url)
+    context = {"lesson": lesson, "place": lesson.contribution.territory, **extra_context}
+    return base.render_form(request, form, base.FormPage(*labels, back=url), context, "step")
 
 
 def _handle_step_button(
@@ -61,9 +61,6 @@ def _handle_step_button(
 ) -> HttpResponseBase:
     form_actions.run_with_message(request, message, action)
     return redirect("lessons:lesson", lesson.contribution.reference)
-
-
-ANALYSIS_FIELDS = ("expected", "happened", "why", "next", "novelty", "severity", "loop", "is_positive")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -86,15 +83,12 @@ def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
         "facts": facts.get_event_facts(lesson.event),
         "may_open": rules.can_open_facts(lesson, user),
     }
-    return _handle_step_form(
-        request,
-        lesson,
-        form,
-        lambda: lessons.revise_lesson(
-            lesson=lesson, user=user, content=form.content(), why=form.cleaned_data.get("reason", "")
-        ),
-        labels,
-        **extra_context,
+    return _handle_step_form(request, lesson, form, _save_analysis, labels, **extra_context)
+
+
+def _save_analysis(lesson: Lesson, user: User, theme: Theme | None, reason: str = "", **content: Any) -> None:
+    lessons.revise_lesson(
+        lesson=lesson, user=user, content={**content, "theme": theme.slug if theme else ""}, why=reason
     )
 
 
@@ -111,7 +105,7 @@ def publish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
 @base.require_sign_in
 def publish_error(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson in the register of errors."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     form = PublishErrorForm(
         form_actions.get_post_data(request), initial={"error_words": lesson.error_words or _suggest_error_text(lesson)}
     )
@@ -120,13 +114,11 @@ def publish_error(request: HttpRequest, reference: str) -> HttpResponseBase:
         _("A service that says where it was wrong lets the others not be. Everybody reads it in the register."),
         _("Publish it"),
     )
-    return _handle_step_form(
-        request,
-        lesson,
-        form,
-        lambda: lessons.publish_error(lesson=lesson, user=user, words=form.cleaned_data["error_words"]),
-        labels,
-    )
+    return _handle_step_form(request, lesson, form, _save_error, labels)
+
+
+def _save_error(lesson: Lesson, user: User, error_words: str) -> None:
+    lessons.publish_error(lesson=lesson, user=user, words=error_words)
 
 
 def _suggest_error_text(lesson: Lesson) -> str:
@@ -137,7 +129,7 @@ def _suggest_error_text(lesson: Lesson) -> str:
 @base.require_sign_in
 def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Link a lesson to a testimony, an earlier lesson or the review that raised it."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     nearby = reviews_queries.list_nearby_reviews(lesson.contribution.territory)
     form = LinkSourceForm(form_actions.get_post_data(request), reviews=nearby, initial={"review": lesson.review_id})
     labels = (
@@ -145,9 +137,7 @@ def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase
         _("What taught it. A circle is refused: a lesson cannot explain itself."),
         _("Join them"),
     )
-    return _handle_step_form(
-        request, lesson, form, lambda: _save_source_links(lesson, user, **form.cleaned_data), labels
-    )
+    return _handle_step_form(request, lesson, form, _save_source_links, labels)
 
 
 @transaction.atomic
@@ -165,39 +155,27 @@ def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: 
 @base.require_sign_in
 def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Reopen a verified or refused lesson."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     form = ReopenForm(form_actions.get_post_data(request))
     labels = (_("Take it up again"), _("It came back, or the reason has fallen. Everybody reads why."), _("Take it up"))
-    return _handle_step_form(
-        request,
-        lesson,
-        form,
-        lambda: lessons.reopen_lesson(lesson=lesson, user=user, why=form.cleaned_data["why"]),
-        labels,
-    )
+    return _handle_step_form(request, lesson, form, lessons.reopen_lesson, labels)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.require_sign_in
 def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Add a recommendation to a lesson."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     form = RecommendForm(form_actions.get_post_data(request))
     labels = (_("Recommend"), _("What should be done about it. Those who decide answer each one."), _("Recommend it"))
-    return _handle_step_form(
-        request,
-        lesson,
-        form,
-        lambda: decisions.add_recommendation(lesson=lesson, user=user, text=form.cleaned_data["text"]),
-        labels,
-    )
+    return _handle_step_form(request, lesson, form, decisions.add_recommendation, labels)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.require_sign_in
 def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record the decision on a lesson: accepted, amended or refused, with a public reason."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     form = DecideForm(form_actions.get_post_data(request))
     labels = (
         _("The decision"),
@@ -205,29 +183,14 @@ def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
         _("Write the decision"),
     )
     recommendations = {"recommendations": list(lesson.recommendations.all())}
-    return _handle_step_form(
-        request, lesson, form, lambda: _save_decision(lesson, user, form), labels, **recommendations
-    )
-
-
-def _save_decision(lesson: Lesson, user: User, form: DecideForm) -> object:
-    data = form.cleaned_data
-    return decisions.decide_lesson(
-        lesson=lesson,
-        user=user,
-        verdict=Verdict(data["verdict"]),
-        reason=data["reason"],
-        body=data["body"],
-        words=data["words"],
-        on=data["on"],
-    )
+    return _handle_step_form(request, lesson, form, decisions.decide_lesson, labels, **recommendations)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.require_sign_in
 def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Create a task for a lesson, with its assignee, due date and means."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     people = lookups.list_possible_owners(lesson.contribution.territory)
     form = TaskForm(form_actions.get_post_data(request), people=people, initial={"key": uuid4()})
     labels = (
@@ -235,22 +198,11 @@ def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
         _("What somebody does about it, by a date. Whoever it is given to finds it."),
         _("Give it"),
     )
-    return _handle_step_form(request, lesson, form, lambda: _save_task(request, lesson, user, form), labels)
+    return _handle_step_form(request, lesson, form, partial(_save_task, request), labels)
 
 
-def _save_task(request: HttpRequest, lesson: Lesson, user: User, form: TaskForm) -> None:
-    data = form.cleaned_data
-    task = decisions.add_task(
-        lesson=lesson,
-        user=user,
-        title=data["title"],
-        role=data["role"],
-        owner=data["owner"],
-        due_at=form.due_at(),
-        means=data["means"],
-        email=data["email"],
-        form_key=data["key"],
-    )
+def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: Any) -> None:
+    task = decisions.add_task(due_at=timezone.make_aware(datetime.combine(due, END_OF_DAY)), form_key=key, **fields)
     if task.owner is None and not task.entrusted.exists():
         unknown = _("No address is known for “%(role)s”: nobody was written to. Tell them yourself.")
         messages.warning(request, unknown % {"role": task.role})
@@ -260,7 +212,7 @@ def _save_task(request: HttpRequest, lesson: Lesson, user: User, form: TaskForm)
 @base.require_sign_in
 def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record a change: two revisions of a plan section, or a rule, training or equipment with evidence."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     sections = timeline.list_nearby_sections(lesson)
     form = ChangeForm(form_actions.get_post_data(request), versions=sections, since=lesson.observed_on)
     labels = (
@@ -273,14 +225,7 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
             (contribution.title, timeline.get_public_url(contribution)) for contribution, _versions in sections
         ]
     }
-    return _handle_step_form(
-        request,
-        lesson,
-        form,
-        lambda: changes.record_change(lesson=lesson, user=user, **form.get_change_fields()),
-        labels,
-        **extra_context,
-    )
+    return _handle_step_form(request, lesson, form, changes.record_change, labels, **extra_context)
 
 
 @require_POST
@@ -296,9 +241,7 @@ def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
 @base.require_sign_in
 def verify_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record whether a lesson's change holds, which closes the lesson or sends it back to its tasks."""
-    lesson, user = base.get_managed_lesson(request, reference)
+    lesson, _user = base.get_managed_lesson(request, reference)
     form = CheckForm(form_actions.get_post_data(request), events=lookups.list_events(lesson.contribution.territory))
     labels = (_("Does it hold?"), _("A lesson closes only on evidence."), _("Write the check"))
-    return _handle_step_form(
-        request, lesson, form, lambda: changes.record_check(lesson=lesson, user=user, **form.get_check_fields()), labels
-    )
+    return _handle_step_form(request, lesson, form, changes.record_check, labels)

@@ -6,7 +6,6 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.views.decorators.http import require_safe
 
-from boucle.after.library import rules
 from boucle.after.library.articles import detail
 from boucle.after.library.engine import formats
 from boucle.after.library.models import Article
@@ -14,9 +13,11 @@ from boucle.after.library.publications import documents
 from boucle.after.library.queries import lookups
 from boucle.after.library.views import base
 from boucle.commons.moderation.queries import versions
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.situations.views import layout
 
 IMAGE_CACHE_SECONDS = 365 * 24 * 60 * 60
@@ -66,7 +67,9 @@ def article_image(request: HttpRequest, reference: str, key: str) -> HttpRespons
     article = base.get_readable_article(request, reference)
     contribution = article.contribution
     is_shown = contribution.is_public and key in article.pictures
-    if not is_shown and not rules.can_see_pending(contribution, current_user.get_member_or_none(request)):
+    if not is_shown and not lifecycle_rules.has_right(
+        contribution, current_user.get_member_or_none(request), Right.SEE
+    ):
         raise Http404
     stored = contribution.pictures.filter(key=key).first()
     if stored is None:

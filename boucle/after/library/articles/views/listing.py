@@ -1,7 +1,7 @@
 """The article list of a territory, as a page or an export."""
 
 from django.http import HttpRequest, HttpResponseBase
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
@@ -13,17 +13,9 @@ from boucle.commons.search.lists import pagination, parser
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories.models import Territory
 
 KIND = "sheet"
 EXPORT_FORMATS = (("csv", _("CSV (spreadsheet)")), ("json", _("JSON (programs)")), ("atom", _("Atom (follow)")))
-
-
-def _get_lessons_url(place: Territory) -> str:
-    try:
-        return reverse("lessons:list", args=[place.slug])
-    except NoReverseMatch:
-        return ""
 
 
 @require_safe
@@ -52,7 +44,7 @@ def article_list(request: HttpRequest, slug: str) -> HttpResponseBase:
             (label, search_filter.to_query(format=name), exports.FORMATS[name]) for name, label in EXPORT_FORMATS
         ],
         "has_notebooks": notebooks_queries.list_notebooks(place, is_editor=False).exists(),
-        "lessons": _get_lessons_url(place),
+        "lessons": reverse("lessons:list", args=[place.slug]),
         "may_import": accounts_rules.can_coordinate(request.user, place.pk),
     }
     return layout.cache_if_anonymous(request, layout.render_page(request, "library/list.html", context))

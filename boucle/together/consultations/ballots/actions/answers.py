@@ -2,7 +2,7 @@
 
 import secrets
 from contextlib import suppress
-from typing import Any, NoReturn
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -43,7 +43,9 @@ def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     if participant is not None:
         _check_not_replaced(participant, panellist)
     if panellist is None:
-        return participant or _raise_invalid_code()
+        if participant is None:
+            raise NotAllowedError(_("This code opens nothing: check its characters, or ask for a new link."))
+        return participant
     if (
         former
         and codes.normalize_code(former) != codes.normalize_code(code)
@@ -60,10 +62,6 @@ def _handle_first_visit(panellist: Panellist, code: str) -> Participant:
     participant = participants.create_participant(panellist, code)
     _record_arrival(panellist, participant)
     return participant
-
-
-def _raise_invalid_code() -> NoReturn:
-    raise NotAllowedError(_("This code opens nothing: check its characters, or ask for a new link."))
 
 
 def _check_not_replaced(participant: Participant, panellist: Panellist | None) -> None:

@@ -43,7 +43,7 @@ def record_paper_ballot(
     if code.strip():
         participant = _resolve_participant(consultation, code)
     else:
-        participant, code = _create_walk_in_participant(consultation, user, group)
+        participant, code = _create_walk_in_participant(consultation, group)
     if _has_answered(participant, round) and not replaces:
         raise NotAllowedError(
             _("This code already answered. Tick “replaces” if the sheet on paper is the one that counts.")
@@ -63,7 +63,7 @@ def _resolve_participant(consultation: Consultation, code: str) -> Participant:
     return participant
 
 
-def _create_walk_in_participant(consultation: Consultation, user: User, group: Group | None) -> tuple[Participant, str]:
+def _create_walk_in_participant(consultation: Consultation, group: Group | None) -> tuple[Participant, str]:
     if consultation.access == Access.PANEL:
         raise NotAllowedError(_("Only invited people take part here: type the code that is on the letter."))
     return ballots_answers.join_consultation(consultation=consultation, group=group, on_paper=True)

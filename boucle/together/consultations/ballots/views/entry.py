@@ -33,11 +33,6 @@ def _generate_signed_code() -> str:
     return CODE_SIGNER.sign(codes.generate_code())
 
 
-def _unsign_code(signed: str) -> str:
-    """Return "" for a bad signature; a new code is then generated."""
-    return CODE_SIGNER.unsign(signed)
-
-
 class JoinForm(forms.Form):
     drawn = forms.CharField(widget=forms.HiddenInput, initial=_generate_signed_code, required=False)
     group_id = forms.ChoiceField(
@@ -70,7 +65,7 @@ class JoinForm(forms.Form):
             del self.fields["email"]
 
     def clean_drawn(self) -> str:
-        return _unsign_code(self.cleaned_data["drawn"])
+        return CODE_SIGNER.unsign(self.cleaned_data["drawn"])
 
     def group(self) -> Group | None:
         return self.groups.get(self.cleaned_data.get("group_id", ""))
@@ -137,7 +132,7 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Join a consultation without an invitation. The new access code is shown once, or emailed."""
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     joined_code = cookies.find_joined_code(request, consultation)
-    is_sent_twice = bool(joined_code) and _unsign_code(request.POST.get("drawn", "")) == joined_code
+    is_sent_twice = bool(joined_code) and CODE_SIGNER.unsign(request.POST.get("drawn", "")) == joined_code
     if joined_code and not consultation.is_over and not is_sent_twice:
         return page_cache.mark_private(
             render(request, "consultations/participate/joined.html", {"row": consultation, "code": joined_code})

@@ -145,7 +145,7 @@ def enter_paper_ballot(request: HttpRequest, reference: str) -> HttpResponseBase
     round_ = lookups.find_open_round(consultation)
     if round_ is None:
         return layout.render_page(
-            request, consultation, "paper", {"form": None}, status=409 if request.method == "POST" else 200
+            request, consultation, "facilitate/paper", {"form": None}, status=409 if request.method == "POST" else 200
         )
     items = lookups.list_round_items(round_)
     form = PaperBallotForm(form_actions.get_post_data(request), consultation=consultation, items=items)
@@ -156,22 +156,9 @@ def enter_paper_ballot(request: HttpRequest, reference: str) -> HttpResponseBase
         )
         messages.success(request, message % {"count": count})
         return layout.redirect_to_route("paper", consultation)
-    return layout.render_page(
-        request,
-        consultation,
-        "paper",
-        {"form": form, "here": round_},
-        status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
-    )
+    return layout.render_page(request, consultation, "facilitate/paper", {"form": form, "here": round_})
 
 
 def _record_from_form(round_: Round, user: Any, form: PaperBallotForm) -> None:
-    data = form.cleaned_data
-    paper.record_paper_ballot(
-        round=round_,
-        user=user,
-        answers=form.get_values(),
-        code=data["code"],
-        group=data.get("group"),
-        replaces=data["replaces"],
-    )
+    options = {name: value for name, value in form.cleaned_data.items() if name in ("code", "group", "replaces")}
+    paper.record_paper_ballot(round=round_, user=user, answers=form.get_values(), **options)

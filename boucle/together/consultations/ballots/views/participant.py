@@ -6,24 +6,22 @@ from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import page_cache
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
-from boucle.together.consultations.enums import Access, Method, Stage
+from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation, Participant, Round
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 View = Callable[..., HttpResponseBase]
-PUBLIC_STATES = (State.PUBLISHED, State.ARCHIVED)
 METHODS_WITHOUT_BALLOT = (Method.OPINIONS, Method.CONSENT)  # these have their own pages
 NOT_ASKED_ERROR = gettext_lazy("This round does not ask that.")
 
@@ -61,16 +59,11 @@ def render_invalid_code(request: HttpRequest, code: str, message: str) -> HttpRe
     if consultation is not None:
         layout.set_page_context(request, consultation)
     has_left = panellist is not None and panellist.left_on is not None
-    is_public = (
-        consultation is not None
-        and consultation.stage != Stage.DRAFT
-        and consultation.contribution.state in PUBLIC_STATES
-    )
+    is_public = consultation is not None and layout.is_public(consultation)
     is_over = consultation is not None and consultation.is_over and not has_left
     context = {"said": message, "row": consultation, "has_left": has_left, "is_public": is_public, "is_over": is_over}
-    status = (
-        200 if is_over else 410 if consultation is not None else 404
-    )  # a letter read late still leads to the results
+    # A letter read after the close still leads to the results.
+    status = 200 if is_over else 410 if consultation is not None else 404
     return render(request, "consultations/participate/closed_door.html", context, status=status)
 
 
@@ -104,9 +97,8 @@ def render_ballot(
         "is_invited": consultation.access != Access.PUBLIC,
         "is_asked": progress is not None and bool(progress.total) and consultation.method not in METHODS_WITHOUT_BALLOT,
         "is_new": progress is not None and is_late_newcomer(participant, progress.round),
-        "receipts_url": _reverse_or_empty("consultations:receipts", consultation.contribution.reference),
-        "results_url": _reverse_or_empty("consultations:results", consultation.contribution.reference)
-        or reverse("consultations:consultation", args=[consultation.contribution.reference]),
+        "receipts_url": reverse("consultations:receipts", args=[consultation.contribution.reference]),
+        "results_url": reverse("consultations:results", args=[consultation.contribution.reference]),
     }
     return render(request, "consultations/participate/sheet.html", context, status=status)
 
@@ -117,13 +109,6 @@ def is_late_newcomer(participant: Participant, round_: Round) -> bool:
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:
         return False
     return not participant.sheets.filter(is_sent=True).exists()
-
-
-def _reverse_or_empty(route: str, *args: str) -> str:
-    try:
-        return reverse(route, args=args)
-    except NoReverseMatch:
-        return ""
 
 
 def render_unknown_question(request: HttpRequest, participant: Participant, code: str, number: int) -> HttpResponse:

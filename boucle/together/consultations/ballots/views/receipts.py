@@ -49,9 +49,7 @@ def receipt_list(request: HttpRequest, reference: str) -> HttpResponseBase:
         "row": consultation,
         "rounds": rounds,
         "asked": query,
-        "found": next((round_receipts.number for round_receipts in rounds if query in round_receipts.receipts), None)
-        if query
-        else None,
+        "found": next((listed.number for listed in rounds if query in listed.receipts), None),
     }
     return render(request, "consultations/results/receipts.html", context)
 

@@ -5,7 +5,7 @@ from typing import Any, NamedTuple
 
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils import formats
 from django.utils.translation import gettext as _
@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import answers
@@ -149,9 +150,6 @@ def _parse_points(entered: Any) -> int:
     return int(text) if text.isdecimal() else 0
 
 
-INVALID_FORM_STATUS = 422
-
-
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @ballots_participant.participant_required
@@ -166,32 +164,15 @@ def fill_ballot(request: HttpRequest, voice: Participant, code: str) -> HttpResp
         return ballots_participant.render_ballot(
             request, voice, code, message=str(ballots_participant.NOT_ASKED_ERROR), status=404
         )
-    form = BallotForm(
-        request.POST if request.method == "POST" else None, filled=filled, consultation=voice.consultation
-    )
-    if request.method != "POST":
-        return _render_ballot(request, voice, code, form)
-    if not form.is_valid():
-        return _render_ballot(request, voice, code, form, status=INVALID_FORM_STATUS)
-    try:
+    form = BallotForm(form_actions.get_post_data(request), filled=filled, consultation=voice.consultation)
+
+    def save() -> None:
         answers.save_option_answers(participant=voice, values=form.values())
         if "send" in request.POST:
             answers.submit_ballot(participant=voice, code=code)
-    except NotAllowedError as error:
-        form.add_error(None, str(error))
-        return _render_ballot(request, voice, code, form, status=INVALID_FORM_STATUS)
-    return redirect("consultations:take_part", code)
 
-
-def _render_ballot(
-    request: HttpRequest, participant: Participant, code: str, form: BallotForm, *, status: int = 200
-) -> HttpResponse:
-    consultation = layout.set_page_context(request, participant.consultation)
-    context: dict[str, Any] = {
-        "row": consultation,
-        "code": code,
-        "form": form,
-        "filled": form.filled,
-        "round": form.filled.round,
-    }
-    return render(request, "consultations/participate/ballot.html", context, status=status)
+    if form_actions.run_form_action(form, save):
+        return redirect("consultations:take_part", code)
+    consultation = layout.set_page_context(request, voice.consultation)
+    context = {"row": consultation, "code": code, "form": form, "filled": filled, "round": round_}
+    return render(request, "consultations/participate/ballot.html", context, status=form_actions.get_form_status(form))

@@ -1,8 +1,5 @@
 """The facilitator's dashboard for a consent process: answer, amend, settle and advance."""
 
-from collections.abc import Callable
-from typing import Any
-
 from django import forms as django_forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -18,16 +15,14 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.consent import actions, forms, process, quorum
 from boucle.together.consultations.consent import rules as consent_rules
-from boucle.together.consultations.enums import ConsentStep, Method, ObjectionOutcome, Stage
+from boucle.together.consultations.enums import ConsentStep, Method, Stage
 from boucle.together.consultations.models import Consultation, Objection, Remark
 from boucle.together.consultations.panel import turnout
 from boucle.together.consultations.queries import public
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.views import layout
 
-INVALID_FORM_STATUS = 422
 BoundForms = dict[str, django_forms.Form]
-Handler = Callable[[Consultation, User, dict[str, Any], str], str]
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -44,13 +39,11 @@ def consent_dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
     name, key = request.POST.get("do", ""), request.POST.get("key", "")
     form = _bind_form(consultation, name, request)
     if not form.is_valid():
-        return _render_dashboard(request, consultation, {name + key: form}, status=INVALID_FORM_STATUS)
+        return _render_dashboard(request, consultation, {name + key: form}, status=422)
     try:
-        message = HANDLERS.get(name, _handle_unknown)(consultation, request.user, _get_form_data(form), key)
+        message = _run_action(name, consultation, request.user, form, parse_int(key, 0))
     except NotAllowedError as error:
-        return _render_dashboard(
-            request, consultation, {name + key: form}, error=str(error), status=INVALID_FORM_STATUS
-        )
+        return _render_dashboard(request, consultation, {name + key: form}, error=str(error), status=422)
     messages.success(request, message)
     return redirect("consultations:consent_desk", reference)
 
@@ -69,67 +62,44 @@ def _label_objections(history: process.ProposalHistory) -> list[tuple[Objection,
     return objections
 
 
-def _get_form_data(form: django_forms.Form) -> dict[str, Any]:
-    integrated = dict(form.cleaned_data)
+def _run_action(name: str, consultation: Consultation, user: User, form: django_forms.Form, key: int) -> str:
+    """Run the action of the pressed button and return its success message; `key` is a question or objection id."""
+    data = form.cleaned_data
+    if name == "write":
+        actions.save_proposal(consultation=consultation, user=user, **data)
+        return _("The proposal is kept.")
+    if name == "begin":
+        actions.start_consent(consultation=consultation, user=user)
+        return _("The process is open: the questions come first.")
+    if name == "answer":
+        question = consultation.remarks.filter(pk=key).first()
+        if question is None:
+            raise NotAllowedError(_("This question is not one of this proposal."))
+        actions.answer_question(remark=question, user=user, **data)
+        return _("Your answer is kept: everybody who takes part reads it.")
+    if name == "settle":
+        actions.settle_objection(objection=actions.get_objection(consultation, key), user=user, **data)
+        return _("What became of the objection is kept.")
     if isinstance(form, forms.AmendForm):
-        integrated["integrates"] = form.get_integrations()
-    return integrated
-
-
-def _handle_proposal(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    actions.save_proposal(consultation=consultation, user=user, text=data["text"])
-    return _("The proposal is kept.")
-
-
-def _handle_start(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    actions.start_consent(consultation=consultation, user=user)
-    return _("The process is open: the questions come first.")
-
-
-def _handle_answer(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    question = Remark.objects.filter(consultation=consultation, pk=parse_int(key, 0)).first()
-    if question is None:
-        raise NotAllowedError(_("This question is not one of this proposal."))
-    actions.answer_question(remark=question, user=user, text=data["text"])
-    return _("Your answer is kept: everybody who takes part reads it.")
-
-
-def _handle_settle(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    objection = Objection.objects.filter(consultation=consultation, pk=parse_int(key, 0)).first()
-    if objection is None:
-        raise NotAllowedError(_("This objection is not one of this proposal."))
-    actions.settle_objection(
-        objection=objection, user=user, fate=ObjectionOutcome(data["fate"]), resolution=data["resolution"]
-    )
-    return _("What became of the objection is kept.")
-
-
-def _handle_amend(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    version = actions.amend_proposal(
-        consultation=consultation, user=user, text=data["text"], note=data["note"], integrates=data["integrates"]
-    )
-    return _("Version %(number)s is shown to everybody who takes part, with what changed.") % {"number": version.number}
-
-
-def _handle_next_step(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    updated = actions.go_to_next_step(
-        consultation=consultation, user=user, despite_silence=data.get("despite_silence", False)
-    )
-    return _("The group is now at this step: %(step)s.") % {"step": updated.get_step_display()}
-
-
-def _handle_reopen_objections(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    actions.reopen_objections(consultation=consultation, user=user)
-    return _("Objections to the new text may be raised.")
-
-
-def _handle_close(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
-    consent_rules.check_step(consultation, ConsentStep.DECIDE)
-    rounds.close_consultation(consultation=consultation, by=lifecycle_rules.Principal(user=user))
-    return _("The consultation is closed: its result is public.")
-
-
-def _handle_unknown(consultation: Consultation, user: User, data: dict[str, Any], key: str) -> str:
+        version = actions.amend_proposal(
+            consultation=consultation,
+            user=user,
+            text=data["text"],
+            note=data["note"],
+            integrates=form.get_integrations(),
+        )
+        message = _("Version %(number)s is shown to everybody who takes part, with what changed.")
+        return message % {"number": version.number}
+    if name == "next":
+        updated = actions.go_to_next_step(consultation=consultation, user=user, **data)
+        return _("The group is now at this step: %(step)s.") % {"step": updated.get_step_display()}
+    if name == "again":
+        actions.reopen_objections(consultation=consultation, user=user)
+        return _("Objections to the new text may be raised.")
+    if name == "close":
+        consent_rules.check_step(consultation, ConsentStep.DECIDE)
+        rounds.close_consultation(consultation=consultation, by=lifecycle_rules.Principal(user=user))
+        return _("The consultation is closed: its result is public.")
     raise NotAllowedError(_("This page does not know that act: choose one of its buttons."))
 
 
@@ -138,16 +108,6 @@ FORMS: dict[str, type[django_forms.Form]] = {
     "answer": forms.ReplyForm,
     "settle": forms.SettleForm,
     "next": forms.NextStepForm,
-}
-HANDLERS: dict[str, Handler] = {
-    "write": _handle_proposal,
-    "begin": _handle_start,
-    "answer": _handle_answer,
-    "settle": _handle_settle,
-    "amend": _handle_amend,
-    "next": _handle_next_step,
-    "again": _handle_reopen_objections,
-    "close": _handle_close,
 }
 
 
@@ -170,10 +130,10 @@ def _render_dashboard(
             for remark in history.questions
         ],
         "settling": [
-            (remark, bound_forms.get(f"settle{remark.row.pk}") or _build_settle_form(remark))
+            (remark, bound_forms.get(f"settle{remark.row.pk}") or forms.SettleForm(auto_id=f"settle{remark.row.pk}-%s"))
             for remark in history.open_objections
         ],
-        "following": _find_next_step(consultation),
+        "following": consent_rules.find_next_step(consultation) if consultation.stage == Stage.OPEN else None,
         "heard": quorum.count_responses(consultation),
         "on_paper": turnout.list_letter_recipients(consultation).count() if consultation.stage == Stage.OPEN else 0,
         "part": public.get_public_turnout(consultation),
@@ -187,11 +147,3 @@ def _render_dashboard(
 def _build_reply_form(remark: process.NumberedRemark) -> forms.ReplyForm:
     assert isinstance(remark.row, Remark)
     return forms.ReplyForm(initial={"text": remark.row.answer}, auto_id=f"answer{remark.row.pk}-%s")
-
-
-def _build_settle_form(remark: process.NumberedRemark) -> forms.SettleForm:
-    return forms.SettleForm(auto_id=f"settle{remark.row.pk}-%s")
-
-
-def _find_next_step(consultation: Consultation) -> ConsentStep | None:
-    return consent_rules.find_next_step(consultation) if consultation.stage == Stage.OPEN else None

@@ -43,25 +43,16 @@ def participant_step(request: HttpRequest, voice: Participant, code: str) -> Htt
     if request.POST.get("step") != consultation.step:
         message = _("The group has gone on to another step meanwhile. What you wrote stands below: copy it if need be.")
         return _render_step(request, consultation, voice, code, error=message, status=STEP_CHANGED_STATUS)
-    if request.POST.get("harmless"):
-        return _handle_no_objection(request, consultation, voice, code)
-    form = FORMS[consultation.step](request.POST)
-    if not form.is_valid():
+    form = None if request.POST.get("harmless") else FORMS[consultation.step](request.POST)
+    if form is not None and not form.is_valid():
         return _render_step(request, consultation, voice, code, form=form, status=INVALID_FORM_STATUS)
     try:
-        _save_step_response(consultation, voice, code, form.cleaned_data)
+        if form is None:
+            actions.declare_no_objection(participant=voice, code=code)
+        else:
+            _save_step_response(consultation, voice, code, form.cleaned_data)
     except (NotAllowedError, ForbiddenError) as error:
         return _render_step(request, consultation, voice, code, form=form, error=str(error), status=INVALID_FORM_STATUS)
-    return redirect(f"{reverse('consultations:consent_part', args=[code])}?said={consultation.step}")
-
-
-def _handle_no_objection(
-    request: HttpRequest, consultation: Consultation, participant: Participant, code: str
-) -> HttpResponseBase:
-    try:
-        actions.declare_no_objection(participant=participant, code=code)
-    except NotAllowedError as error:
-        return _render_step(request, consultation, participant, code, error=str(error), status=INVALID_FORM_STATUS)
     return redirect(f"{reverse('consultations:consent_part', args=[code])}?said={consultation.step}")
 
 

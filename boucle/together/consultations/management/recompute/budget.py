@@ -1,6 +1,6 @@
 """`boucle recompute budget`: allocate a budget from a Pabulib file (docs/reference/recompute-budget.md)."""
 
-from argparse import ArgumentParser, ArgumentTypeError
+from argparse import ArgumentParser
 from pathlib import Path
 from typing import Any
 
@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.files.engine import encodings
 from boucle.together.consultations.engine import allocation, equal_shares, errors, pabulib, payments
+from boucle.together.consultations.management.recompute import inputs
 
 HELP = "Compute which projects a budget funds, and why, from a Pabulib file (.pb)."
 GREEDY, NO_SKIP, EQUAL_SHARES = RULES = ("greedy", "greedy-no-skip", "equal-shares")
@@ -28,7 +29,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("file", metavar="FILE.pb")
     parser.add_argument("--rule", choices=RULES, help="default: the rule declared in the file")
     parser.add_argument(
-        "--threshold", type=parse_non_negative_int, help="minimum points per project; default: from the file"
+        "--threshold", type=inputs.parse_non_negative_int, help="minimum points per project; default: from the file"
     )
     parser.add_argument(
         "--incompatible",
@@ -40,14 +41,8 @@ def add_arguments(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--satisfaction", choices=equal_shares.SATISFACTIONS, default=payments.COST)
     parser.add_argument(
-        "--step", type=parse_non_negative_int, help="by how much equal shares raise each share; 1 is add1"
+        "--step", type=inputs.parse_non_negative_int, help="by how much equal shares raise each share; 1 is add1"
     )
-
-
-def parse_non_negative_int(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and len(text) < 16):
-        raise ArgumentTypeError(_("“%(value)s” is not a whole number, 0 or more.") % {"value": text})
-    return int(text)
 
 
 def run(options: dict[str, Any]) -> dict[str, Any]:

@@ -10,24 +10,22 @@ from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 from io import StringIO
 from pathlib import Path
-from typing import Any, NoReturn
+from typing import Any
 
 import orjson
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
-from boucle.foundation import files
-from boucle.foundation.files.engine import csv_text
 from boucle.together.consultations.engine import delphi_rounds, delphi_rule
 from boucle.together.consultations.engine.delphi_rounds import Answer, ItemResult, Round
 from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.engine.errors import TranslatableError
+from boucle.together.consultations.management.recompute import inputs
 
 HELP = "Recompute a Delphi's statistics and verdicts, round by round."
 
 COLUMNS = ("participant", "round", "item", "value", "group")
 REQUIRED_COLUMNS = COLUMNS[:4]
-DELIMITERS = ",;\t"
 NUMBER_PATTERN = re.compile(r"[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d{1,3})?", re.ASCII)
 ROUND_PATTERN = re.compile(r"0*[1-9]\d{0,3}", re.ASCII)
 SUMMARY_KEYS = ("n", "min", "q1", "median", "q3", "max", "iqr")  # always printed
@@ -82,12 +80,14 @@ def _serialize_item_full(result: ItemResult) -> dict[str, Any]:
 
 def _read_rule(path: Path) -> Rule:
     try:
-        return delphi_rule.parse(orjson.loads(_read_text(path)))
+        return delphi_rule.parse(orjson.loads(inputs.read_text(path)))
     except orjson.JSONDecodeError as error:
         params = {"file": path, "line": error.lineno, "column": error.colno}
         raise CommandError(_("%(file)s is no JSON: line %(line)s, character %(column)s.") % params) from None
     except TranslatableError as refusal:
-        raise CommandError(_("%(file)s: %(sentence)s") % {"file": path, "sentence": _format_error(refusal)}) from None
+        raise CommandError(
+            _("%(file)s: %(sentence)s") % {"file": path, "sentence": _(refusal.message) % refusal.values}
+        ) from None
 
 
 def _read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
@@ -103,14 +103,14 @@ def _read_answers(path: Path, rule: Rule) -> Iterator[Answer]:
         first = seen.setdefault((answer.participant, answer.round, answer.item), line)
         if first != line:
             message = _("this participant has answered this item in this round already, on line %(first)s")
-            _raise_cell_error(path, line, "participant", message % {"first": first})
+            inputs.raise_cell_error(path, line, "participant", message % {"first": first})
         yield answer
 
 
 def _iter_rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
-    text = _read_text(path)
+    text = inputs.read_text(path)
     first = text.split("\n", 1)[0]
-    lines = csv.reader(StringIO(text, newline=""), delimiter=max(DELIMITERS, key=first.count), strict=True)
+    lines = csv.reader(StringIO(text, newline=""), delimiter=max(inputs.DELIMITERS, key=first.count), strict=True)
     try:
         header = [name.strip().lower() for name in next(lines)]
         _check_header(path, header)
@@ -123,20 +123,6 @@ def _iter_rows(path: Path) -> Iterator[tuple[int, dict[str, str]]]:
         raise CommandError(
             _("%(file)s, line %(line)s: this is no CSV, look at its quotation marks.") % params
         ) from None
-
-
-def _read_text(path: Path) -> str:
-    """Raise CommandError if the file is unreadable or empty."""
-    try:
-        with path.open("rb") as file:
-            text = csv_text.read_as_csv(file)
-    except OSError as error:
-        raise CommandError(_("%(file)s cannot be read: %(why)s.") % {"file": path, "why": error.strerror}) from None
-    except files.UnreadableFileError as error:
-        raise CommandError(f"{path}: {_(error.message) % error.values}") from None
-    if not text.strip():
-        raise CommandError(_("%(file)s is empty.") % {"file": path})
-    return text
 
 
 def _check_header(path: Path, header: list[str]) -> None:
@@ -155,12 +141,14 @@ def _check_width(path: Path, line: int, cells: list[str], header: list[str]) -> 
 
 
 def _get_required_cell(path: Path, line: int, row: Mapping[str, str], column: str) -> str:
-    return row[column] or _raise_cell_error(path, line, column, _("this is empty"))
+    return row[column] or inputs.raise_cell_error(path, line, column, _("this is empty"))
 
 
 def _parse_round(path: Path, line: int, row: Mapping[str, str]) -> int:
     if not ROUND_PATTERN.fullmatch(row["round"]):
-        _raise_cell_error(path, line, "round", _("“%(value)s” is no whole number from 1") % {"value": row["round"]})
+        inputs.raise_cell_error(
+            path, line, "round", _("“%(value)s” is no whole number from 1") % {"value": row["round"]}
+        )
     return int(row["round"])
 
 
@@ -170,18 +158,11 @@ def _parse_value(path: Path, line: int, row: Mapping[str, str], rule: Rule) -> f
         return None
     if not NUMBER_PATTERN.fullmatch(text):
         message = _("“%(value)s” is no number; leave the cell empty for “no opinion”")
-        _raise_cell_error(path, line, "value", message % {"value": text})
+        inputs.raise_cell_error(path, line, "value", message % {"value": text})
     low, high = rule.scale
     if not low <= float(text) <= high:
         params = {"value": text, "low": f"{low:g}", "high": f"{high:g}"}
-        _raise_cell_error(path, line, "value", _("%(value)s is not on the scale from %(low)s to %(high)s") % params)
+        inputs.raise_cell_error(
+            path, line, "value", _("%(value)s is not on the scale from %(low)s to %(high)s") % params
+        )
     return float(text)
-
-
-def _raise_cell_error(path: Path, line: int, column: str, reason: str) -> NoReturn:
-    params = {"file": path, "line": line, "column": column, "why": reason}
-    raise CommandError(_("%(file)s, line %(line)s, column “%(column)s”: %(why)s.") % params)
-
-
-def _format_error(error: TranslatableError) -> str:
-    return _(error.message) % error.values

@@ -3,9 +3,10 @@
 See docs/reference/recompute-opinions.md for the columns and the output.
 """
 
-from argparse import ArgumentParser, ArgumentTypeError
+from argparse import ArgumentParser
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -17,7 +18,7 @@ from numpy.typing import NDArray
 from boucle.together.consultations.engine import bridges, opinions, representative
 from boucle.together.consultations.engine import votes as consultations_votes
 from boucle.together.consultations.engine.votes import Counts, Id, Votes
-from boucle.together.consultations.management.recompute import polis
+from boucle.together.consultations.management.recompute import inputs, polis
 
 HELP = "Recompute opinion groups, consensus and representative statements from votes in Polis format."
 
@@ -44,21 +45,14 @@ def add_arguments(parser: ArgumentParser) -> None:
     )
     parser.add_argument("--all-votes", action="store_true", help="count every vote, not only each person's last")
     defaults = opinions.Limits()
-    parser.add_argument(
-        "--seed", type=_parse_non_negative_int, default=defaults.seed, help=f"random seed ({defaults.seed})"
-    )
+    parse_count = partial(inputs.parse_non_negative_int, max_digits=9)
+    parser.add_argument("--seed", type=parse_count, default=defaults.seed, help=f"random seed ({defaults.seed})")
     for name, value, help_text in (
         ("--least-votes", defaults.votes, "votes of a participant who is on the map"),
         ("--smallest", defaults.smallest, "people in a group"),
         ("--resamples", defaults.resamples, "draws that tell whether groups are stable"),
     ):
-        parser.add_argument(name, type=_parse_non_negative_int, default=value, help=f"{help_text} ({value})")
-
-
-def _parse_non_negative_int(text: str) -> int:
-    if not (text.isascii() and text.isdigit() and len(text) < 10):
-        raise ArgumentTypeError(_("“%(value)s” is not a whole number, 0 or more.") % {"value": text})
-    return int(text)
+        parser.add_argument(name, type=parse_count, default=value, help=f"{help_text} ({value})")
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:

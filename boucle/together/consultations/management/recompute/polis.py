@@ -8,20 +8,17 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from io import StringIO
 from pathlib import Path
-from typing import Any, NoReturn
 
 import numpy as np
 from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 from numpy.typing import NDArray
 
-from boucle.foundation import files
-from boucle.foundation.files.engine import csv_text
 from boucle.together.consultations.engine.votes import Id
+from boucle.together.consultations.management.recompute import inputs
 
 VOTE_COLUMNS = ("timestamp", "comment-id", "voter-id", "vote")
 GROUP_COLUMNS = ("participant", "group-id")
-DELIMITERS = ",;\t"
 INTEGER_PATTERN = re.compile(r"-?\d{1,18}", re.ASCII)
 
 
@@ -47,7 +44,7 @@ def read_groups(path: Path) -> dict[Id, Id]:
         participant = _parse_id(path, line, "participant", name)
         first = lines.setdefault(participant, line)
         if first != line:
-            _raise_cell_error(
+            inputs.raise_cell_error(
                 path, line, "participant", _("this participant stands on line %(first)s already") % {"first": first}
             )
         if group:
@@ -96,7 +93,7 @@ def _read_votes_by_row(path: Path) -> VoteColumns:
 
 
 def _iter_rows(path: Path, required: tuple[str, ...]) -> Iterator[tuple[int, list[str]]]:
-    text = _read_text(path)
+    text = inputs.read_text(path)
     names, delimiter = _parse_header(text.split("\n", 1)[0])
     for name in required:
         if names.count(name) != 1:
@@ -118,32 +115,19 @@ def _iter_rows(path: Path, required: tuple[str, ...]) -> Iterator[tuple[int, lis
 
 
 def _parse_header(header: str) -> tuple[list[str], str]:
-    delimiter = max(DELIMITERS, key=header.count)
+    delimiter = max(inputs.DELIMITERS, key=header.count)
     return [name.strip().lower() for name in next(csv.reader([header], delimiter=delimiter), [])], delimiter
-
-
-def _read_text(path: Path) -> str:
-    try:
-        with path.open("rb") as file:
-            text = csv_text.read_as_csv(file)
-    except OSError as error:
-        raise CommandError(_("%(file)s cannot be read: %(why)s.") % {"file": path, "why": error.strerror}) from None
-    except files.UnreadableFileError as error:
-        raise CommandError(f"{path}: {_(error.message) % error.values}") from None
-    if not text.strip():
-        raise CommandError(_("%(file)s is empty.") % {"file": path})
-    return text
 
 
 def _parse_id(path: Path, line: int, column: str, text: str) -> Id:
     if not text:
-        _raise_cell_error(path, line, column, _("this is empty"))
+        inputs.raise_cell_error(path, line, column, _("this is empty"))
     return int(text) if INTEGER_PATTERN.fullmatch(text) else text
 
 
 def _parse_vote(path: Path, line: int, text: str) -> int:
     if text not in ("1", "0", "-1"):
-        _raise_cell_error(
+        inputs.raise_cell_error(
             path, line, "vote", _("“%(value)s” is no vote: 1 agree, 0 pass, -1 disagree") % {"value": text}
         )
     return int(text)
@@ -155,10 +139,5 @@ def _parse_timestamp(path: Path, line: int, text: str) -> float:
     except ValueError:
         timestamp = math.nan
     if not math.isfinite(timestamp):
-        _raise_cell_error(path, line, "timestamp", _("“%(value)s” is no number") % {"value": text})
+        inputs.raise_cell_error(path, line, "timestamp", _("“%(value)s” is no number") % {"value": text})
     return int(text) if INTEGER_PATTERN.fullmatch(text) else timestamp
-
-
-def _raise_cell_error(path: Path, line: int, column: str, reason: str) -> NoReturn:
-    params: dict[str, Any] = {"file": path, "line": line, "column": column, "why": reason}
-    raise CommandError(_("%(file)s, line %(line)s, column “%(column)s”: %(why)s.") % params)

@@ -8,7 +8,7 @@ from django.core.management.base import CommandError
 from django.utils.translation import gettext as _
 
 from boucle.together.consultations.engine import errors, quota_files, quotas, sortition
-from boucle.together.consultations.management.recompute import budget
+from boucle.together.consultations.management.recompute import inputs
 
 HELP = "Draw a panel by lot under quotas, with selection probabilities, from two CSV files and a public seed."
 
@@ -18,7 +18,7 @@ def add_arguments(parser: ArgumentParser) -> None:
     parser.add_argument("quotas", metavar="QUOTAS.csv", help="columns: category, value, min, max")
     parser.add_argument("--seed", type=int, required=True, help="a public number: the same one draws the same panel")
     parser.add_argument(
-        "--size", type=budget.parse_non_negative_int, help="panel size; default: the midpoint of the quotas"
+        "--size", type=inputs.parse_non_negative_int, help="panel size; default: the midpoint of the quotas"
     )
 
 

@@ -13,7 +13,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, GroupName
 from boucle.together.consultations.opinions import actions, charts, forms, group_names, labels, maps
-from boucle.together.consultations.queries import public
+from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import access
 from boucle.together.consultations.views.facilitate import layout
 
@@ -72,9 +72,7 @@ def _render_groups(
         "form": bound_form,
         "may_name": consultation.opened_at is not None and consultation.stage != Stage.DECIDED,
     }
-    return layout.render_page(
-        request, consultation, "groups", context, status=layout.HTTP_UNPROCESSABLE if bound_form is not None else 200
-    )
+    return layout.render_page(request, consultation, "facilitate/groups", context)
 
 
 def _find_visible_map(consultation: Consultation) -> maps.OpinionMap | None:
@@ -99,7 +97,7 @@ def _list_named_groups(
     return [
         NamedGroup(
             portrait,
-            charts.format_people_count(portrait.size),
+            formatting.format_people_count(portrait.size),
             names.by_group.get(group),
             bound_form
             if bound_form is not None and bound_form.data.get("letter") == portrait.letter

@@ -12,7 +12,7 @@ from numpy.typing import NDArray
 
 from boucle.foundation.core import csv_writer
 from boucle.together.consultations.ballots.views import participant
-from boucle.together.consultations.engine import votes
+from boucle.together.consultations.engine import bridges, votes
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation, Item, Participant
@@ -47,7 +47,7 @@ def _build_context(consultation: Consultation, participant: Participant | None =
         "row": consultation,
         "part": turnout,
         "round": lookups.find_open_round(consultation),
-        "poll": opinions_labels.describe_sample(consultation, turnout),
+        "poll": opinions_labels.describe_sample(turnout),
     }
     has_enough = turnout.taking >= consultation.minimum_cell
     opinion_map = maps.find_map(consultation) if has_enough else None
@@ -67,8 +67,10 @@ def _build_chart_context(
     bridging = charts.draw_bridging_statements(opinion_map, items)
     return {
         "lede": opinions_labels.summarize_map(opinion_map, bridging),
-        "figures": opinions_labels.format_map_counts(consultation, opinion_map),
-        "map": charts.draw_map(opinion_map, own_position) if _has_positions(opinion_map) else None,
+        "figures": opinions_labels.format_map_counts(opinion_map),
+        "map": charts.draw_map(opinion_map, own_position)
+        if opinion_map.found.why not in (Why.FEW_PEOPLE, Why.SAME_VOTES)
+        else None,
         "own": opinions_labels.describe_own_position(opinion_map, own_position) if participant is not None else "",
         "cautions": opinions_labels.list_caveats(opinion_map),
         "ties": bridging,
@@ -80,10 +82,6 @@ def _build_chart_context(
         "command": opinions_labels.build_recompute_command(consultation, opinion_map),
         "is_open_data": access.is_open_data(consultation),
     }
-
-
-def _has_positions(opinion_map: maps.OpinionMap) -> bool:
-    return opinion_map.found.why not in (Why.FEW_PEOPLE, Why.SAME_VOTES)
 
 
 @require_safe
@@ -226,5 +224,5 @@ def _serialize_statement(item: Item, column: int | None, opinion_map: maps.Opini
         "agree": agree,
         "disagree": disagree,
         "pass": passed,
-        "consensus": float(maps.compute_consensus(opinion_map)[column]) if has_groups else None,
+        "consensus": float(bridges.compute_consensus(opinion_map.counts)[column]) if has_groups else None,
     }

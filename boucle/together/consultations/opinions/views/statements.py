@@ -4,7 +4,7 @@ import uuid
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -21,8 +21,6 @@ from boucle.together.consultations.opinions import actions
 from boucle.together.consultations.opinions.actions import MAX_STATEMENT_LENGTH
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
-
-HTTP_UNPROCESSABLE = 422
 
 
 @never_cache
@@ -51,7 +49,7 @@ def submit_statement(request: HttpRequest, voice: Participant, code: str) -> Htt
         submission = actions.submit_statement(consultation=consultation, text=text, form_key=key)
     except NotAllowedError as error:
         context |= {"said": str(error), "key": key}
-        return render(request, "consultations/participate/bring.html", context, status=HTTP_UNPROCESSABLE)
+        return render(request, "consultations/participate/bring.html", context, status=422)
     context["text"] = submission.contribution.title
     context["follow_url"] = reverse("consultations:brought", args=[submission.secret]) if submission.secret else ""
     return render(request, "consultations/participate/brought.html", context)
@@ -90,7 +88,5 @@ def redirect_to_consultation(request: HttpRequest, reference: str) -> HttpRespon
     statements = Statement.objects.select_related("consultation__contribution").filter(
         contribution__reference=reference, contribution__state=State.PUBLISHED
     )
-    statement = statements.first()
-    if statement is None:
-        raise Http404
+    statement = get_object_or_404(statements)
     return redirect("consultations:consultation", statement.consultation.contribution.reference)

@@ -1,7 +1,7 @@
 """Plan, open and close rounds. Opening the first locks the rule; closing the consultation publishes the results."""
 
 import hashlib
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from datetime import datetime
 
 import orjson
@@ -21,14 +21,12 @@ from boucle.together.consultations.ballots.actions import attendance
 from boucle.together.consultations.delphi import queries
 from boucle.together.consultations.delphi.verdicts import compute_verdict
 from boucle.together.consultations.engine import delphi_verdict
-from boucle.together.consultations.enums import Access, Method, Stage
+from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation, Item, Round, RoundItem
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup import decision_rule
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
-
-MIN_PANEL_SIZE = 2
 
 
 @transaction.atomic
@@ -49,11 +47,7 @@ def plan_round(
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_running(locked)
-    asked = list(items)
-    if not asked:
-        raise NotAllowedError(_("A round asks at least one thing."))
-    if opens_at and closes_at and closes_at <= opens_at:
-        raise NotAllowedError(_("A round ends after it begins."))
+    asked = validate_round(items, opens_at, closes_at)
     if locked.rounds.filter(opened_at=None).exists():
         raise NotAllowedError(_("The next round is already planned: open it, or change it."))
     rules.check_not_stopped(locked)
@@ -65,9 +59,7 @@ def plan_round(
         opens_at=opens_at,
         closes_at=closes_at,
     )
-    RoundItem.objects.bulk_create(
-        RoundItem(round=round_, item=item, position=position) for position, item in enumerate(asked, start=1)
-    )
+    add_round_items(round_, asked)
     return round_
 
 
@@ -87,7 +79,8 @@ def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa
     rules.check_not_stopped(consultation)
     if not lookups.list_round_items(round):
         raise NotAllowedError(_("A round asks at least one thing."))
-    _check_panel_size(consultation)
+    if lookups.needs_panellists(consultation):
+        raise NotAllowedError(_("Invite at least two people: the answers of a panel of one could not stay anonymous."))
     if consultation.rule_locked_at is None:
         _lock_rule(consultation)
     _publish_consultation(consultation, by)
@@ -111,12 +104,6 @@ def _check_principal(consultation: Consultation, by: lifecycle_rules.Principal) 
     if by.user is None:
         raise lifecycle_rules.ForbiddenError(_("This page is for whoever facilitates this consultation."))
     rules.check_facilitate(consultation, by.user)
-
-
-def _check_panel_size(consultation: Consultation) -> None:
-    """Reject a panel of one, whose answers could not stay anonymous."""
-    if consultation.access == Access.PANEL and consultation.panel.filter(left_on=None).count() < MIN_PANEL_SIZE:
-        raise NotAllowedError(_("Invite at least two people: the answers of a panel of one could not stay anonymous."))
 
 
 def _lock_rule(consultation: Consultation) -> None:
@@ -179,8 +166,8 @@ def process_due_rounds() -> int:
     return count
 
 
-def _try_transition(action: object, round_: Round) -> int:
-    assert callable(action)
+def _try_transition(action: Callable[..., Round], round_: Round) -> int:
+
     try:
         action(round=round_, by=lifecycle_rules.SYSTEM)
     except (NotAllowedError, lifecycle_rules.ForbiddenError):
@@ -204,3 +191,16 @@ def settle_round(*, consultation: Consultation, round: Round) -> list[Item]:  # 
         item.save(update_fields=["verdict", "settled_in"])
         settled += [item] if is_settled else []
     return settled
+
+
+def validate_round(items: Iterable[Item], opens_at: datetime | None, closes_at: datetime | None) -> list[Item]:
+    asked = list(items)
+    if not asked:
+        raise NotAllowedError(_("A round asks at least one thing."))
+    if opens_at and closes_at and closes_at <= opens_at:
+        raise NotAllowedError(_("A round ends after it begins."))
+    return asked
+
+
+def add_round_items(round_: Round, items: list[Item]) -> None:
+    RoundItem.objects.bulk_create(RoundItem(round=round_, item=item, position=at) for at, item in enumerate(items, 1))

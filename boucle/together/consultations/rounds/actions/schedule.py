@@ -11,7 +11,8 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
-from boucle.together.consultations.models import Item, Round, RoundItem
+from boucle.together.consultations.models import Item, Round
+from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
 
 
@@ -31,17 +32,11 @@ def update_round(
     current = Round.objects.get(pk=round.pk)
     if current.opened_at is not None:
         raise NotAllowedError(_("This round was opened: what it asks can no longer change."))
-    asked = list(items)
-    if not asked:
-        raise NotAllowedError(_("A round asks at least one thing."))
-    if opens_at and closes_at and closes_at <= opens_at:
-        raise NotAllowedError(_("A round ends after it begins."))
+    asked = rounds.validate_round(items, opens_at, closes_at)
     current.introduction, current.opens_at, current.closes_at = text.clean(introduction), opens_at, closes_at
     current.save()
     current.asked.all().delete()
-    RoundItem.objects.bulk_create(
-        RoundItem(round=current, item=item, position=position) for position, item in enumerate(asked, start=1)
-    )
+    rounds.add_round_items(current, asked)
     return current
 
 

@@ -6,19 +6,16 @@ from uuid import uuid4
 from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation
@@ -100,10 +97,6 @@ class SettingsForm(forms.Form):
         self.fields["text"].error_messages["required"] = _(
             "Say why it is asked: people decide by it whether to answer."
         )
-
-    def model_fields(self) -> dict[str, Any]:
-        names = ("is_hidden", "is_open_to_statements", "minimum_cell", "quorum", "population")
-        return {name: self.cleaned_data[name] for name in names}
 
 
 class CreateConsultationForm(SettingsForm):
@@ -211,22 +204,11 @@ MAX_LISTED = 200
 MAX_REFERENCE_LENGTH = 20
 
 
-def _get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """Raise Http404 for an unknown territory, and a permission error unless the user coordinates it."""
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
-    accounts_rules.check_coordinate(request.user, territory.pk)
-    assert isinstance(request.user, User)
-    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
-    return territory, request.user
-
-
 @require_safe
 @facilitate_layout.private_login_required
 def consultation_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's draft, running and closed consultations for its coordinators."""
-    territory, _user = _get_coordinated_territory(request, slug)
+    territory, _user = facilitate_layout.get_coordinated_territory(request, slug)
     public = list(lookups.list_public(territory)[:MAX_LISTED])
     context = {
         "place": territory,
@@ -241,23 +223,16 @@ def consultation_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @facilitate_layout.private_login_required
 def create_consultation(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a consultation. Its method, access and anonymity can never change."""
-    territory, user = _get_coordinated_territory(request, slug)
+    territory, user = facilitate_layout.get_coordinated_territory(request, slug)
     form = CreateConsultationForm(
         form_actions.get_post_data(request), territory=territory, initial=_get_initial_from_query(request)
     )
     created: list[Consultation] = []
-    if form_actions.run_form_action(
-        form, lambda: created.append(_create_from_form(territory, user, form.cleaned_data, form))
-    ):
+    if form_actions.run_form_action(form, lambda: created.append(_create_from_form(territory, user, form))):
         messages.success(request, _("It is created. Nobody sees it before its first round opens."))
         return facilitate_layout.redirect_to_route("facilitate", created[0])
     context = {"place": territory, "form": form}
-    return render(
-        request,
-        "consultations/facilitate/new.html",
-        context,
-        status=facilitate_layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
-    )
+    return render(request, "consultations/facilitate/new.html", context, status=form_actions.get_form_status(form))
 
 
 def _get_initial_from_query(request: HttpRequest) -> dict[str, str]:
@@ -265,26 +240,12 @@ def _get_initial_from_query(request: HttpRequest) -> dict[str, str]:
     return {name: value for name, value in params.items() if value}
 
 
-def _create_from_form(
-    territory: Territory, user: User, data: dict[str, Any], form: CreateConsultationForm
-) -> Consultation:
-    method = Method(data["method"])
-    created = setup_consultation.create_consultation(
-        territory=territory,
-        user=user,
-        title=data["title"],
-        text=data["text"],
-        method=method,
-        access=Access(data["access"]),
-        situation=data["situation"],
-        about=data["about"],
-        form_key=data["form_key"],
-        is_anonymous=data["anonymity"] == "yes",
-        is_fast=data["is_fast"],
-        **form.model_fields(),
-    )
+def _create_from_form(territory: Territory, user: User, form: CreateConsultationForm) -> Consultation:
+    data = dict(form.cleaned_data)
+    data["is_anonymous"] = data.pop("anonymity") == "yes"
+    created = setup_consultation.create_consultation(territory=territory, user=user, **data)
     if created.is_fast:
-        rule = {**decision_rule.DEFAULT_RULES[method], "stop": {"rounds_at_most": 2}}
+        rule = {**decision_rule.DEFAULT_RULES[Method(data["method"])], "stop": {"rounds_at_most": 2}}
         setup_consultation.update_rule(consultation=created, user=user, rule=rule)
     return created
 
@@ -294,24 +255,12 @@ def _create_from_form(
 def edit_settings(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Edit a consultation's settings before its first round."""
     consultation, user = facilitate_layout.get_facilitated(request, reference)
-    names = ("is_hidden", "is_open_to_statements", "minimum_cell", "quorum", "population")
-    settings = {name: getattr(consultation, name) for name in names}
+    settings = forms.model_to_dict(consultation, setup_consultation.EDITABLE_SETTINGS)
     initial = {"title": consultation.contribution.title, "text": consultation.contribution.text, **settings}
     form = SettingsForm(form_actions.get_post_data(request), initial=initial)
-    if form_actions.run_form_action(form, lambda: _update_settings_from_form(consultation, user, form)):
+    if form_actions.run_form_action(
+        form, lambda: setup_consultation.update_settings(consultation=consultation, user=user, **form.cleaned_data)
+    ):
         facilitate_layout.flash_saved(request)
         return redirect("consultations:facilitate", reference)
-    return facilitate_layout.render_page(
-        request,
-        consultation,
-        "settings",
-        {"form": form},
-        status=facilitate_layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
-    )
-
-
-def _update_settings_from_form(consultation: Consultation, user: User, form: SettingsForm) -> None:
-    data = form.cleaned_data
-    setup_consultation.update_settings(
-        consultation=consultation, user=user, title=data["title"], text=data["text"], **form.model_fields()
-    )
+    return facilitate_layout.render_page(request, consultation, "facilitate/settings", {"form": form})

@@ -7,7 +7,8 @@ from django import forms
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import Exists, OuterRef, QuerySet
-from django.http import Http404, HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
@@ -209,14 +210,13 @@ def item_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated(request, reference)
     type_ = _parse_item_type(consultation, request.POST.get("type") or request.GET.get("type", ""))
     form = _build_item_form(consultation, type_, form_actions.get_post_data(request))
-    if form_actions.run_form_action(form, lambda: _add_item_from_form(consultation, user, type_, form)):
+    if form_actions.run_form_action(
+        form,
+        lambda: setup_consultation.add_item(consultation=consultation, user=user, type=type_, **form.item_fields()),
+    ):
         messages.success(request, _("It is added. You may add another one."))
-        return layout.redirect_to_url(reverse("consultations:items", args=[reference]) + f"?type={type_}#ajouter")
+        return redirect(reverse("consultations:items", args=[reference]) + f"?type={type_}#ajouter")
     return _render_items(request, consultation, type_, form, ImportItemsForm())
-
-
-def _add_item_from_form(consultation: Consultation, user: Any, type_: ItemType, form: ItemForm) -> None:
-    setup_consultation.add_item(consultation=consultation, user=user, type=type_, **form.item_fields())
 
 
 def _render_items(
@@ -229,13 +229,7 @@ def _render_items(
         "form": form,
         "many": import_form,
     }
-    return layout.render_page(
-        request,
-        consultation,
-        "items",
-        context,
-        status=layout.HTTP_UNPROCESSABLE if form.is_bound or import_form.is_bound else 200,
-    )
+    return layout.render_page(request, consultation, "facilitate/items", context)
 
 
 @require_POST
@@ -269,19 +263,12 @@ def _import_from_form(
     )
 
 
-def _get_item_or_404(consultation: Consultation, number: int) -> Item:
-    item = _list_items(consultation).filter(number=number).first()
-    if item is None:
-        raise Http404
-    return item
-
-
 @require_http_methods(["GET", "HEAD", "POST"])
 @layout.private_login_required
 def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit an item that has not been asked yet."""
     consultation, user = layout.get_facilitated(request, reference)
-    item = _get_item_or_404(consultation, number)
+    item = get_object_or_404(_list_items(consultation), number=number)
     form = ItemForm(
         form_actions.get_post_data(request),
         type=ItemType(item.type),
@@ -293,13 +280,7 @@ def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponse
     ):
         layout.flash_saved(request)
         return layout.redirect_to_route("items", consultation)
-    return layout.render_page(
-        request,
-        consultation,
-        "item",
-        {"item": item, "form": form},
-        status=layout.HTTP_UNPROCESSABLE if form.is_bound else 200,
-    )
+    return layout.render_page(request, consultation, "facilitate/item", {"item": item, "form": form})
 
 
 @require_POST
@@ -307,7 +288,7 @@ def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponse
 def delete_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Delete an item that has not been asked yet."""
     consultation, user = layout.get_facilitated(request, reference)
-    item = _get_item_or_404(consultation, number)
+    item = get_object_or_404(_list_items(consultation), number=number)
     form_actions.run_with_message(
         request, _("It is removed."), lambda: setup_consultation.delete_item(item=item, user=user)
     )
@@ -319,7 +300,7 @@ def delete_item(request: HttpRequest, reference: str, number: int) -> HttpRespon
 def move_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Move an item one position up or down."""
     consultation, user = layout.get_facilitated(request, reference)
-    item = _get_item_or_404(consultation, number)
+    item = get_object_or_404(_list_items(consultation), number=number)
     is_up = request.POST.get("way") == "up"
     form_actions.run_with_message(
         request, _("The order has changed."), lambda: items.move_item(item=item, user=user, is_up=is_up)

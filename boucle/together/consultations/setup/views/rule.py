@@ -268,9 +268,7 @@ def edit_rule(request: HttpRequest, reference: str) -> HttpResponseBase:
         layout.flash_saved(request)
         return layout.redirect_to_route("rule", consultation)
     context = {"form": form, "letter": json_form, "sentences": rule_text.describe_rule(consultation)}
-    return layout.render_page(
-        request, consultation, "rule", context, status=layout.HTTP_UNPROCESSABLE if data is not None else 200
-    )
+    return layout.render_page(request, consultation, "facilitate/rule", context)
 
 
 def _update_rule_from_form(consultation: Consultation, user: Any, json_form: RuleJSONForm, form: RuleForm) -> None:

@@ -26,4 +26,4 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
         "late": turnout.format_nonrespondent_count(consultation),
         "rule": rule_text.describe_rule(consultation),
     }
-    return layout.render_page(request, consultation, "desk", context)
+    return layout.render_page(request, consultation, "facilitate/desk", context)

@@ -2,25 +2,31 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from http import HTTPStatus
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.forms import BaseForm
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
-from django.urls import NoReverseMatch, reverse
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout as situations_layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
 from boucle.together.consultations import rules
 from boucle.together.consultations.enums import Access, Method, Stage
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.views import layout
 
-HTTP_UNPROCESSABLE = 422
 View = Callable[..., HttpResponseBase]
 
 
@@ -64,45 +70,43 @@ def get_facilitated(
 
 
 def render_page(
-    request: HttpRequest, consultation: Consultation, template: str, extra_context: dict[str, Any], *, status: int = 200
+    request: HttpRequest, consultation: Consultation, template: str, context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
-    context = {**build_layout_context(request, consultation), "Stage": Stage, **extra_context}
-    return render(request, f"consultations/facilitate/{template}.html", context, status=status)
-
-
-def build_layout_context(request: HttpRequest, consultation: Consultation) -> dict[str, Any]:
+    """Render `consultations/<template>.html` with the tabs. A bound form in the context makes the status 422."""
+    if any(isinstance(value, BaseForm) and value.is_bound for value in context.values()):
+        status = HTTPStatus.UNPROCESSABLE_ENTITY
     can_coordinate = accounts_rules.can_coordinate(request.user, consultation.contribution.territory_id)
-    return {"row": consultation, "parts": _list_tabs(request, consultation), "can_coordinate": can_coordinate}
+    shared = {"row": consultation, "parts": _list_tabs(request, consultation), "can_coordinate": can_coordinate}
+    return render(request, f"consultations/{template}.html", {**shared, "Stage": Stage, **context}, status=status)
 
 
 def _list_tabs(request: HttpRequest, consultation: Consultation) -> list[Tab]:
-    tabs = []
-    is_coder = not rules.can_facilitate(consultation, request.user)
-    for route, label, methods in TABS:
-        is_available = Method(consultation.method) in methods and (route in CODER_ROUTES or not is_coder)
-        url = _get_tab_url(route, consultation) if is_available else ""
-        if url and not (
-            route == "panel" and consultation.access == Access.PUBLIC and consultation.method == Method.OPINIONS
-        ):
-            tabs.append(Tab(label, url, request.path == url))
-    current_url = max((tab.url for tab in tabs if request.path.startswith(tab.url)), key=len, default="")
-    return [Tab(tab.label, tab.url, tab.url == current_url) for tab in tabs]
-
-
-def _get_tab_url(route: str, consultation: Consultation) -> str:
-    try:
-        return reverse(f"consultations:{route}", args=[consultation.contribution.reference])
-    except NoReverseMatch:
-        return ""
+    is_facilitator = rules.can_facilitate(consultation, request.user)
+    has_panel = consultation.access != Access.PUBLIC or consultation.method != Method.OPINIONS
+    labels = {
+        reverse(f"consultations:{route}", args=[consultation.contribution.reference]): label
+        for route, label, methods in TABS
+        if consultation.method in methods
+        and (is_facilitator or route in CODER_ROUTES)
+        and (has_panel or route != "panel")
+    }
+    current_url = max((url for url in labels if request.path.startswith(url)), key=len, default="")
+    return [Tab(label, url, url == current_url) for url, label in labels.items()]
 
 
 def redirect_to_route(route: str, consultation: Consultation) -> HttpResponse:
     return redirect(f"consultations:{route}", consultation.contribution.reference)
 
 
-def redirect_to_url(url: str) -> HttpResponse:
-    return redirect(url)
-
-
 def flash_saved(request: HttpRequest) -> None:
     messages.success(request, _("It is saved."))
+
+
+def get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+    """Return the territory and the user. Raise Http404 if it is unknown, PermissionDenied unless they coordinate it."""
+    territory = territories_queries.find_by_slug(slug)
+    if territory is None:
+        raise Http404
+    accounts_rules.check_coordinate(request.user, territory.pk)
+    situations_layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    return territory, current_user.get_member(request)

@@ -13,7 +13,6 @@ from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import LinkType, Origin
 from boucle.foundation.lifecycle.models import Contribution
@@ -47,7 +46,7 @@ TARGETS = {
 
 
 def list_targets() -> list[tuple[str, Any]]:
-    return [(code, target.label) for code, target in TARGETS.items() if target.kind in registry.KINDS]
+    return [(code, target.label) for code, target in TARGETS.items()]
 
 
 @transaction.atomic

@@ -1,6 +1,5 @@
 """Open data columns of articles, appended to the shared ones."""
 
-from collections.abc import Callable
 from operator import attrgetter
 from typing import Any
 
@@ -8,10 +7,6 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.after.library.engine import names
 from boucle.foundation.lifecycle.registry import Column
-
-
-def _article_field(name: str) -> Callable[[Any], Any]:
-    return attrgetter(f"sheet.{name}")
 
 
 def _get_themes(record: Any) -> list[str]:
@@ -26,23 +21,23 @@ COLUMNS = (
     Column(
         "variety",
         _("lead, fieldwork, reference, portrait, article, method, dataset, kit or session"),
-        _article_field("variety"),
+        attrgetter("sheet.variety"),
     ),
-    Column("phase", _("before, during or after; empty: all three"), _article_field("phase")),
-    Column("hazard", _("what it speaks of; empty: every hazard"), _article_field("hazard")),
-    Column("keywords", _("keywords, separated by commas"), _article_field("keywords")),
+    Column("phase", _("before, during or after; empty: all three"), attrgetter("sheet.phase")),
+    Column("hazard", _("what it speaks of; empty: every hazard"), attrgetter("sheet.hazard")),
+    Column("keywords", _("keywords, separated by commas"), attrgetter("sheet.keywords")),
     Column("themes", _("every theme that it is about, see /api/v1/themes"), _get_themes),
     Column("authors", _("its authors, with their agreement: Surname, First name, or an organisation"), _get_authors),
-    Column("redo", _("how to do it again, Markdown"), _article_field("redo")),
-    Column("sources", _("what it rests on, Markdown"), _article_field("sources")),
-    Column("link", _("where the thing itself is"), _article_field("link")),
-    Column("archived_link", _("a copy of that page"), _article_field("archived_link")),
-    Column("held_on", _("day of a session, or of fieldwork"), _article_field("held_on")),
-    Column("part", _("sub-theme of its session"), _article_field("part")),
-    Column("session", _("reference of its session"), _article_field("session_reference")),
-    Column("reuse_of", _("reference of the article that it reuses"), _article_field("reused_reference")),
-    Column("reuses", _("how many others did it too, as everybody may read it"), _article_field("reuses_count")),
-    Column("item", _("of a reference: CSL-JSON"), _article_field("item")),
+    Column("redo", _("how to do it again, Markdown"), attrgetter("sheet.redo")),
+    Column("sources", _("what it rests on, Markdown"), attrgetter("sheet.sources")),
+    Column("link", _("where the thing itself is"), attrgetter("sheet.link")),
+    Column("archived_link", _("a copy of that page"), attrgetter("sheet.archived_link")),
+    Column("held_on", _("day of a session, or of fieldwork"), attrgetter("sheet.held_on")),
+    Column("part", _("sub-theme of its session"), attrgetter("sheet.part")),
+    Column("session", _("reference of its session"), attrgetter("sheet.session_reference")),
+    Column("reuse_of", _("reference of the article that it reuses"), attrgetter("sheet.reused_reference")),
+    Column("reuses", _("how many others did it too, as everybody may read it"), attrgetter("sheet.reuses_count")),
+    Column("item", _("of a reference: CSL-JSON"), attrgetter("sheet.item")),
 )
 LOOKUPS = {
     "session_reference": "SELECT s.reference FROM lifecycle_contribution s WHERE s.id = k.session_id",

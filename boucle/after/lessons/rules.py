@@ -10,7 +10,7 @@ from boucle.foundation.lifecycle.rules import ForbiddenError
 
 
 def can_manage(territory_id: int, user: accounts_queries.AnyUser) -> bool:
-    return accounts_rules.can_coordinate(user, territory_id)
+    return user.is_authenticated and accounts_rules.can_coordinate(user, territory_id)
 
 
 def check_manage(territory_id: int, user: accounts_queries.AnyUser) -> None:
