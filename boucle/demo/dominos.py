@@ -50,8 +50,8 @@ def seed_basin() -> Territory:
         for territory in (territories_queries.find_by_code(code) for code in COMMUNES)
         if territory is not None
     ]
-    made = territories_actions.save_basin(name=BASIN_NAME, communes=found)
-    return territories_actions.open_territory(territory=made)
+    inventory = territories_actions.save_basin(name=BASIN_NAME, communes=found)
+    return territories_actions.open_territory(territory=inventory)
 
 
 @transaction.atomic
@@ -63,40 +63,42 @@ def seed_dominos(
     if existing is not None:
         return existing
     progress(INVENTORY_NAME)
-    made = inventory_actions.create_inventory(
+    inventory = inventory_actions.create_inventory(
         territory=territory, user=user, name=INVENTORY_NAME, introduction=INTRODUCTION
     )
     parsed = parser.parse_files(
-        made,
+        inventory,
         _open_demo_file("services.csv"),
         _open_demo_file("dependencies.csv"),
         "relevé inventé pour la démonstration",
     )
-    files_actions.import_files(inventory=made, user=user, parsed=parsed)
-    schedules_actions.add_rotation(inventory=made, user=user, country="BE", first=FIRST_DAY, days=DAYS, season=SEASON)
-    unfair = parser.parse_files(
-        made, None, None, "annonce inventée pour la démonstration", _open_demo_file("schedules.csv")
+    files_actions.import_files(inventory=inventory, user=user, parsed=parsed)
+    schedules_actions.add_rotation(
+        inventory=inventory, user=user, country="BE", first=FIRST_DAY, days=DAYS, season=SEASON
     )
-    files_actions.import_files(inventory=made, user=user, parsed=unfair)
-    _seed_measures(made, user)
-    inventory_actions.open_to_public(inventory=made, user=user)
-    _seed_challenges(made, user)
-    return made
+    unfair = parser.parse_files(
+        inventory, None, None, "annonce inventée pour la démonstration", _open_demo_file("schedules.csv")
+    )
+    files_actions.import_files(inventory=inventory, user=user, parsed=unfair)
+    _seed_measures(inventory, user)
+    inventory_actions.open_to_public(inventory=inventory, user=user)
+    _seed_challenges(inventory, user)
+    return inventory
 
 
 def _open_demo_file(name: str) -> BinaryIO:
     return io.BytesIO((DATA_DIR / name).read_bytes())
 
 
-def _seed_measures(made: Inventory, user: User) -> None:
-    services = {service.code: service for service in made.services.all()}
+def _seed_measures(inventory: Inventory, user: User) -> None:
+    services = {service.code: service for service in inventory.services.all()}
 
     def add_measure(name: str, cost: int, delay: str, *changes: tuple[str, str, float, str], start: int = 0) -> None:
         parts = [
             MeasureChange(services[code], change, value, services[supplier], start)
             for code, change, value, supplier in changes
         ]
-        measures_actions.save_measure(inventory=made, user=user, name=name, changes=parts, cost=cost, delay=delay)
+        measures_actions.save_measure(inventory=inventory, user=user, name=name, changes=parts, cost=cost, delay=delay)
 
     add_measure("Batteries de 4 h au relais du Ry", 18_000, "au printemps", ("m-ry", "autonomy", 4, "f-trooz"))
     add_measure("Groupe mobile au pompage", 0, "demain", ("p-ness", "autonomy", 6, "f-trooz"))
@@ -112,8 +114,10 @@ def _seed_measures(made: Inventory, user: User) -> None:
     add_measure("Groupe au pompage de Méry", 26_000, "l’été prochain", ("p-mery", "autonomy", 6, "f-esneux"))
 
 
-def _seed_challenges(made: Inventory, user: User) -> None:
-    dependencies = Dependency.objects.filter(service__inventory=made).select_related("service__inventory", "supplier")
+def _seed_challenges(inventory: Inventory, user: User) -> None:
+    dependencies = Dependency.objects.filter(service__inventory=inventory).select_related(
+        "service__inventory", "supplier"
+    )
     by_user = lifecycle_rules.Principal(user=user)
     alarm = dependencies.get(service__code="h-beyne", supplier__code="f-beyne")
     proposed = challenges_actions.submit_challenge(

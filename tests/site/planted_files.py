@@ -81,7 +81,7 @@ def import_people(row: Consultation) -> None:
     draw = draw_actions.queue_draw(
         consultation=row, user=keeper, files=files.parse_draw_files(file(POOL), file(QUOTAS), size=1), seed=2031
     )
-    draw_actions.finish_draw(draw=draw, drawn_panel=files.draw_panel(draw))
+    draw_actions.finish_draw(draw=draw, drawn_panel=files.run_sortition(draw))
 
 
 def import_reference(place: Territory) -> str:

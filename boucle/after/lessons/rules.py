@@ -25,7 +25,7 @@ def can_see(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
     )
 
 
-def can_open_facts(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
+def can_open_event(lesson: Lesson, user: accounts_queries.AnyUser) -> bool:
     return lesson.event is not None and can_manage(lesson.event.territory_id, user)
 
 

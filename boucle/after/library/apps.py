@@ -28,7 +28,7 @@ class LibraryConfig(AppConfig):
                 plural=_("articles of the library"),
                 model=Article,
                 content=fields.get_article_content,
-                apply=content.apply_article,
+                apply=content.save_article_content,
                 labels=exports.LABELS,
                 search_text=fields.get_search_text,
                 filters=articles_queries.FILTERS,

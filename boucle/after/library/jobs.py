@@ -19,15 +19,15 @@ def publish_drafts() -> int:
     Only one per run, because a run is one transaction and would block other writers. A failed report is skipped.
     """
     for draft_id in reports_queries.list_queued_draft_ids():
-        count = _publish_next_session(draft_id)
+        count = _publish_or_return_to_review(draft_id)
         if count:
             return count
     return 0
 
 
-def _publish_next_session(draft_id: int) -> int:
+def _publish_or_return_to_review(draft_id: int) -> int:
     try:
-        return publish.publish_next(draft_id=draft_id)
+        return publish.publish_next_session(draft_id=draft_id)
     except Exception as error:  # one failing report must not block the queue
         logger.warning("report given back", extra={"draft": draft_id, "error": type(error).__name__})
         problem = _(

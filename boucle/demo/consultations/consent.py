@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from boucle.demo.consultations.context import SeedContext, days_ago, evening_in, load_data
+from boucle.demo.consultations.context import SeedContext, days_ago, get_deadline_in_days, load_data
 from boucle.foundation.core import clock
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.consent import actions as consent_actions
@@ -110,7 +110,7 @@ def _seed_decision(context: SeedContext, consultation: Consultation, content: di
         consultation=consultation,
         user=context.coordinator,
         text=content["decision"],
-        review_on=evening_in(365).date(),
+        review_on=get_deadline_in_days(365).date(),
         outcomes=outcomes,
     )
 

@@ -65,7 +65,7 @@ def days_ago(days: float) -> datetime:
     return clock.now() - timedelta(days=days)
 
 
-def evening_in(days: int) -> datetime:
+def get_deadline_in_days(days: int) -> datetime:
     """Return 17:00 UTC, about 6 p.m. local time, `days` days from now."""
     return (clock.now() + timedelta(days=days)).replace(hour=17, minute=0, second=0, microsecond=0)
 

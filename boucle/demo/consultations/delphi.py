@@ -9,7 +9,7 @@ from typing import Any
 from boucle.demo.consultations.context import (
     SeedContext,
     days_ago,
-    evening_in,
+    get_deadline_in_days,
     load_data,
     median,
     sample_next_score,
@@ -166,12 +166,12 @@ def _seed_coding(state: DelphiState) -> None:
     truth = {answer["text"]: {codes[key].pk for key in answer["codes"]} for answer in state.data["answers"]}
     answers = list(Answer.objects.filter(sheet__voice__consultation=consultation, item__type=ItemType.OPEN))
     ticks = {answer.pk: truth[answer.value] for answer in answers}
-    coding_actions.code_answers(consultation=consultation, user=user, ticks=ticks)
+    coding_actions.save_codings(consultation=consultation, user=user, ticks=ticks)
     other = {
         answer.pk: _add_coding_noise(state.rng, truth[answer.value], codes)
         for answer in sorted(answers, key=_get_answer_text)
     }
-    coding_actions.code_answers(consultation=consultation, user=state.context.facilitator, ticks=other)
+    coding_actions.save_codings(consultation=consultation, user=state.context.facilitator, ticks=other)
     state.derived_items = [
         coding_actions.create_item_from_codes(
             consultation=consultation, user=user, text=each["text"], codes=[codes[key] for key in each["codes"]]
@@ -201,7 +201,7 @@ def _seed_quotes(state: DelphiState, item: Item, each: dict[str, Any]) -> None:
         coding_actions.QuotedPassage(answer.pk, answer.reason, sides[answer.reason], count=state.rng.randrange(2, 10))
         for answer in sorted(answers, key=lambda answer: answer.reason)
     ]
-    coding_actions.set_quotes(item=item, user=state.context.coordinator, words=passages)
+    coding_actions.set_quotes(item=item, user=state.context.coordinator, passages=passages)
 
 
 def _seed_dropouts(state: DelphiState) -> None:
@@ -259,6 +259,6 @@ def _seed_decision(state: DelphiState) -> None:
         consultation=state.consultation,
         user=state.context.coordinator,
         text=state.data["decision"],
-        review_on=evening_in(150).date(),
+        review_on=get_deadline_in_days(150).date(),
         outcomes=outcomes,
     )

@@ -5,7 +5,7 @@ from datetime import timedelta
 from random import Random
 from typing import Any
 
-from boucle.demo.consultations.context import SeedContext, days_ago, evening_in, load_data
+from boucle.demo.consultations.context import SeedContext, days_ago, get_deadline_in_days, load_data
 from boucle.foundation.core import clock
 from boucle.together.consultations.ballots.actions import answers, paper
 from boucle.together.consultations.decisions import actions as decisions_actions
@@ -121,7 +121,7 @@ def _seed_decision(
         user=context.coordinator,
         text="Quatre questions partent aux tables de travail, sous leur forme puissante. Les autres restent au mur :"
         " elles reviendront au prochain exercice.",
-        review_on=evening_in(120).date(),
+        review_on=get_deadline_in_days(120).date(),
         outcomes=outcomes,
     )
 
@@ -139,7 +139,7 @@ def _seed_open(context: SeedContext, content: dict[str, Any]) -> None:
         consultation = context.create_consultation(content, Method.BUDGET, Access.PUBLIC)
         setup_consultation.update_rule(consultation=consultation, user=context.coordinator, rule=OPEN_RULE)
         items = _create_options(context, consultation, [text for text, _weight in content["options"]])
-        _open_round(context, consultation, items, evening_in(18))
+        _open_round(context, consultation, items, get_deadline_in_days(18))
         rng, weights = Random(SEED), [weight for _text, weight in content["options"]]
         for _ in range(content["voters"]):
             _cast_ballot(rng, consultation, items, weights)

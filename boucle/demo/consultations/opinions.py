@@ -3,7 +3,7 @@
 from random import Random
 from typing import Any
 
-from boucle.demo.consultations.context import SeedContext, days_ago, evening_in, load_data
+from boucle.demo.consultations.context import SeedContext, days_ago, get_deadline_in_days, load_data
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -44,7 +44,7 @@ def seed(context: SeedContext) -> None:
             for statement in content["statements"]
         ]
         planned = rounds.plan_round(
-            consultation=consultation, user=context.coordinator, items=items, closes_at=evening_in(24)
+            consultation=consultation, user=context.coordinator, items=items, closes_at=get_deadline_in_days(24)
         )
         rounds.open_round(round=planned, by=context.by)
         consultation.refresh_from_db()

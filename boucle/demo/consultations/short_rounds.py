@@ -3,7 +3,7 @@
 from random import Random
 from typing import Any
 
-from boucle.demo.consultations.context import SeedContext, days_ago, evening_in, load_data, sample_score
+from boucle.demo.consultations.context import SeedContext, days_ago, get_deadline_in_days, load_data, sample_score
 from boucle.foundation.core import clock
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method
@@ -53,7 +53,7 @@ def seed(context: SeedContext) -> None:
         rounds.close_round(round=planned, by=context.by)
         unsettled = [item for item in consultation.items.all() if not item.verdict]
         second_round = rounds.plan_round(
-            consultation=consultation, user=context.coordinator, items=unsettled, closes_at=evening_in(12)
+            consultation=consultation, user=context.coordinator, items=unsettled, closes_at=get_deadline_in_days(12)
         )
         rounds.open_round(round=second_round, by=context.by)
 

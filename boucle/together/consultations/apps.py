@@ -29,7 +29,9 @@ class ConsultationsConfig(AppConfig):
             registry.PeriodicTask("rounds", ROUNDS_INTERVAL_SECONDS, rounds.process_due_rounds, is_irreversible=True)
         )
         registry.register_periodic(registry.PeriodicTask("opinion maps", MAPS_INTERVAL_SECONDS, maps.start_map_refresh))
-        registry.register_periodic(registry.PeriodicTask("draws", DRAWS_INTERVAL_SECONDS, draw_actions.start_draws))
+        registry.register_periodic(
+            registry.PeriodicTask("draws", DRAWS_INTERVAL_SECONDS, draw_actions.start_draw_thread)
+        )
         registry.register_periodic(
             registry.PeriodicTask(
                 "names of draws", PURGE_INTERVAL_SECONDS, draw_actions.purge_drawn_names, is_irreversible=True
@@ -44,7 +46,7 @@ def _register_consultations() -> None:
 
     from boucle.foundation.lifecycle import registry
     from boucle.together.consultations import exports
-    from boucle.together.consultations.actions import content as content_actions
+    from boucle.together.consultations.actions import content as consultations_content
     from boucle.together.consultations.models import Consultation
     from boucle.together.consultations.queries import content
 
@@ -56,7 +58,7 @@ def _register_consultations() -> None:
             plural=_("consultations"),
             model=Consultation,
             content=content.get_consultation_content,
-            apply=content_actions.apply_consultation,
+            apply=consultations_content.save_consultation_content,
             labels=exports.LABELS,
             columns=exports.COLUMNS,
             url_name="consultations:consultation",
@@ -71,7 +73,7 @@ def _register_statements() -> None:
 
     from boucle.foundation.lifecycle import registry
     from boucle.together.consultations import exports
-    from boucle.together.consultations.actions import content as content_actions
+    from boucle.together.consultations.actions import content as consultations_content
     from boucle.together.consultations.models import Statement
     from boucle.together.consultations.queries import content
 
@@ -83,7 +85,7 @@ def _register_statements() -> None:
             plural=_("statements"),
             model=Statement,
             content=content.get_statement_content,
-            apply=content_actions.apply_statement,
+            apply=consultations_content.create_statement_if_missing,
             labels=exports.LABELS,
             url_name="consultations:statement",
             follow_name="consultations:brought",

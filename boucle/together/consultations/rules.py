@@ -24,14 +24,14 @@ def check_facilitate(consultation: Consultation, user: accounts_queries.AnyUser)
         raise ForbiddenError(_("This page is for whoever facilitates this consultation."))
 
 
-def can_code(consultation: Consultation, user: accounts_queries.AnyUser) -> bool:
+def can_code_answers(consultation: Consultation, user: accounts_queries.AnyUser) -> bool:
     if can_facilitate(consultation, user):
         return True
     return user.is_authenticated and user.is_active and consultation.coders.filter(user=user.pk).exists()
 
 
-def check_code(consultation: Consultation, user: accounts_queries.AnyUser) -> None:
-    if not can_code(consultation, user):
+def check_code_answers(consultation: Consultation, user: accounts_queries.AnyUser) -> None:
+    if not can_code_answers(consultation, user):
         raise ForbiddenError(_("This page is for those who read the answers of this consultation."))
 
 
@@ -40,7 +40,7 @@ def check_rule_unlocked(consultation: Consultation) -> None:
         raise NotAllowedError(_("The rule was locked when the first round opened: it can no longer change."))
 
 
-def check_running(consultation: Consultation) -> None:
+def check_not_closed(consultation: Consultation) -> None:
     if consultation.stage in (Stage.CLOSED, Stage.DECIDED):
         raise NotAllowedError(_("This consultation is closed."))
 
@@ -55,7 +55,7 @@ def check_can_name_groups(consultation: Consultation) -> None:
 
 def check_accepts_votes(consultation: Consultation) -> None:
     """Raise NotAllowedError unless the opinion map is open, without querying its rounds."""
-    check_running(consultation)
+    check_not_closed(consultation)
     if consultation.stage != Stage.OPEN or consultation.has_ended:
         raise NotAllowedError(_("This consultation takes no votes now."))
 

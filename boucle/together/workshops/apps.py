@@ -25,7 +25,7 @@ class WorkshopsConfig(AppConfig):
                 plural=_("workshops"),
                 model=Workshop,
                 content=content.get_content,
-                apply=workshop.apply_content,
+                apply=workshop.create_workshop_if_missing,
                 labels=content.LABELS,
                 columns=content.COLUMNS,
                 url_name="workshops:workshop",

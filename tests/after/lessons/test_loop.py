@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.after.lessons.engine import levels
-from boucle.after.lessons.engine.medians import median
+from boucle.after.lessons.engine.medians import compute_histogram_median
 from boucle.after.lessons.engine.ring import RingChart, Station
 from boucle.after.lessons.enums import Speaker, Stage
 from boucle.after.lessons.loop import queries as loop_queries
@@ -85,11 +85,11 @@ def test_a_median_of_a_histogram_is_the_median_of_its_values(values: list[int]) 
     ordered = sorted(values)
     middle = len(ordered) // 2
     plain = ordered[middle] if len(ordered) % 2 else (ordered[middle - 1] + ordered[middle]) / 2
-    assert median(counts) == plain
+    assert compute_histogram_median(counts) == plain
 
 
 def test_an_empty_histogram_has_no_median() -> None:
-    assert median({}) is None
+    assert compute_histogram_median({}) is None
 
 
 def test_the_level_of_a_debrief_rises_with_novelty_and_severity() -> None:

@@ -39,8 +39,8 @@ def test_every_question_of_the_meter_has_a_label() -> None:
 
 
 def test_the_meter_counts_the_criteria_that_are_met() -> None:
-    assert validity.score(["purpose", "purpose", "unknown"]) == 1
-    grades = [validity.grade(validity.QUESTIONS[:number]) for number in (0, 5, 6, 8, 9, 11)]
+    assert validity.compute_score(["purpose", "purpose", "unknown"]) == 1
+    grades = [validity.compute_grade(validity.QUESTIONS[:number]) for number in (0, 5, 6, 8, 9, 11)]
     assert grades == ["thin", "thin", "fair", "fair", "solid", "solid"]
 
 

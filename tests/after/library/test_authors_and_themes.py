@@ -116,11 +116,11 @@ def list_theme_slugs(sheet: Article) -> list[str]:
 def test_article_themes_follow_edits_and_ignore_unknown_slugs(place: Territory, offered: None) -> None:
     article = library.article(territory=place, theme="chaleur", themes=["eau", "eau-potable"])
     assert list_theme_slugs(article) == ["eau", "eau-potable"]
-    content.apply_article(article.contribution, {"themes": ["eau-potable", "ailleurs"]})
+    content.save_article_content(article.contribution, {"themes": ["eau-potable", "ailleurs"]})
     assert list_theme_slugs(article) == ["eau-potable"]
-    content.apply_article(article.contribution, {"title": "Autre"})
+    content.save_article_content(article.contribution, {"title": "Autre"})
     assert list_theme_slugs(article) == ["eau-potable"]
-    content.apply_article(article.contribution, {"themes": []})
+    content.save_article_content(article.contribution, {"themes": []})
     assert list_theme_slugs(article) == []
 
 
@@ -188,7 +188,7 @@ def test_authors_and_themes_are_exported_as_columns(place: Territory, offered: N
 
 def test_a_pending_revision_with_authors_on_one_line_preserves_them(place: Territory) -> None:
     article = library.article(territory=place)
-    content.apply_article(article.contribution, {"byline": "Léa Pré, Atelier du Pré"})
+    content.save_article_content(article.contribution, {"byline": "Léa Pré, Atelier du Pré"})
     assert Article.objects.get().authors == [{"literal": "Léa Pré"}, {"literal": "Atelier du Pré"}]
 
 

@@ -56,7 +56,7 @@ def exclude_first_piece(made: Draft, keeper: User) -> Draft:
 
 def test_report_progress_is_displayed_and_redirects_when_done(asked: Draft, keeper: User) -> None:
     client = client_of(keeper)
-    publish.publish_next(draft_id=asked.pk)
+    publish.publish_next_session(draft_id=asked.pk)
     part = client.get(f"/library/drafts/{asked.key}/progress/")
     assert 'max="12" value="8"' in part.content.decode()
     assert "HX-Redirect" not in part
@@ -102,7 +102,7 @@ def test_the_progress_bar_and_draft_list_load_neither_text_nor_parsed_content(
 
 def test_publishing_a_session_does_not_rewrite_the_report(asked: Draft) -> None:
     with CaptureQueriesContext(connection) as noted:
-        publish.publish_next(draft_id=asked.pk)
+        publish.publish_next_session(draft_id=asked.pk)
     written = [each["sql"] for each in noted if each["sql"].startswith('UPDATE "library_draft"')]
     columns = [re.findall(r'"(\w+)" = ', sql.partition(" WHERE ")[0]) for sql in written]
     assert columns == [["stage", "report_id", "sessions_done", "written", "known", "published_at"]]

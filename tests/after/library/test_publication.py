@@ -70,14 +70,14 @@ def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, keeper: 
 
 def test_each_session_is_published_in_full_under_its_report(place: Territory, keeper: User) -> None:
     made = request_publication(place, keeper)
-    assert publish.publish_next(draft_id=made.pk) == 1 + 1 + 6
+    assert publish.publish_next_session(draft_id=made.pk) == 1 + 1 + 6
     assert Article.objects.count() == 8
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.published_at) == ("waiting", 1, 8, None)
-    assert publish.publish_next(draft_id=made.pk) == 4
+    assert publish.publish_next_session(draft_id=made.pk) == 4
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.known) == ("done", 2, SHEETS, 0)
-    assert publish.publish_next(draft_id=made.pk) == 0
+    assert publish.publish_next_session(draft_id=made.pk) == 0
     assert Article.objects.count() == SHEETS
 
 
@@ -100,7 +100,7 @@ def test_an_interrupted_session_is_rolled_back_and_published_on_the_next_run(
     place: Territory, keeper: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     made = request_publication(place, keeper)
-    publish.publish_next(draft_id=made.pk)
+    publish.publish_next_session(draft_id=made.pk)
 
     def broken(**_named: Any) -> None:
         raise RuntimeError("the power went")
@@ -108,7 +108,7 @@ def test_an_interrupted_session_is_rolled_back_and_published_on_the_next_run(
     with monkeypatch.context() as patched:
         patched.setattr("boucle.foundation.lifecycle.actions.create_link", broken)
         with pytest.raises(RuntimeError), transaction.atomic():
-            publish.publish_next(draft_id=made.pk)
+            publish.publish_next_session(draft_id=made.pk)
     assert Article.objects.count() == 8
     assert run_worker() == 4
     assert Article.objects.count() == SHEETS
@@ -215,7 +215,7 @@ def test_a_piece_reincluded_in_a_published_session_is_published_too(place: Terri
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
     publish.queue_draft(draft=made, user=keeper)
-    assert publish.publish_next(draft_id=made.pk) == 7
+    assert publish.publish_next_session(draft_id=made.pk) == 7
     scopes = list(keeper.scopes.all())
     keeper.scopes.all().delete()
     assert run_worker() == 0  # returned between two sessions

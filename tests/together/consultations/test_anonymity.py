@@ -127,7 +127,7 @@ def test_a_family_of_one_is_never_revealed_nor_found_by_subtraction() -> None:
     ],
 )
 def test_neither_a_few_nor_all_but_a_few_are_revealed(count: int, whole: int, told: object) -> None:
-    assert turnout.hide_extremes(count, whole, 5) == told
+    assert turnout.mask_extreme_count(count, whole, 5) == told
 
 
 @pytest.mark.parametrize("route", ["panel", "facilitate", "rounds", "letters", "close"])

@@ -74,7 +74,7 @@ def test_the_command_prints_the_same_results_as_the_page(client: Client, tmp_pat
     told = recompute_delphi.run({"answers": tmp_path / "answers_csv", "rule": tmp_path / "rule_json"})
 
     printed = orjson.loads(orjson.dumps(told))["rounds"]["2"]["items"]
-    shown = {str(one.item.number): one for one in verdicts.judge_items(delphi_queries.load_answers(row))}
+    shown = {str(one.item.number): one for one in verdicts.compute_item_verdicts(delphi_queries.load_answers(row))}
     assert set(printed) == set(shown) == {str(item.number) for item in items}
     for number, judged in shown.items():
         assert printed[number]["verdict"] == judged.verdict

@@ -99,7 +99,7 @@ def test_a_second_coder_reads_the_answers_and_holds_nothing_else() -> None:
         403,
     ]
     code = coding_actions.add_code(consultation=row, user=coder.user, label="lampes")
-    coding_actions.code_answers(consultation=row, user=coder.user, ticks={})
+    coding_actions.save_codings(consultation=row, user=coder.user, ticks={})
     coding_actions.update_code(code=code, user=coder.user, label="lampes de poche")
     with pytest.raises(ForbiddenError):
         coding_actions.add_coder(consultation=row, user=coder.user, email="autre@exemple.fr")

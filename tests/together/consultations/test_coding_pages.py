@@ -49,7 +49,7 @@ def tick(item: Item, user: User, **ticks: Any) -> None:
     """`first`, `second`, `third`: the codes of each answer."""
     places = {"first": 0, "second": 1, "third": 2}
     given = {answer(item, WORDS[places[name]]).pk: [one.pk for one in codes] for name, codes in ticks.items()}
-    coding_actions.code_answers(consultation=item.consultation, user=user, ticks=given)
+    coding_actions.save_codings(consultation=item.consultation, user=user, ticks=given)
 
 
 def signed_in(client: Client, user: User) -> Client:
@@ -237,7 +237,7 @@ def test_only_quotations_that_their_author_allows_are_offered_and_stored(client:
     assert WORDS[2] not in shown
     with pytest.raises(NotAllowedError):
         coding_actions.set_quotes(
-            item=made, user=facilitator(item), words=[coding_actions.QuotedPassage(refused.pk, "Autrement dit.")]
+            item=made, user=facilitator(item), passages=[coding_actions.QuotedPassage(refused.pk, "Autrement dit.")]
         )
 
 
@@ -257,9 +257,9 @@ def test_unticked_quotations_are_no_longer_shown(client: Client) -> None:
     item = question()
     made = create_item_from_codes(item)
     words = [coding_actions.QuotedPassage(answer(item, text).pk, text) for text in WORDS[:2]]
-    coding_actions.set_quotes(item=made, user=facilitator(item), words=words)
+    coding_actions.set_quotes(item=made, user=facilitator(item), passages=words)
 
-    coding_actions.set_quotes(item=made, user=facilitator(item), words=words[:1])
+    coding_actions.set_quotes(item=made, user=facilitator(item), passages=words[:1])
 
     assert [quote.text for quote in made.quotes.all()] == [WORDS[0]]
 
@@ -285,9 +285,9 @@ def test_a_stranger_writes_nothing() -> None:
     with pytest.raises(ForbiddenError):
         coding_actions.add_code(consultation=row, user=user, label="Prévenir")
     with pytest.raises(ForbiddenError):
-        coding_actions.code_answers(consultation=row, user=user, ticks={})
+        coding_actions.save_codings(consultation=row, user=user, ticks={})
     with pytest.raises(ForbiddenError):
-        coding_actions.set_quotes(item=item, user=user, words=[])
+        coding_actions.set_quotes(item=item, user=user, passages=[])
 
 
 def test_another_method_has_no_coding(client: Client) -> None:

@@ -14,6 +14,7 @@ from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.decisions import actions as decisions_actions
+from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.decisions.actions import ItemOutcome
 from boucle.together.consultations.decisions.views import add_months
 from boucle.together.consultations.enums import Access, ItemType, Method, Stage
@@ -50,7 +51,7 @@ def test_a_decision_states_what_is_retained_what_is_not_and_why() -> None:
     made_decision = decided(row, choices(items))
     assert Consultation.objects.get().stage == Stage.DECIDED
     assert made_decision.decided_by == consultations_factories.facilitator(row)
-    said = [(one.item, one.is_kept, one.reason) for one in decisions_actions.list_outcomes(row)]
+    said = [(one.item, one.is_kept, one.reason) for one in decisions_queries.list_outcomes(row)]
     assert said == [(items[0], True, "Parce que 0."), (items[1], False, "Parce que 1.")]
 
 
@@ -81,7 +82,7 @@ def test_an_open_question_has_no_outcome() -> None:
     never = consultations_factories.item(row)
     consultations_factories.open_round(row, items)
     row = consultations_factories.close(row)
-    assert list(decisions_actions.list_decidable_items(row)) == [items[1]]
+    assert list(decisions_queries.list_decidable_items(row)) == [items[1]]
     decided(row, {items[1]: ItemOutcome(True, "Oui."), never: ItemOutcome(False, "Jamais demandé.")})
     assert Outcome.objects.count() == 1
 
@@ -161,7 +162,7 @@ def test_the_page_decides_and_one_reason_serves_every_line_not_retained() -> Non
     assert "Trop cher." in refused.content.decode()
     page = client.post(consultation_url(row, "decision"), data | {"others": "Hors de portée."}, follow=True)
     assert "The decision is published." in page.content.decode()
-    assert [one.reason for one in decisions_actions.list_outcomes(row)] == [
+    assert [one.reason for one in decisions_queries.list_outcomes(row)] == [
         "Le groupe est d’accord.",
         "Hors de portée.",
         "Trop cher.",

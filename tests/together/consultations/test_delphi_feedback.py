@@ -35,7 +35,7 @@ def scale() -> Item:
 def rendered(found: Feedback) -> str:
     """What the page of the question says of it."""
     names = ("feedback_figure", "said")
-    known = {"feedback": found, "picture": charts.draw_feedback(found)}
+    known = {"feedback": found, "picture": charts.build_feedback_figure(found)}
     return "".join(render_to_string(f"consultations/results/{name}.html", known) for name in names)
 
 

@@ -40,7 +40,7 @@ def item_page(client: Client, item: Item, *, status: int = 200) -> str:
 
 
 def judged(row: Consultation) -> list[JudgedItem]:
-    return verdicts.judge_items(delphi_queries.load_answers(row))
+    return verdicts.compute_item_verdicts(delphi_queries.load_answers(row))
 
 
 def test_the_page_shows_every_verdict_with_its_figures(client: Client) -> None:
@@ -132,7 +132,7 @@ def test_the_answers_of_few_dropouts_cannot_be_found_by_subtraction() -> None:
     row, _items = delphi.two_rounds([first], [second])
     found = delphi_queries.load_answers(row)
 
-    figure = zone_chart.draw_zones(found, verdicts.judge_items(found)[0])
+    figure = zone_chart.build_zones_figure(found, verdicts.compute_item_verdicts(found)[0])
 
     assert figure is not None
     assert [cells[1:] for cells in figure.table.rows] == [

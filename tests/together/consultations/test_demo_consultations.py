@@ -133,7 +133,7 @@ def test_the_consultations_are_seeded_once_and_each_opens_for_a_visitor() -> Non
     there = Consultation.objects.filter(contribution__territory__name=seed.BASIN_NAME)
     count = there.count()
     seed.seed_together()
-    maps.refresh_maps(maps.list_outdated_maps())
+    maps.refresh_maps(maps.list_consultations_to_refresh())
     assert (there.count(), len(seed.list_demo_links())) == (count, count)
     for check in (check_delphi, check_opinions, check_dots, check_consent, check_reports):
         check()

@@ -134,12 +134,12 @@ def create_item_from_answers(row: Consultation, question: Item) -> Item:
     user = consultations_factories.facilitator(row)
     code = coding_actions.add_code(consultation=row, user=user, label="lampes")
     answers = list(Answer.objects.filter(item=question))
-    coding_actions.code_answers(consultation=row, user=user, ticks={answer.pk: [code.pk] for answer in answers})
+    coding_actions.save_codings(consultation=row, user=user, ticks={answer.pk: [code.pk] for answer in answers})
     item = coding_actions.create_item_from_codes(
         consultation=row, user=user, text="La commune prête des lampes.", codes=[code]
     )
     coding_actions.set_quotes(
-        item=item, user=user, words=[coding_actions.QuotedPassage(answers[0].pk, "Une lampe, dit quelqu’un.")]
+        item=item, user=user, passages=[coding_actions.QuotedPassage(answers[0].pk, "Une lampe, dit quelqu’un.")]
     )
     return item
 

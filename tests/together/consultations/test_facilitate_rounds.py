@@ -156,7 +156,7 @@ def test_the_second_round_proposes_what_is_not_settled_and_what_the_coding_made(
     Item.objects.filter(pk=settled.pk).update(verdict="agreed")
     Item.objects.exclude(pk=settled.pk).update(verdict="", settled_in=None)
     coded = consultations_factories.item(row, text="Venue d’un code")
-    assert next_step.list_default_items(row, list(row.rounds.all())) == [moving, coded]
+    assert next_step.list_items_for_next_round(row, list(row.rounds.all())) == [moving, coded]
 
 
 def test_a_stranger_cannot_open_or_close_a_round(public_consultation: Consultation) -> None:

@@ -83,7 +83,9 @@ def test_one_person_sends_one_ballot_in_a_round_by_whichever_code() -> None:
     answers.save_answer(participant=second, item=round_.asked.get().item, value=1)
     with pytest.raises(NotAllowedError):
         answers.submit_ballot(participant=second, code=other)
-    third = panel_actions.renew_code(panellist=somebody.panellist, user=consultations_factories.facilitator(row)).code
+    third = panel_actions.issue_extra_code(
+        panellist=somebody.panellist, user=consultations_factories.facilitator(row)
+    ).code
     page = client_for().get(f"/take-part/{third}/")
     assert page.status_code == 200 and "Your answer is counted" in page.content.decode()
     answer(round_, somebody.code, 3)  # by their own link it may still change
@@ -105,7 +107,7 @@ def test_a_new_link_finds_the_answers_of_its_device_or_of_an_entered_code() -> N
     assert elsewhere.post(f"/take-part/{fresh}/former/", {"code": other.code}).status_code == 422
     client.get(f"/take-part/{fresh}/")
     assert answers.get_or_create_participant(code=fresh) == answers.get_or_create_participant(code=one.code)
-    third = panel_actions.renew_code(panellist=one.panellist, user=consultations_factories.facilitator(row)).code
+    third = panel_actions.issue_extra_code(panellist=one.panellist, user=consultations_factories.facilitator(row)).code
     assert elsewhere.get(f"/take-part/{third}/", follow=True).status_code == 200
     assert elsewhere.post(f"/take-part/{third}/former/", {"code": one.code.lower()}).status_code == 302
     assert answers.get_or_create_participant(code=third) == answers.get_or_create_participant(code=one.code)

@@ -12,7 +12,7 @@ from django.urls import reverse
 
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
-from boucle.together.consultations.engine.group_matching import Leans
+from boucle.together.consultations.engine.group_matching import Profile
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, GroupName, Item
 from boucle.together.consultations.opinions import actions as opinions_actions
@@ -39,9 +39,9 @@ def two_groups(**settings: Any) -> tuple[Consultation, list[Item]]:
 
 
 def leans(row: Consultation) -> list[dict[str, float]]:
-    found = maps.find_map(row)
+    found = maps.get_or_compute_map(row)
     assert found is not None
-    return group_names.list_leans(found)
+    return group_names.list_profiles(found)
 
 
 def give(row: Consultation, group: int = 0, name: str = NAME, sentence: str = SENTENCE) -> GroupName:
@@ -55,7 +55,7 @@ def give(row: Consultation, group: int = 0, name: str = NAME, sentence: str = SE
 
 
 def names(row: Consultation) -> dict[int, str]:
-    found = maps.find_map(row)
+    found = maps.get_or_compute_map(row)
     assert found is not None
     return {group: one.name for group, one in group_names.match_group_names(row, found).by_group.items()}
 
@@ -114,7 +114,7 @@ def test_a_name_follows_its_group_when_its_letter_changes() -> None:
 
 def test_a_name_lapses_with_its_group_is_reported_and_returns_with_it() -> None:
     row, items = two_groups()
-    strange: Leans = {str(item.number): (-1.0) ** (number // 3) for number, item in enumerate(items)}
+    strange: Profile = {str(item.number): (-1.0) ** (number // 3) for number, item in enumerate(items)}
     opinions_actions.name_group(
         consultation=row, user=consultations_factories.facilitator(row), name=NAME, leans=strange
     )

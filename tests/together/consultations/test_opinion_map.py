@@ -186,16 +186,16 @@ def test_the_last_vote_before_the_close_is_in_the_final_map() -> None:
 def test_a_map_that_counts_every_vote_is_not_computed_again() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
-    assert maps.list_outdated_maps() == [row]
+    assert maps.list_consultations_to_refresh() == [row]
     maps.refresh_map(row)
-    assert maps.list_outdated_maps() == []
+    assert maps.list_consultations_to_refresh() == []
 
 
 def test_two_computations_of_one_map_do_not_run_at_once() -> None:
     row, _items = conversations.opened()
     cache.add(f"{maps.build_cache_key(row.pk)}:computing", True, 60)
     assert maps.refresh_map(row) is None
-    assert maps.find_map(row) is None
+    assert maps.get_or_compute_map(row) is None
 
 
 def test_query_count_does_not_grow_with_votes(
@@ -239,6 +239,6 @@ def test_a_map_that_was_lost_long_after_the_close_is_made_again() -> None:
     consultations.close(row)
     maps.refresh_map(row)
     with clock.freeze(clock.now() + timedelta(days=40)):
-        assert maps.list_outdated_maps() == []
+        assert maps.list_consultations_to_refresh() == []
         cache.clear()
-        assert maps.list_outdated_maps() == [row]
+        assert maps.list_consultations_to_refresh() == [row]

@@ -55,7 +55,7 @@ def post(client: Client, path: str, typed: dict[str, Any] | None = None, status:
 def test_each_vote_leads_to_another_statement_until_all_are_seen(client: Client) -> None:
     _row, items, participant, page = opinions()
     seen = []
-    while (item := opinions_queries.get_next_statements(participant).item) is not None:
+    while (item := opinions_queries.build_voting_queue(participant).item) is not None:
         assert item.text.replace("'", "&#x27;") in get(client, f"{page}vote/")
         assert post(client, f"{page}vote/", {"item": item.number, "value": "1"}) == f"{page}vote/"
         seen.append(item.number)
@@ -66,13 +66,13 @@ def test_each_vote_leads_to_another_statement_until_all_are_seen(client: Client)
 def test_the_same_page_loaded_again_shows_the_same_statement() -> None:
     _row, _items, participant, _page = opinions(20)
     assert (
-        opinions_queries.get_next_statements(participant).item == opinions_queries.get_next_statements(participant).item
+        opinions_queries.build_voting_queue(participant).item == opinions_queries.build_voting_queue(participant).item
     )
 
 
 def test_two_people_do_not_begin_with_the_same_statement_by_rule() -> None:
     row, _items, _participant, _page = opinions(20)
-    firsts = {opinions_queries.get_next_statements(consultations_factories.participant(row)[0]).item for _ in range(20)}
+    firsts = {opinions_queries.build_voting_queue(consultations_factories.participant(row)[0]).item for _ in range(20)}
     assert len(firsts) > 5
 
 
@@ -121,7 +121,7 @@ def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(cli
     typed = {"item": items[0].number, "value": "1"}
     assert "no longer asked" in post(client, f"/take-part/{code}/vote/", typed, 422)
     assert [vote.voice for vote in Vote.objects.all()] == [participant]
-    assert items[0] not in opinions_queries.get_next_statements(other).ahead
+    assert items[0] not in opinions_queries.build_voting_queue(other).ahead
     assert items[0].text not in get(client, f"{page}votes/")
 
 
@@ -158,13 +158,13 @@ def test_where_results_are_hidden_the_order_reveals_nothing_of_them() -> None:
 def test_incremental_counting_matches_a_full_count() -> None:
     row, items, participant, _page = opinions()
     opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
-    first = opinions_queries.update_tally(row.pk, opinions_queries.CachedTally())
+    first = opinions_queries.add_new_votes(row.pk, opinions_queries.CachedTally())
     opinions_actions.cast_vote(participant=participant, item=items[0], value=-1)
     opinions_actions.cast_vote(participant=participant, item=items[1], value=0)
-    later = opinions_queries.update_tally(row.pk, first)
+    later = opinions_queries.add_new_votes(row.pk, first)
     assert later.seen == {items[0].pk: (1, 1, 0), items[1].pk: (0, 0, 1)}
-    assert later.seen == opinions_queries.update_tally(row.pk, opinions_queries.CachedTally()).seen
-    assert opinions_queries.update_tally(row.pk, later).seen == later.seen
+    assert later.seen == opinions_queries.add_new_votes(row.pk, opinions_queries.CachedTally()).seen
+    assert opinions_queries.add_new_votes(row.pk, later).seen == later.seen
 
 
 def test_query_count_does_not_grow_with_votes() -> None:
@@ -173,9 +173,9 @@ def test_query_count_does_not_grow_with_votes() -> None:
         _row, items, participant, _page = opinions(number)
         for item in items[: number // 2]:
             opinions_actions.cast_vote(participant=participant, item=item, value=1)
-        opinions_queries.get_next_statements(participant)
+        opinions_queries.build_voting_queue(participant)
         with CaptureQueriesContext(connection) as queries:
-            opinions_queries.get_next_statements(participant)
+            opinions_queries.build_voting_queue(participant)
         counted.append(len(queries))
     assert counted == [2, 2]
 

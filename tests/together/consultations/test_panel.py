@@ -183,7 +183,7 @@ def test_with_a_linking_key_the_participant_follows_the_new_code() -> None:
     participant = answers.get_or_create_participant(code=somebody.code)
     answers.save_answer(participant=participant, item=round_.asked.get().item, value=7)
     answers.submit_ballot(participant=participant, code=somebody.code)
-    renewed = panel_actions.renew_code(
+    renewed = panel_actions.issue_extra_code(
         panellist=Panellist.objects.get(pk=somebody.panellist.pk), user=consultations_factories.facilitator(row)
     )
     assert answers.get_or_create_participant(code=renewed.code) == participant
@@ -229,7 +229,7 @@ def test_a_stranger_does_none_of_it() -> None:
         lambda: panel_actions.invite_person(consultation=row, user=somebody, details=ContactDetails(name="Anne")),
         lambda: imports.invite_many(consultation=row, user=somebody, people=[]),
         lambda: panel_actions.remind_nonrespondents(round=round_, user=somebody),
-        lambda: panel_actions.renew_code(panellist=panellist, user=somebody),
+        lambda: panel_actions.issue_extra_code(panellist=panellist, user=somebody),
         lambda: paper_letters.issue_letter_codes(panellists=[panellist], user=somebody),
         lambda: panel_actions.remove_panellist(panellist=panellist, user=somebody),
     ):

@@ -168,7 +168,7 @@ def test_a_worker_that_was_thought_to_be_lost_changes_nothing_when_it_comes_back
     asked(row)
     lost = draw_actions.claim_draw()
     assert lost is not None
-    found = draw_files.draw_panel(lost)
+    found = draw_files.run_sortition(lost)
     with clock.freeze(clock.now() + timedelta(minutes=5)):
         draw_actions.run_pending_draws()
     finished = Draw.objects.get().finished_at
@@ -184,7 +184,7 @@ def test_a_draw_that_breaks_is_tried_again_and_the_worker_goes_on(monkeypatch: p
         raise ValueError("broken")
 
     with monkeypatch.context() as patched:
-        patched.setattr(draw_files, "draw_panel", fail)
+        patched.setattr(draw_files, "run_sortition", fail)
         assert draw_actions.run_pending_draws() == 1
     assert Draw.objects.get().state == DrawState.RUNNING
     with clock.freeze(clock.now() + timedelta(minutes=2)):

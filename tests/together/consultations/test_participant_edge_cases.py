@@ -108,12 +108,12 @@ def test_one_person_is_heard_once_of_a_proposal_by_whichever_code() -> None:
     row = objecting()
     user = consultations_factories.facilitator(row)
     row = consent_actions.go_to_next_step(consultation=row, user=user)
-    first, other = newest(row), panel_actions.renew_code(panellist=row.panel.earliest("pk"), user=user).code
+    first, other = newest(row), panel_actions.issue_extra_code(panellist=row.panel.earliest("pk"), user=user).code
     opened_before = answers.get_or_create_participant(code=other)
     consent_actions.declare_no_objection(participant=answers.get_or_create_participant(code=first), code=first)
     with pytest.raises(NotAllowedError, match="by another link"):
         consent_actions.declare_no_objection(participant=opened_before, code=other)
-    third = panel_actions.renew_code(panellist=row.panel.earliest("pk"), user=user).code
+    third = panel_actions.issue_extra_code(panellist=row.panel.earliest("pk"), user=user).code
     assert "Your answer is counted" in read(f"/take-part/{third}/consent/")
     participant = answers.get_or_create_participant(code=first)
     consent_actions.raise_objection(
@@ -180,4 +180,4 @@ def test_options_that_are_tied_are_chosen_by_no_rule_of_the_comparison() -> None
         answers.submit_ballot(participant=participant, code=code)
     found = results.compute_budget(row)
     declared = found.rules.index(found.declared_rule)
-    assert [line.text for line in presentation.compare_options(found) if line.wins[declared]] == ["1. Lampes"]
+    assert [line.text for line in presentation.list_wins_by_rule(found) if line.wins[declared]] == ["1. Lampes"]

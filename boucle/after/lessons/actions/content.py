@@ -11,8 +11,8 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 
 
-def apply_testimony(contribution: Contribution, content: dict[str, Any]) -> None:
-    """A testimony inherits its event's nature, so that those about exercises stay out of open data."""
+def save_testimony_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Save a testimony's fields. It inherits its event's nature, which keeps those about exercises out of open data."""
     testimony = Testimony.objects.filter(pk=contribution.pk).first() or Testimony(contribution=contribution)
     for name in TESTIMONY_FIELDS:
         if name in content:
@@ -26,8 +26,11 @@ def apply_testimony(contribution: Contribution, content: dict[str, Any]) -> None
     testimony.save(force_insert=testimony._state.adding)
 
 
-def apply_lesson(contribution: Contribution, content: dict[str, Any]) -> None:
-    """A lesson does not inherit its event's nature: even from an exercise, it changes the real plan."""
+def save_lesson_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Save a lesson's fields.
+
+    It does not inherit its event's nature: a lesson from an exercise changes the real plan.
+    """
     lesson = Lesson.objects.filter(pk=contribution.pk).first() or Lesson(contribution=contribution)
     if lesson._state.adding:
         lesson.observed_on = timezone.localdate(contribution.created_at)

@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 
-def median(counts: Mapping[int, int]) -> float | None:
+def compute_histogram_median(counts: Mapping[int, int]) -> float | None:
     total = sum(counts.values())
     if not total:
         return None
@@ -12,7 +12,7 @@ def median(counts: Mapping[int, int]) -> float | None:
 
 
 def _get_value_at_rank(counts: Mapping[int, int], rank: int) -> int:
-    """Ranks start at 0."""
+    """Return the value at a 0-based rank of the sorted histogram."""
     passed = 0
     for value in sorted(counts):
         passed += counts[value]

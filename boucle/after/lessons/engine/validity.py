@@ -22,10 +22,10 @@ QUESTIONS = (
 SOLID_THRESHOLD, FAIR_THRESHOLD = 9, 6
 
 
-def score(answers: Collection[str]) -> int:
+def compute_score(answers: Collection[str]) -> int:
     return len(set(answers) & set(QUESTIONS))
 
 
-def grade(answers: Collection[str]) -> str:
-    number = score(answers)
+def compute_grade(answers: Collection[str]) -> str:
+    number = compute_score(answers)
     return "solid" if number >= SOLID_THRESHOLD else "fair" if number >= FAIR_THRESHOLD else "thin"

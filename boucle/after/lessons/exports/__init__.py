@@ -9,7 +9,9 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.lifecycle.registry import Column
 
 
-def _if_quotable(name: str) -> Callable[[Any], str]:
+def _build_quotable_getter(name: str) -> Callable[[Any], str]:
+    """Return a column getter that hides the field unless the testimony may be quoted."""
+
     def get_value(row: Any) -> str:
         return str(getattr(row.testimony, name)) if row.testimony.may_quote else ""
 
@@ -30,8 +32,10 @@ COLUMNS = (
     Column("reason", _("its reason"), attrgetter("lesson.reason")),
 )
 TESTIMONY_COLUMNS = (
-    Column("speaker", _("resident, field or volunteer; empty when not to be quoted"), _if_quotable("speaker")),
-    Column("channel", _("form, phone or paper; empty when not to be quoted"), _if_quotable("channel")),
+    Column(
+        "speaker", _("resident, field or volunteer; empty when not to be quoted"), _build_quotable_getter("speaker")
+    ),
+    Column("channel", _("form, phone or paper; empty when not to be quoted"), _build_quotable_getter("channel")),
     Column("may_quote", _("whether its author agrees to be quoted"), attrgetter("testimony.may_quote")),
 )
 LAST_DECISION_SQL = "FROM lessons_decision d WHERE d.lesson_id = k.contribution_id ORDER BY d.id DESC LIMIT 1"

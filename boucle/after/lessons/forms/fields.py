@@ -22,7 +22,7 @@ class EventField(forms.ModelChoiceField):  # type: ignore[type-arg]  # generic o
         return obj.label
 
 
-def event_field(label: Any) -> Any:
+def build_event_field(label: Any) -> Any:
     return EventField(
         label=label, queryset=Situation.objects.none(), required=False, empty_label=gettext_lazy("None of these")
     )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from django.db import connection
 
-from boucle.after.lessons.engine.medians import median
+from boucle.after.lessons.engine.medians import compute_histogram_median
 from boucle.after.lessons.enums import Speaker, Stage
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
@@ -94,8 +94,8 @@ def _parse_loop_stats(figures: dict[str, dict[str, int]]) -> LoopStats:
             count.get("changed_on", 0),
             stages.get(Stage.VERIFIED, 0),
         ),
-        delays=tuple(median(gap) for gap in gaps[:-1]),
-        total_delay=median(gaps[-1]),
+        delays=tuple(compute_histogram_median(gap) for gap in gaps[:-1]),
+        total_delay=compute_histogram_median(gaps[-1]),
         stages=stages,
         unread=count.get("unread", 0),
         late=count.get("late", 0),

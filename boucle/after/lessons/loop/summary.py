@@ -66,19 +66,19 @@ def _format_pending_decisions(n: int) -> str:
 
 
 def _format_verified_count(counts: LoopStats) -> str:
-    words = {"n": counts.verified, "all": counts.lessons, "days": number_format(round(counts.total_delay or 0))}
+    params = {"n": counts.verified, "all": counts.lessons, "days": number_format(round(counts.total_delay or 0))}
     return (
         ngettext(
             "Yes: %(n)s lesson out of %(all)s has changed something that holds, in %(days)s days.",
             "Yes: %(n)s lessons out of %(all)s have changed something that holds, in %(days)s days.",
             counts.verified,
         )
-        % words
+        % params
     )
 
 
 def build_loop_chart(counts: LoopStats) -> Figure:
-    words = {"n": counts.verified, "all": counts.lessons}
+    params = {"n": counts.verified, "all": counts.lessons}
     return Figure(
         key="anneau",
         headline=ngettext(
@@ -86,7 +86,7 @@ def build_loop_chart(counts: LoopStats) -> Figure:
             "%(n)s lessons out of %(all)s went all the way round",
             counts.verified,
         )
-        % words,
+        % params,
         reading=_(
             "Between two stations: the median delay. A band gets thinner by what stops on the way (width: root of the"
             " number)."

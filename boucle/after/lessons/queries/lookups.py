@@ -34,7 +34,7 @@ def find_lesson(reference: str) -> Lesson | None:
     )
 
 
-def visible_to(user: accounts_queries.AnyUser) -> Q:
+def build_visibility_filter(user: accounts_queries.AnyUser) -> Q:
     drafts = accounts_queries.build_permission_filter(
         user, Right.SEE, territory="contribution__territory", theme="contribution__theme", of_few=True
     )

@@ -16,7 +16,7 @@ TAG_BONUS = 0.1  # for the same theme, and again for the same loop
 
 @dataclass(frozen=True)
 class SimilarLesson:
-    """`similarity` is the overlap coefficient of stems plus tag bonuses, capped at 1."""
+    """A lesson and its similarity (`share`): the overlap coefficient of word stems plus tag bonuses, capped at 1."""
 
     lesson: Lesson
     share: float
@@ -28,7 +28,7 @@ def list_similar_lessons(lesson: Lesson) -> list[SimilarLesson]:
     linked = set(lesson.contribution.links_out.values_list("target", flat=True))
     linked |= set(lesson.contribution.links_in.values_list("source", flat=True))
     scored = [
-        _compare_lessons(lesson, stems, other)
+        _score_similarity(lesson, stems, other)
         for other in _list_candidates(lesson, lesson_text)
         if other.pk not in linked
     ]
@@ -55,7 +55,7 @@ def _get_root_territory(lesson: Lesson) -> Territory:
     return Territory.objects.get(pk=widest)
 
 
-def _compare_lessons(lesson: Lesson, stems: frozenset[str], other: Lesson) -> SimilarLesson:
+def _score_similarity(lesson: Lesson, stems: frozenset[str], other: Lesson) -> SimilarLesson:
     other_stems = frozenset(text.list_stems(_get_lesson_text(other)))
     shorter = min(len(stems), len(other_stems)) or 1
     score = len(stems & other_stems) / shorter

@@ -57,8 +57,8 @@ class LessonTimeline:
 
 
 def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTimeline:
-    """Linked testimonies and lessons may come from any territory, so they are filtered by visibility."""
-    condition = lookups.visible_to(user)
+    """Load a lesson's history. Linked testimonies and lessons are limited to those that the user may see."""
+    condition = lookups.build_visibility_filter(user)
     sources = Contribution.objects.filter(links_in__source=lesson.pk, links_in__type=LinkType.LEARNT_FROM)
     derived = Contribution.objects.filter(links_out__target=lesson.pk, links_out__type=LinkType.LEARNT_FROM)
     return LessonTimeline(

@@ -62,7 +62,7 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context = build_lesson_context(lesson, request.user)
     context |= {"may_keep": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
     context["rehearsals"] = list_rehearsals([lesson.pk], request.user)
-    context["may_open"] = can_manage and rules.can_open_facts(lesson, request.user)
+    context["may_open"] = can_manage and rules.can_open_event(lesson, request.user)
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "lesson", context), place)
 
 

@@ -19,14 +19,14 @@ def list_reviews(place: Territory) -> QuerySet[Review]:
 
 
 def find_review(place: Territory, number: int) -> Review | None:
-    return select_reviews().filter(held_nearby_q(place), pk=number).first()
+    return select_reviews().filter(_match_nearby(place), pk=number).first()
 
 
 def list_nearby_reviews(place: Territory) -> list[Review]:
-    return list(select_reviews().filter(held_nearby_q(place))[:MAX_REVIEW_CHOICES])
+    return list(select_reviews().filter(_match_nearby(place))[:MAX_REVIEW_CHOICES])
 
 
-def held_nearby_q(place: Territory) -> Q:
+def _match_nearby(place: Territory) -> Q:
     inside, around = territories_queries.list_descendant_ids(place), territories_queries.list_ancestor_ids(place.pk)
     return Q(territory__in=inside) | Q(territory__in=around)
 
@@ -37,6 +37,8 @@ def select_reviews() -> QuerySet[Review]:
 
 def group_lessons_by_review(review_ids: Collection[int], user: accounts_queries.AnyUser) -> dict[int, list[Lesson]]:
     lessons: dict[int, list[Lesson]] = defaultdict(list)
-    for lesson in lookups.select_lessons().filter(lookups.visible_to(user), review__in=review_ids).order_by("pk"):
+    for lesson in (
+        lookups.select_lessons().filter(lookups.build_visibility_filter(user), review__in=review_ids).order_by("pk")
+    ):
         lessons[lesson.review_id or 0].append(lesson)
     return lessons

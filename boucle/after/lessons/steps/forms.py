@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Degree, Loop
-from boucle.after.lessons.forms.fields import EventChoiceForm, event_field
+from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field
 from boucle.after.lessons.models import Decision, Review
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
@@ -30,7 +30,7 @@ class NewLessonForm(EventChoiceForm):
         widget=textarea(6),
         error_messages={"required": gettext_lazy("Say in a few words what was seen.")},
     )
-    event = event_field(gettext_lazy("From which event"))
+    event = build_event_field(gettext_lazy("From which event"))
     is_positive = forms.BooleanField(label=gettext_lazy("It went well: worth doing again"), required=False)
     key = forms.UUIDField(widget=forms.HiddenInput, required=False)
 

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.enums import Method, Target
-from boucle.after.lessons.forms.fields import EventChoiceForm, event_field, validate_not_future
+from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field, validate_not_future
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
 from boucle.foundation.lifecycle.models import Contribution, Revision
 
@@ -109,7 +109,7 @@ class CheckForm(EventChoiceForm):
         widget=textarea(3),
         error_messages={"required": gettext_lazy("Say what shows it: a lesson closes only on evidence.")},
     )
-    event = event_field(gettext_lazy("During which event"))
+    event = build_event_field(gettext_lazy("During which event"))
     measure = LineField(
         label=gettext_lazy("A figure, if there is one"),
         help_text=gettext_lazy("What is counted, with its unit: “minutes without water”."),

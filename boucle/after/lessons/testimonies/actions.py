@@ -67,10 +67,12 @@ def submit_testimony(
         contact=contact,
         form_key=form_key,
     )
-    return _save_original(proposal, cleaned) if proposal.is_new else proposal
+    return _save_original_and_send_receipt(proposal, cleaned) if proposal.is_new else proposal
 
 
-def _save_original(proposal: lifecycle_actions.ProposalResult, original: str) -> lifecycle_actions.ProposalResult:
+def _save_original_and_send_receipt(
+    proposal: lifecycle_actions.ProposalResult, original: str
+) -> lifecycle_actions.ProposalResult:
     Testimony.objects.filter(pk=proposal.contribution.pk).update(words=original)
     messages_actions.send_receipt(
         contribution=proposal.contribution, path=reverse("lessons:follow", args=[proposal.secret])

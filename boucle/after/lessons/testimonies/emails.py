@@ -21,7 +21,7 @@ def list_source_testimonies(lesson: Lesson) -> list[Testimony]:
     return list(testimonies.exclude(contribution__state__in=[State.WITHDRAWN, State.REJECTED]).order_by("pk"))
 
 
-def _sign_outcome_path(testimony: Testimony) -> str:
+def _build_signed_outcome_path(testimony: Testimony) -> str:
     """Return a signed path to the read-only outcome page, since the private link's secret is not stored."""
     return reverse("lessons:became", args=[SIGNER.sign(testimony.contribution.uid.hex)])
 
@@ -55,7 +55,7 @@ def notify_witnesses(*, lesson: Lesson) -> int:
             template=Template.TESTIMONY_BECAME,
             dedupe=f"became:{testimony.contribution.uid}:{contribution.uid}:{lesson.stage}",
             context=context,
-            once={"private_path": _sign_outcome_path(testimony)},
+            once={"private_path": _build_signed_outcome_path(testimony)},
         )
         for testimony in list_source_testimonies(lesson)
     ]

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.after.lessons.engine import names
 from boucle.after.lessons.enums import Channel, Speaker
-from boucle.after.lessons.forms.fields import EventChoiceForm, event_field, validate_not_future
+from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field, validate_not_future
 from boucle.after.lessons.models import Testimony
 from boucle.foundation.core.fields import DateField, EmailField, LineField, TextField, textarea
 from boucle.foundation.guard.forms import GuardedForm
@@ -40,7 +40,7 @@ class TestimonyForm(EventChoiceForm):
         widget=forms.RadioSelect,
         required=False,
     )
-    event = event_field(gettext_lazy("About which event"))
+    event = build_event_field(gettext_lazy("About which event"))
     seen_on = DateField(label=gettext_lazy("Which day"), required=False, validators=[validate_not_future])
     speaker = forms.ChoiceField(
         label=gettext_lazy("You speak as"), choices=Speaker.choices, initial=Speaker.RESIDENT, widget=forms.RadioSelect

@@ -61,7 +61,7 @@ class TestimonyPages(ContributionPages):
 
     def build_form(self, request: HttpRequest, own: Testimony) -> CorrectTestimonyForm:
         contribution = own.contribution
-        last, places = queries.get_version(contribution), list_place_names(contribution.territory)
+        last, places = queries.get_version(contribution), get_place_names(contribution.territory)
         return CorrectTestimonyForm(form_actions.get_post_data(request), testimony=own, seen=last, places=places)
 
     def save_form(self, own: Testimony, form: CorrectTestimonyForm, by: lifecycle_rules.Principal) -> None:
@@ -107,7 +107,7 @@ def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
     initial = {
         "event": next((situation.pk for situation in events if situation.slug == request.GET.get("event")), None)
     }
-    options: dict[str, Any] = {"events": events, "places": list_place_names(place), "initial": initial}
+    options: dict[str, Any] = {"events": events, "places": get_place_names(place), "initial": initial}
     form = SubmitTestimonyForm(form_actions.get_post_data(request), visitor=visitor, **options)
 
     def submit() -> ProposalResult:
@@ -123,7 +123,7 @@ def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
     return PAGES.handle_proposal(request, form, submit, {**context, "back_label": _("What we learn")})
 
 
-def list_place_names(place: Territory) -> frozenset[str]:
+def get_place_names(place: Territory) -> frozenset[str]:
     """Return nearby place names and their words, which must not be flagged as personal names."""
     member_names = territories_queries.list_communes(place).values_list("name", flat=True)
     return frozenset(word for name in (place.name, *member_names) for word in (name, *name.replace("-", " ").split()))

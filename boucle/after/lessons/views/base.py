@@ -38,7 +38,7 @@ def get_readable_lesson(request: HttpRequest, reference: str) -> Lesson:
     return lesson
 
 
-def require_sign_in(view: View) -> View:
+def private_login_required(view: View) -> View:
     return never_cache(login_required(view))
 
 

@@ -15,7 +15,7 @@ CLEANERS = dict.fromkeys(SINGLE_LINE_FIELDS, text.clean_line) | dict.fromkeys(TE
 ARTICLE_RELATIONS = ("session", "reuse_of")
 
 
-def apply_article(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_article_content(contribution: Contribution, content: dict[str, Any]) -> None:
     article = fields.get_article(contribution) or Article(contribution=contribution)
     if "byline" in content and "authors" not in content:
         content = {**content, "authors": _parse_byline(content["byline"])}

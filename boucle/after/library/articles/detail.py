@@ -81,7 +81,7 @@ class ArticleDetail:
 
 def build_article_detail(article: Article) -> ArticleDetail:
     stored = articles_images.list_named_images(article.contribution, article.pictures)
-    images = articles_images.map_markdown_images(stored)
+    images = articles_images.index_images_by_name(stored)
     descriptions = {picture.name: picture.picture.description for picture in stored}
     item = build_item(article)
     return ArticleDetail(

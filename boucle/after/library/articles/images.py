@@ -36,7 +36,7 @@ def _get_image_url(contribution: Contribution, key: str) -> str:
     return reverse("library:picture", args=[contribution.reference, key])
 
 
-def map_markdown_images(shown: Sequence[NamedImage]) -> dict[str, Image]:
+def index_images_by_name(shown: Sequence[NamedImage]) -> dict[str, Image]:
     return {picture.name: Image(picture.address, picture.picture.width, picture.picture.height) for picture in shown}
 
 

@@ -97,7 +97,7 @@ def _get_summary(row: projection.ListRow) -> str:
     return "" if summary == row.title.rstrip(" :.") else row.summary.rstrip(" :")
 
 
-def count_by_type(place: Territory, search_filter: filters.Filter) -> list[TypeCount]:
+def list_type_counts(place: Territory, search_filter: filters.Filter) -> list[TypeCount]:
     articles = Article.objects.published().filter(
         territories_queries.match_within([place.pk], "contribution__territory"),
         contribution__kind="sheet",
@@ -118,7 +118,7 @@ def count_by_type(place: Territory, search_filter: filters.Filter) -> list[TypeC
     ]
 
 
-def list_filter_fields(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
+def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
     themes = [(theme.slug, theme.name) for theme in situations_queries.list_root_themes()]
     return {
         "type": pagination.list_choices(search_filter.extra("type"), _("Everything"), ArticleType.choices),

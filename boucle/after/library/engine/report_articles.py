@@ -60,19 +60,21 @@ def assign_keys(report: ReportData) -> ReportData:
     """Add the report's original name and the deduplication keys, in place, preserving existing ones."""
     name = str(report.setdefault("name", report["title"]))
     days = [session["date"] for session in report["sessions"]]
-    report.setdefault("key", _fingerprint(name, *days))
+    report.setdefault("key", _hash_texts(name, *days))
     for session in report["sessions"]:
-        key = str(session.setdefault("key", _fingerprint(name, session["title"], session["date"])))
+        key = str(session.setdefault("key", _hash_texts(name, session["title"], session["date"])))
         seen: Counter[str] = Counter()
         for piece in session["pieces"]:
-            value = _fingerprint(key, piece["variety"], piece["text"])
+            value = _hash_texts(key, piece["variety"], piece["text"])
             seen[value] += 1
             piece.setdefault("key", f"{value}:{seen[value]}")
     return report
 
 
-def _fingerprint(*words: str) -> str:
-    return hashlib.sha256("|".join(" ".join(core_text.tokenize(word)) for word in words).encode()).hexdigest()[:32]
+def _hash_texts(*placeholders: str) -> str:
+    return hashlib.sha256("|".join(" ".join(core_text.tokenize(word)) for word in placeholders).encode()).hexdigest()[
+        :32
+    ]
 
 
 def count_articles(report: ReportData) -> int:
@@ -83,9 +85,9 @@ def _count_session_articles(session: ReportData) -> int:
     return 1 + sum(bool(piece["kept"]) for piece in session["pieces"])
 
 
-def build_import_plan(report: ReportData, words: Placeholders) -> ImportPlan:
+def build_import_plan(report: ReportData, placeholders: Placeholders) -> ImportPlan:
     """Plan all articles in text order. Sessions need a date, and pieces a key; see `assign_keys`."""
-    planner = ArticlePlanner(report, words)
+    planner = ArticlePlanner(report, placeholders)
     return ImportPlan(planner.plan_report(), [planner.plan_session(index) for index in range(len(report["sessions"]))])
 
 

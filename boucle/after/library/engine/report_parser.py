@@ -210,10 +210,10 @@ class ReportParser:
         self.report.preface = self.report.preface.strip()
 
 
-def _parse_speaker(words: str, role: str = "") -> Speaker:
-    match = SPEAKER_PATTERN.match(words)
+def _parse_speaker(text: str, role: str = "") -> Speaker:
+    match = SPEAKER_PATTERN.match(text)
     if match is None:
-        return Speaker(words, role)
+        return Speaker(text, role)
     value = PARENTHESES_PATTERN.sub(r"\1", (match["role"] or match["after"] or "").strip())
     return Speaker((match["bold"] or match["plain"]).strip(" ,"), value or role)
 

@@ -59,7 +59,7 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
     """Every line becomes part of a piece, or the sub-theme of the following ones."""
     pieces: list[tuple[str, PendingPiece]] = []
     part = ["", ""]  # an upper-case heading, and its subheading
-    following = _list_next_lines(body)
+    following = _list_next_non_blank_lines(body)
     for index, (number, line) in enumerate(body):
         if not line.strip():
             continue
@@ -72,8 +72,8 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
         elif bullet:
             pieces.append((_format_sub_theme(part), PendingPiece(number, [line[bullet.end() :].strip()], False)))
         elif _is_heading(line, following[index]):
-            part = _push_heading(part, line.strip("#* "))
-            _close_list(last)
+            part = _update_headings(part, line.strip("#* "))
+            _stop_taking_bullets(last)
         elif last is not None:
             last.lines.append(line.strip())
         else:
@@ -81,7 +81,7 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
     return [_build_piece(variety, name, open_piece) for name, open_piece in pieces]
 
 
-def _list_next_lines(body: Sequence[tuple[int, str]]) -> list[str]:
+def _list_next_non_blank_lines(body: Sequence[tuple[int, str]]) -> list[str]:
     found, after = [], ""
     for _number, line in reversed(body):
         found.append(after)
@@ -99,7 +99,7 @@ def _is_heading(line: str, following: str) -> bool:
     return begins or bare.isupper()
 
 
-def _push_heading(part: list[str], name: str) -> list[str]:
+def _update_headings(part: list[str], name: str) -> list[str]:
     if name.isupper():
         return [name.capitalize(), ""]
     return [part[0], name]
@@ -109,7 +109,7 @@ def _format_sub_theme(part: list[str]) -> str:
     return " : ".join(each for each in part if each)[:160]
 
 
-def _close_list(last: PendingPiece | None) -> None:
+def _stop_taking_bullets(last: PendingPiece | None) -> None:
     """A heading ends the list that an arrow introduced."""
     if last is not None:
         last.is_arrow = False

@@ -105,7 +105,7 @@ def _record_to_item(values: dict[str, Any]) -> Item:
     data["URL"] = next(iter(values.get("urls") or []), "")
     data["keyword"] = ", ".join(values.get("keywords") or [])
     number = values.get("issn") or ""
-    data[_detect_number_type(number)] = number
+    data[_detect_isbn_or_issn(number)] = number
     _parse_notes(data, values.get("notes") or [])
     data["id"] = data["id"] or _build_key(data)
     return data
@@ -125,7 +125,7 @@ def _parse_notes(data: Item, notes: list[str]) -> None:
     data["note"] = data.get("note") or " ".join(plain)
 
 
-def _detect_number_type(number: str) -> str:
+def _detect_isbn_or_issn(number: str) -> str:
     """RIS has one tag for ISBN and ISSN; an ISBN is longer."""
     return "ISBN" if sum(char.isdigit() for char in number) >= MIN_ISBN_DIGITS else "ISSN"
 
@@ -156,7 +156,7 @@ def _item_to_record(item: Item) -> dict[str, Any]:
         "end_page": last,
         "urls": [item["URL"]] if item.get("URL") else [],
         "keywords": [word.strip() for word in str(item.get("keyword", "")).split(",") if word.strip()],
-        "issn": next((item[name] for name in ("ISSN", "ISBN") if _has_number(item, name)), ""),
+        "issn": next((item[name] for name in ("ISSN", "ISBN") if _is_valid_isbn_or_issn(item, name)), ""),
     }
     data |= {name: _format_people(item, role) for role, name in NAME_TAGS.items()}
     data |= {tags[0]: item.get(csl) for csl, tags in TEXT_TAGS.items() if csl not in {"title", "container-title"}}
@@ -173,13 +173,13 @@ def _format_people(item: Item, role: str) -> list[str]:
     ]
 
 
-def _has_number(item: Item, name: str) -> bool:
-    return bool(item.get(name)) and _detect_number_type(item[name]) == name
+def _is_valid_isbn_or_issn(item: Item, name: str) -> bool:
+    return bool(item.get(name)) and _detect_isbn_or_issn(item[name]) == name
 
 
 def _build_notes(item: Item) -> list[str]:
     mapped = {*TEXT_TAGS, *NAME_TAGS, *DATE_TAGS, "page", "URL", "keyword", "note"}
-    number = next((name for name in ("ISSN", "ISBN") if _has_number(item, name)), "")
+    number = next((name for name in ("ISSN", "ISBN") if _is_valid_isbn_or_issn(item, name)), "")
     lines = sorted((items.TEXT_FIELDS - mapped - {number}) & item.keys())
     texts = [f"{CUSTOM_NOTE_PREFIX}{name}: {item[name]}" for name in lines]
     texts += [

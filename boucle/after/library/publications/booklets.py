@@ -74,13 +74,13 @@ def _render_article_text(article: Article, figures: Figures) -> str:
     text = article.contribution.text
     return booklet.join_blocks(
         [
-            _namespace_text(article, text, "a", own),
+            _prefix_images_and_footnotes(article, text, "a", own),
             *booklet.list_unreferenced_images([text, article.redo, article.sources], own),
         ]
     )
 
 
-def _namespace_text(article: Article, markdown: str, name: str, own: Sequence[Figure]) -> str:
+def _prefix_images_and_footnotes(article: Article, markdown: str, name: str, own: Sequence[Figure]) -> str:
     """Rename the text's images and footnotes so that they do not collide with other texts."""
     return booklet.namespace_footnotes(
         booklet.rewrite_image_refs(markdown, own), f"{article.contribution.reference}{name}"
@@ -91,7 +91,11 @@ def render_full_article(article: Article, figures: Figures) -> list[str]:
     own = figures.get(article.pk, [])
     blocks = [escape_markdown(article.byline), _render_article_text(article, figures)]
     for key, name, markdown in (("b", _("How to do it again"), article.redo), ("c", _("Sources"), article.sources)):
-        blocks += [booklet.format_heading(name, 4), _namespace_text(article, markdown, key, own)] if markdown else []
+        blocks += (
+            [booklet.format_heading(name, 4), _prefix_images_and_footnotes(article, markdown, key, own)]
+            if markdown
+            else []
+        )
     return blocks
 
 
@@ -142,7 +146,7 @@ def _render_sub_themes(parts: dict[str, list[Article]], figures: Figures, level:
 
 
 def _render_piece(article: Article, figures: Figures) -> str:
-    redo = _namespace_text(article, article.redo, "b", figures.get(article.pk, []))
+    redo = _prefix_images_and_footnotes(article, article.redo, "b", figures.get(article.pk, []))
     return booklet.join_blocks(
         [_render_article_text(article, figures), *([f"**{_('How to do it again')}**", redo] if redo else [])]
     )

@@ -23,7 +23,7 @@ def build_item(article: Article) -> Item:
     item = dict(article.item)
     own = {
         "id": item.get("id") or contribution.reference,  # documents cite it by the importer's key
-        "title": _choose_title(contribution.title, str(item.get("title", ""))),
+        "title": _get_untruncated_title(contribution.title, str(item.get("title", ""))),
         "URL": article.link or item.get("URL", ""),
         "language": item.get("language") or contribution.language,
     }
@@ -43,7 +43,7 @@ def build_item(article: Article) -> Item:
     )
 
 
-def _choose_title(short_title: str, full_title: str) -> str:
+def _get_untruncated_title(short_title: str, full_title: str) -> str:
     is_cut = short_title.endswith("…") and full_title.startswith(short_title[:-1].rstrip())
     return full_title if is_cut else short_title
 

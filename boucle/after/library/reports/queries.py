@@ -28,10 +28,10 @@ class DraftWarning:
 
 
 def list_drafts(place: Territory) -> QuerySet[Draft]:
-    return _select_light_drafts().filter(territory=place).order_by("-id")
+    return _select_drafts_without_text().filter(territory=place).order_by("-id")
 
 
-def _select_light_drafts() -> QuerySet[Draft]:
+def _select_drafts_without_text() -> QuerySet[Draft]:
     """Defer `text` and `found`, which can be hundreds of kilobytes."""
     return Draft.objects.defer("text", "found")
 
@@ -42,7 +42,7 @@ def list_queued_draft_ids() -> list[int]:
 
 def find_draft(key: str) -> Draft | None:
     return (
-        _select_light_drafts().select_related("territory", "report").filter(key=key.upper()).first()
+        _select_drafts_without_text().select_related("territory", "report").filter(key=key.upper()).first()
         if key.isalnum()
         else None
     )

@@ -8,7 +8,7 @@ from boucle.together.consultations.models import Consultation, Statement
 CONSULTATION_FIELDS = ("method", "access")
 
 
-def apply_consultation(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_consultation_content(contribution: Contribution, content: dict[str, Any]) -> None:
     consultation = Consultation.objects.filter(pk=contribution.pk).first() or Consultation(contribution=contribution)
     for name in CONSULTATION_FIELDS:
         if name in content:
@@ -16,8 +16,8 @@ def apply_consultation(contribution: Contribution, content: dict[str, Any]) -> N
     consultation.save(force_insert=consultation._state.adding)
 
 
-def apply_statement(contribution: Contribution, content: dict[str, Any]) -> None:
-    """The consultation is set once, on creation."""
+def create_statement_if_missing(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Attach a new statement to its consultation, which never changes afterwards."""
     if not Statement.objects.filter(pk=contribution.pk).exists():
         consultation = Consultation.objects.get(contribution__reference=content["consultation"])
         Statement.objects.create(contribution=contribution, consultation=consultation)

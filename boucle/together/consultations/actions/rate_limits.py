@@ -8,9 +8,11 @@ MAX_JOINS = 1000
 MAX_STATEMENTS = 1000
 
 
-def can_join(request: HttpRequest) -> bool:
+def consume_join_quota(request: HttpRequest) -> bool:
+    """Count one join against the visitor's address; return False once over the limit."""
     return guard_actions.is_within_limit(request, scope="joins", limit=MAX_JOINS)
 
 
-def can_submit_statement(request: HttpRequest) -> bool:
+def consume_statement_quota(request: HttpRequest) -> bool:
+    """Count one statement against the visitor's address; return False once over the limit."""
     return guard_actions.is_within_limit(request, scope="statements", limit=MAX_STATEMENTS)

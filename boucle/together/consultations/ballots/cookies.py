@@ -1,7 +1,7 @@
 """Cookies that remember the last access code used on a device, per consultation.
 
-They link a new code to earlier answers and discourage answering twice. They prove nothing: without them a person is
-someone new, as the results point out.
+They link a new code to earlier answers and discourage answering twice. They are not authentication: someone who clears
+them counts as a new person, and the results pages say so.
 """
 
 from django.http import HttpRequest, HttpResponseBase
@@ -31,7 +31,7 @@ def find_joined_code(request: HttpRequest, consultation: Consultation) -> str:
     return code if participant is not None and participant.consultation_id == consultation.pk else ""
 
 
-def remember_code(request: HttpRequest, response: HttpResponseBase, consultation: Consultation, code: str) -> None:
+def set_code_cookies(request: HttpRequest, response: HttpResponseBase, consultation: Consultation, code: str) -> None:
     """Set the cookies, scoped to the participant pages and to the consultation's join page."""
     formatted = codes.format_code(codes.normalize_code(code))
     if request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, consultation)) == formatted:

@@ -72,10 +72,10 @@ def load_progress(participant: Participant, round_: Round) -> BallotProgress:
     answers = {answer.item_id: answer for answer in ballot.answers.all()} if ballot is not None else {}
     options = [item for item in items if item.type == ItemType.OPTION]
     others = [item for item in items if item.type != ItemType.OPTION]
-    return BallotProgress(round_, ballot, _number_lines(others, answers), _number_lines(options, answers))
+    return BallotProgress(round_, ballot, _build_lines(others, answers), _build_lines(options, answers))
 
 
-def _number_lines(items: list[Item], answers: dict[int, Answer]) -> tuple[BallotLine, ...]:
+def _build_lines(items: list[Item], answers: dict[int, Answer]) -> tuple[BallotLine, ...]:
     return tuple(BallotLine(item, place, answers.get(item.pk)) for place, item in enumerate(items, start=1))
 
 
@@ -85,6 +85,7 @@ def find_previous_answer(participant: Participant, item: Item, round_: Round) ->
 
 
 def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
+    """Return the participant's open answers that were coded with one of the item's source codes."""
     answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 

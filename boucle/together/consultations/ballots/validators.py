@@ -16,7 +16,8 @@ DEFAULT_SCALE = (1, 9)
 MAX_NUMBER = 10**12  # absolute value
 
 
-def check_open_round(round_: Round | None) -> Round:
+def require_open_round(round_: Round | None) -> Round:
+    """Return the round if it still accepts answers; raise NotAllowedError otherwise."""
     if round_ is None or not round_.is_open:
         raise NotAllowedError(_("No round is open: answers are no longer taken, those that were sent are kept."))
     if round_.closes_at is not None and clock.now() >= round_.closes_at:

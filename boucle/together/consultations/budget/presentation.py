@@ -123,7 +123,7 @@ def _explain_reason(budget_results: results.BudgetResults, reason: Reason) -> st
         "budget": formatting.format_integer(budget_results.budget),
         "other": budget_results.item(reason.because).text if reason.because else "",
     }
-    message = _get_reason_templates(budget_results.has_money)[_get_reason_key(budget_results, reason)] % values
+    message = _get_reason_messages(budget_results.has_money)[_get_reason_key(budget_results, reason)] % values
     return f"{message} {_explain_tie(budget_results, reason)}".strip()
 
 
@@ -132,7 +132,7 @@ def _get_reason_key(budget_results: results.BudgetResults, reason: Reason) -> st
     return "shared" if is_shared else reason.reason
 
 
-def _get_reason_templates(has_money: bool) -> dict[str, str]:
+def _get_reason_messages(has_money: bool) -> dict[str, str]:
     templates = {
         allocation.FUNDED: _("Kept: number %(place)s by votes, with %(votes)s. It costs %(cost)s, %(left)s were left."),
         "shared": _("Kept: the %(supporters)s people who want it pay it together, %(paid)s at most each."),
@@ -166,7 +166,8 @@ def _explain_tie(budget_results: results.BudgetResults, reason: Reason) -> str:
     return message % {"other": equal[-1].item.text}
 
 
-def build_channel_legend(budget_results: results.BudgetResults, minimum: int) -> StackedBarChart | None:
+def build_paper_online_legend(budget_results: results.BudgetResults, minimum: int) -> StackedBarChart | None:
+    """Return the chart legend, or None if paper or online ballots are too few to be shown apart."""
     if min(budget_results.box.paper_count, budget_results.box.online_count) < minimum:
         return None
     return StackedBarChart(
@@ -176,7 +177,8 @@ def build_channel_legend(budget_results: results.BudgetResults, minimum: int) ->
     )
 
 
-def compare_options(budget_results: results.BudgetResults) -> list[ComparedOption]:
+def list_wins_by_rule(budget_results: results.BudgetResults) -> list[ComparedOption]:
+    """Return each option that wins under some rule, with whether it wins under each."""
     return [
         ComparedOption(
             f"{line.item.number}. {line.item.text}", [rule in line.winning_rules for rule in budget_results.rules]
@@ -186,7 +188,7 @@ def compare_options(budget_results: results.BudgetResults) -> list[ComparedOptio
     ]
 
 
-def summarise_rules(budget_results: results.BudgetResults) -> list[tuple[str, bool, str, str]]:
+def list_rule_summaries(budget_results: results.BudgetResults) -> list[tuple[str, bool, str, str]]:
     """Return (label, is declared, amount spent, share of satisfied voters) per rule."""
     return [
         (

@@ -33,7 +33,7 @@ def build_budget_report(consultation: Consultation) -> Report:
 def _list_sections(
     consultation: Consultation, participation: public.PublicTurnout, budget_results: BudgetResults, is_few: bool
 ) -> Iterator[Section]:
-    yield from sections.build_intro_sections(consultation)
+    yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(
         consultation,
         participation,
@@ -44,7 +44,7 @@ def _list_sections(
         yield Section(_("What is kept"), sections.get_too_few_note())
     else:
         yield from _list_result_sections(consultation, budget_results)
-    yield from sections.build_decision_section(consultation)
+    yield from sections.list_decision_sections(consultation)
     if not is_few:
         yield _build_recompute_section(consultation, budget_results)
 
@@ -81,11 +81,11 @@ def _build_count_section(budget_results: BudgetResults) -> Section:
 
 
 def _build_rule_comparison_section(budget_results: BudgetResults) -> Section:
-    rules = presentation.summarise_rules(budget_results)
+    rules = presentation.list_rule_summaries(budget_results)
     head = (_("Line"), *(_format_rule_heading(name, counts) for name, counts, _spent, _content in rules))
     rows = [
         (option.text, *(_("kept") if wins else _("not kept") for wins in option.wins))
-        for option in presentation.compare_options(budget_results)
+        for option in presentation.list_wins_by_rule(budget_results)
     ]
     if budget_results.has_money:
         rows.append((_("Spent"), *(spent for _name, _counts, spent, _content in rules)))
@@ -171,7 +171,7 @@ def _list_ballot_lines(participation: public.PublicTurnout, budget_results: Budg
 
 
 def _format_rule_differences(budget_results: BudgetResults) -> str:
-    differing = [option for option in presentation.compare_options(budget_results) if len(set(option.wins)) > 1]
+    differing = [option for option in presentation.list_wins_by_rule(budget_results) if len(set(option.wins)) > 1]
     if not differing:
         return _("The same lines, by each of the rules that were compared.")
     return _("They do not agree on: %(lines)s") % {"lines": _("; ").join(option.text for option in differing)}

@@ -74,7 +74,7 @@ def compute_budget(consultation: Consultation) -> BudgetResults:
     rule = consultation.rule
     has_money = box.has_money
     budget = rule["budget"] if has_money else rule.get("winners") or rule.get("budget", 1)
-    pairs = _list_incompatible(box)
+    pairs = _list_incompatible_pairs(box)
     threshold = int(rule.get("minimum_votes") or 0)
     problem = allocation.problem(
         box.costs(), [ballot.points for ballot in box.cast], budget, threshold=threshold, incompatible=pairs
@@ -106,7 +106,7 @@ def _allocate_budget(problem: allocation.Problem, rule: str) -> allocation.Alloc
     return allocation.greedy(problem, skips=rule != NO_SKIP)
 
 
-def _list_incompatible(box: queries.BallotBox) -> tuple[tuple[str, str], ...]:
+def _list_incompatible_pairs(box: queries.BallotBox) -> tuple[tuple[str, str], ...]:
     numbers = set(box.option_numbers())
     pairs = [
         tuple(str(number) for number in pair)

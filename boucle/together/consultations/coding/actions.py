@@ -43,7 +43,7 @@ class QuotedPassage:
 def add_code(*, consultation: Consultation, user: User, label: str, definition: str = "", facet: str = "") -> Code:
     """Add a code to the codebook. Raises for an empty or duplicate label."""
     locked = setup_consultation.lock_consultation(consultation)
-    rules.check_code(locked, user)
+    rules.check_code_answers(locked, user)
     fields = _clean_code_fields(locked, label, definition, facet)
     return Code.objects.create(consultation=locked, created_at=clock.now(), **fields)
 
@@ -51,7 +51,7 @@ def add_code(*, consultation: Consultation, user: User, label: str, definition: 
 @transaction.atomic
 def update_code(*, code: Code, user: User, label: str, definition: str = "", facet: str = "") -> Code:
     consultation = setup_consultation.lock_consultation(code.consultation)
-    rules.check_code(consultation, user)
+    rules.check_code_answers(consultation, user)
     for name, value in _clean_code_fields(consultation, label, definition, facet, code).items():
         setattr(code, name, value)
     code.save()
@@ -61,7 +61,7 @@ def update_code(*, code: Code, user: User, label: str, definition: str = "", fac
 @transaction.atomic
 def remove_code(*, code: Code, user: User) -> None:
     """Raises if the code is applied to an answer or an item was derived from it."""
-    rules.check_code(code.consultation, user)
+    rules.check_code_answers(code.consultation, user)
     if code.codings.exists() or code.items.exists():
         raise NotAllowedError(_("This code is in use: take it off the answers first, or change its words."))
     code.delete()
@@ -90,13 +90,13 @@ def _clean_code_fields(
 
 
 @transaction.atomic
-def code_answers(*, consultation: Consultation, user: User, ticks: Mapping[UUID, Collection[int]]) -> int:
+def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID, Collection[int]]) -> int:
     """Replace one coder's codes on these answers and return their number. No codes means read, with nothing to code.
 
     Other coders' codings are untouched. Raises for an answer that cannot be coded, or a code from another codebook.
     """
     locked = setup_consultation.lock_consultation(consultation)
-    rules.check_code(locked, user)
+    rules.check_code_answers(locked, user)
     if set(ticks) - set(queries.list_codable_answers(locked).filter(pk__in=list(ticks)).values_list("pk", flat=True)):
         raise NotAllowedError(_("This answer cannot be coded: its round is still open, or it is empty."))
     code_keys = set(queries.list_codes(locked).values_list("pk", flat=True))
@@ -142,14 +142,14 @@ def create_item_from_codes(
 
 
 @transaction.atomic
-def set_quotes(*, item: Item, user: User, words: Iterable[QuotedPassage]) -> list[Quote]:
+def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> list[Quote]:
     """Replace all the quotes shown with an item.
 
     Raises if an author did not consent, or a quote is empty or too long.
     """
     consultation = setup_consultation.lock_consultation(item.consultation)
     rules.check_facilitate(consultation, user)
-    given = {passage.answer: passage for passage in words}
+    given = {passage.answer: passage for passage in passages}
     allowed = set(
         Answer.objects.filter(pk__in=list(given), may_quote=True, item__consultation=consultation).values_list(
             "pk", flat=True
@@ -163,14 +163,14 @@ def set_quotes(*, item: Item, user: User, words: Iterable[QuotedPassage]) -> lis
     return row
 
 
-def _save_quote(item: Item, words: QuotedPassage) -> Quote:
-    text = core_text.clean_line(words.text)
+def _save_quote(item: Item, passages: QuotedPassage) -> Quote:
+    text = core_text.clean_line(passages.text)
     if not text:
         raise NotAllowedError(_("Write the words to be shown, or untick them."))
     if len(text) > MAX_QUOTE_LENGTH:
         raise NotAllowedError(_("Shorten these words: 600 characters at most are shown."))
-    fields = {"text": text, "side": Side(words.side), "said": max(1, words.count)}
-    row, _created = Quote.objects.update_or_create(item=item, answer_id=words.answer, defaults=fields)
+    fields = {"text": text, "side": Side(passages.side), "said": max(1, passages.count)}
+    row, _created = Quote.objects.update_or_create(item=item, answer_id=passages.answer, defaults=fields)
     return row
 
 
@@ -182,7 +182,7 @@ def add_coder(*, consultation: Consultation, user: User, email: str) -> Coder:
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    rules.check_running(locked)
+    rules.check_not_closed(locked)
     address = email.strip().lower()
     try:
         validate_email(address)

@@ -100,7 +100,7 @@ def measure_agreement(consultation: Consultation) -> consultations_coding.Coding
     return coding if coding.answers else None
 
 
-def label_coders(coding: consultations_coding.CodingAgreement, coder: User) -> Mapping[str, str]:
+def assign_coder_letters(coding: consultations_coding.CodingAgreement, coder: User) -> Mapping[str, str]:
     """Label coders with letters, to focus on the codes rather than the people; the current user is "A"."""
     others = [key for key in coding.coders if key != str(coder.pk)]
     return {key: chr(ord("A") + index) for index, key in enumerate([str(coder.pk), *others]) if key in coding.coders}

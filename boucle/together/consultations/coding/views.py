@@ -114,7 +114,7 @@ class CoderAgreement:
 
 def _get_codable_consultation(request: HttpRequest, reference: str) -> tuple[Consultation, User]:
     """Return (consultation, user) for a coder. Raises Http404 unless the method is Delphi."""
-    consultation, user = layout.get_facilitated(request, reference, check=rules.check_code)
+    consultation, user = layout.get_facilitated_or_404(request, reference, check=rules.check_code_answers)
     if consultation.method != Method.DELPHI:
         raise Http404
     return consultation, user
@@ -139,7 +139,7 @@ def codebook(request: HttpRequest, reference: str) -> HttpResponseBase:
         messages.success(request, _("The item is made: choose the words that may stand beside it."))
         return redirect("consultations:quotes", consultation.contribution.reference, new[0].number)
     if request.POST.get("do") in ("coder", "no-coder"):
-        _handle_coder_form(request, consultation, user)
+        _add_or_remove_coder(request, consultation, user)
         return layout.redirect_to_route("coding", consultation)
 
     return layout.render_page(
@@ -156,7 +156,7 @@ def _build_codebook_context(
         "open_items": queries.list_coding_progress(consultation, user),
         "items": list(consultation.items.filter(origins__isnull=False).distinct().order_by("number")),
         "agreement": coding,
-        "coders": list(queries.label_coders(coding, user).values()) if coding else [],
+        "coders": list(queries.assign_coder_letters(coding, user).values()) if coding else [],
         "agreed": _build_agreement_rows(coding, user) if coding else [],
         "alpha": format_number(coding.alpha) if coding else "",
         "form": form,
@@ -166,7 +166,7 @@ def _build_codebook_context(
     }
 
 
-def _handle_coder_form(request: HttpRequest, consultation: Consultation, user: User) -> None:
+def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user: User) -> None:
     if request.POST["do"] == "coder":
         email = request.POST.get("email", "")
         message = _("%(email)s may read the answers: a mail says how.") % {"email": email}
@@ -181,7 +181,7 @@ def _handle_coder_form(request: HttpRequest, consultation: Consultation, user: U
 
 
 def _build_agreement_rows(agreement: Any, user: User) -> list[CoderAgreement]:
-    names = queries.label_coders(agreement, user)
+    names = queries.assign_coder_letters(agreement, user)
     return [
         CoderAgreement(
             code.name,
@@ -243,7 +243,7 @@ def _save_codings(
 ) -> HttpResponseBase:
     ticks = _parse_selected_codes(request.POST, texts)
     try:
-        count = actions.code_answers(consultation=consultation, user=user, ticks=ticks)
+        count = actions.save_codings(consultation=consultation, user=user, ticks=ticks)
     except NotAllowedError as error:
         messages.error(request, str(error))
         return redirect("consultations:coding_read", consultation.contribution.reference, item.number)
@@ -268,7 +268,7 @@ def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResp
     error_message = ""
     if request.method == "POST":
         try:
-            actions.set_quotes(item=item, user=user, words=_parse_quotes(request.POST, candidates))
+            actions.set_quotes(item=item, user=user, passages=_parse_quotes(request.POST, candidates))
         except NotAllowedError as error:
             error_message = str(error)
         else:
@@ -300,7 +300,7 @@ def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[s
 @layout.private_login_required
 def reason_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List the reasons given with the answers of closed rounds, by item."""
-    consultation, _user = layout.get_facilitated(request, reference, check=rules.check_code)
+    consultation, _user = layout.get_facilitated_or_404(request, reference, check=rules.check_code_answers)
     return layout.render_page(
         request, consultation, "facilitate/reasons", {"lines": queries.list_reasons(consultation)}
     )

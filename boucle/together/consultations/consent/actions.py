@@ -41,10 +41,10 @@ def save_proposal(*, consultation: Consultation, user: User, text: str) -> Versi
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     consent_rules.check_consent_method(locked)
-    rules.check_running(locked)
+    rules.check_not_closed(locked)
     if locked.opened_at is not None and locked.versions.exists():
         raise NotAllowedError(_("People already read this text: amend it, so that everybody sees what changed."))
-    cleaned = _clean_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
+    cleaned = _clean_and_validate_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
     version, _created = Version.objects.update_or_create(
         consultation=locked, number=1, defaults={"text": cleaned, "created_at": clock.now()}
     )
@@ -91,7 +91,7 @@ def _save_remark(
         consultation=consultation,
         voice=participant,
         type=kind,
-        text=_clean_text(text, MAX_REMARK_LENGTH, empty_message),
+        text=_clean_and_validate_text(text, MAX_REMARK_LENGTH, empty_message),
     )
     return row
 
@@ -100,10 +100,10 @@ def _save_remark(
 def answer_question(*, remark: Remark, user: User, text: str) -> Remark:
     consultation = lock_consultation(remark.consultation)
     rules.check_facilitate(consultation, user)
-    rules.check_running(consultation)
+    rules.check_not_closed(consultation)
     if remark.type != RemarkType.QUESTION:
         raise NotAllowedError(_("A reaction is heard, not answered."))
-    remark.answer = _clean_text(text, MAX_AMENDMENT_LENGTH, _("Write the answer."))
+    remark.answer = _clean_and_validate_text(text, MAX_AMENDMENT_LENGTH, _("Write the answer."))
     remark.save(update_fields=["answer"])
     return remark
 
@@ -119,10 +119,10 @@ def raise_objection(*, participant: Participant, reason: str, amendment: str = "
     version = consultation.versions.last()
     if version is None:
         raise NotAllowedError(_("Write the proposal first."))
-    why = _clean_text(
+    why = _clean_and_validate_text(
         reason, MAX_REMARK_LENGTH, _("Say what harm the proposal would do: without a reason, nobody can lift it.")
     )
-    amended = _clean_text(amendment, MAX_AMENDMENT_LENGTH)
+    amended = _clean_and_validate_text(amendment, MAX_AMENDMENT_LENGTH)
     _record_attendance(consultation, code, is_again=quorum.has_responded(participant, version))
     row, _created = Objection.objects.get_or_create(
         consultation=consultation, version=version, voice=participant, reason=why, defaults={"amendment": amended}
@@ -176,7 +176,7 @@ def _resolve_objection(
     current = Objection.objects.select_for_update().get(pk=objection.pk)
     if current.fate != ObjectionOutcome.RAISED:
         raise NotAllowedError(_("This objection is already settled."))
-    current.resolution = _clean_text(
+    current.resolution = _clean_and_validate_text(
         resolution, MAX_REMARK_LENGTH, _("Say in one sentence how the objection was resolved.")
     )
     current.fate, current.resolved_in = fate, version
@@ -193,11 +193,11 @@ def amend_proposal(
     rules.check_facilitate(locked, user)
     consent_rules.check_step(locked, ConsentStep.CLARIFY, ConsentStep.REACT, ConsentStep.INTEGRATE)
     last = locked.versions.last()
-    cleaned = _clean_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
+    cleaned = _clean_and_validate_text(text, MAX_TEXT_LENGTH, _("Write the proposal."))
     if last is not None and last.text == cleaned:
         raise NotAllowedError(_("The text is the same as before: change it, or settle the objection otherwise."))
     number = (locked.versions.aggregate(last=Max("number"))["last"] or 0) + 1
-    why = _clean_text(note, MAX_NOTE_LENGTH, _("Say in a few words what changed."))
+    why = _clean_and_validate_text(note, MAX_NOTE_LENGTH, _("Say in a few words what changed."))
     row = Version.objects.create(consultation=locked, number=number, text=cleaned, note=why, created_at=clock.now())
     for pk, resolution in (integrates or {}).items():
         _resolve_objection(get_objection(locked, pk), ObjectionOutcome.INTEGRATED, resolution, row)
@@ -228,10 +228,10 @@ def go_to_next_step(*, consultation: Consultation, user: User, despite_silence: 
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    next_step = consent_rules.check_can_advance(locked)
+    next_step = consent_rules.require_next_step(locked)
     if not despite_silence:
         consent_rules.check_enough_responses(locked)
-    return _set_step(locked, next_step)
+    return _start_step(locked, next_step)
 
 
 @transaction.atomic
@@ -240,10 +240,10 @@ def reopen_objections(*, consultation: Consultation, user: User) -> Consultation
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     consent_rules.check_step(locked, ConsentStep.INTEGRATE)
-    return _set_step(locked, ConsentStep.OBJECT)
+    return _start_step(locked, ConsentStep.OBJECT)
 
 
-def _set_step(consultation: Consultation, step: ConsentStep) -> Consultation:
+def _start_step(consultation: Consultation, step: ConsentStep) -> Consultation:
     """Set the step, reset attendance so that everyone is asked again, and notify participants."""
     consultation.step = step
     consultation.save(update_fields=["step"])
@@ -252,7 +252,7 @@ def _set_step(consultation: Consultation, step: ConsentStep) -> Consultation:
     return consultation
 
 
-def _clean_text(text: Any, max_length: int, empty_message: str = "") -> str:
+def _clean_and_validate_text(text: Any, max_length: int, empty_message: str = "") -> str:
     cleaned = core_text.clean(str(text))
     if empty_message and not cleaned:
         raise NotAllowedError(empty_message)

@@ -21,7 +21,7 @@ from boucle.together.consultations.enums import (
     RemarkType,
 )
 from boucle.together.consultations.models import Answer, Consultation, Objection, Participant, Remark, Version
-from boucle.together.consultations.vote import results as vote_results
+from boucle.together.consultations.vote import results
 
 TALLY_VALUES = {AGREE: tally.YES, DISAGREE: tally.NO, PASS: tally.ABSTAIN}
 
@@ -92,7 +92,7 @@ def load_proposal_history(consultation: Consultation, participant: Participant |
     objections = list(
         Objection.objects.filter(consultation=consultation).select_related("version", "resolved_in").order_by("id")
     )
-    given = _number_participants(consultation, [*remarks, *objections])
+    given = _assign_pseudonym_numbers(consultation, [*remarks, *objections])
 
     def number_remarks(rows: list[Remark] | list[Objection]) -> list[NumberedRemark]:
         mine = participant.pk if participant else None
@@ -100,20 +100,24 @@ def load_proposal_history(consultation: Consultation, participant: Participant |
         return sorted(numbered, key=lambda remark: (remark.number, remark.row.pk))
 
     return ProposalHistory(
-        versions=_compare_versions(list(consultation.versions.order_by("number"))),
+        versions=_diff_versions(list(consultation.versions.order_by("number"))),
         questions=number_remarks([remark for remark in remarks if remark.type == RemarkType.QUESTION]),
         reactions=number_remarks([remark for remark in remarks if remark.type == RemarkType.REACTION]),
         objections=number_remarks(objections),
     )
 
 
-def _number_participants(consultation: Consultation, rows: list[Remark | Objection]) -> dict[str, int]:
-    """Remarks are numbered first: their steps end before any objection, so numbers never change."""
+def _assign_pseudonym_numbers(consultation: Consultation, rows: list[Remark | Objection]) -> dict[str, int]:
+    """Map participant ids to display numbers.
+
+    Pass remarks before objections, as they were made, to keep the numbers stable.
+    """
     salt = f"{consultation.contribution.uid}"
     return dict(pseudonyms.assign_pseudonyms(salt, (str(row.voice_id) for row in rows)))
 
 
-def _compare_versions(versions: list[Version]) -> list[VersionDiff]:
+def _diff_versions(versions: list[Version]) -> list[VersionDiff]:
+    """Return each version with its diff from the previous one, newest first."""
     changed_versions = [
         VersionDiff(version, word_diff.diff_lines(versions[at - 1].text, version.text) if at else [])
         for at, version in enumerate(versions)
@@ -126,7 +130,7 @@ def compute_result(consultation: Consultation) -> ConsentResult:
     values = _select_final_votes(consultation).values_list("value", flat=True)
     votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
     poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), consultation.panel.filter(left_on=None).count())
-    quorate = vote_results.compute_quorum(consultation, poll.cast, quorum.count_expected(consultation))
+    quorate = results.compute_quorum(consultation, poll.cast, quorum.count_expected(consultation))
     upheld = Counter(consultation.objections.values_list("fate", flat=True))[ObjectionOutcome.UPHELD]
     return ConsentResult(
         compared=tally.compare(poll, quorate=quorate),

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from boucle.together.consultations.enums import Access, ConsentStep, RemarkType
 from boucle.together.consultations.models import Consultation, Participant, Version
-from boucle.together.consultations.vote import results as vote_results
+from boucle.together.consultations.vote import results
 
 
 @dataclass(frozen=True)
@@ -33,9 +33,7 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
     )
     objecting = set(consultation.objections.filter(version=version).values_list("voice", flat=True))
     people = count_expected(consultation)
-    return ResponseCounts(
-        len(harmless | objecting), people, vote_results.compute_quorum(consultation, 0, people).needed
-    )
+    return ResponseCounts(len(harmless | objecting), people, results.compute_quorum(consultation, 0, people).needed)
 
 
 def has_responded(participant: Participant, version: Version) -> bool:

@@ -9,14 +9,14 @@ from django.utils.translation import gettext as _
 
 from boucle.together.consultations.consent import process, quorum
 from boucle.together.consultations.consent.process import ConsentResult, NumberedRemark, ProposalHistory
-from boucle.together.consultations.decisions import actions as decisions_actions
+from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.enums import ConsentStep, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
 from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import checklist, report, sections
 from boucle.together.consultations.results.report import Line, Report, Section, Table
 from boucle.together.consultations.results.sections import describe_turnout
-from boucle.together.consultations.vote import results as vote_results
+from boucle.together.consultations.vote import results
 
 
 def build_consent_report(consultation: Consultation) -> Report:
@@ -41,7 +41,7 @@ def _list_sections(
     history: ProposalHistory,
     result: ConsentResult | None,
 ) -> Iterator[Section]:
-    yield from sections.build_intro_sections(consultation)
+    yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(consultation, participation)
     yield _build_outcome_section(consultation, result)
     yield from _list_version_sections(history)
@@ -53,7 +53,7 @@ def _list_sections(
         yield _build_reactions_section(history.reactions)
     if result is not None:
         yield Section(_("How sure it is"), tuple(_list_caveats(consultation, result)))
-    yield from sections.build_decision_section(consultation)
+    yield from sections.list_decision_sections(consultation)
     if result is not None:
         yield _build_recompute_section(consultation, result)
 
@@ -192,7 +192,7 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     harm = _("A reason why the proposal would do harm, and, if its owner knows, what would lift it.")
     yield Line(_("What an objection is"), harm)
     yield Line(_("Who judged that an objection is upheld, and how"), "")
-    needed = vote_results.compute_quorum(consultation, 0, quorum.count_expected(consultation)).needed
+    needed = results.compute_quorum(consultation, 0, quorum.count_expected(consultation)).needed
     least = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), least if needed else _("No quorum."))
 
@@ -213,6 +213,6 @@ def _list_result_lines(consultation: Consultation, result: ConsentResult) -> Ite
 
 
 def _build_review_line(consultation: Consultation) -> Line:
-    made = decisions_actions.find_decision(consultation)
+    made = decisions_queries.find_decision(consultation)
     months = _("%(count)s months after the decision.") % {"count": consultation.rule.get("review_months", 12)}
     return Line(_("When it is looked at again"), date_format(made.review_on, "j F Y") if made else months)

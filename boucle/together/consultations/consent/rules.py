@@ -33,7 +33,7 @@ def check_step(consultation: Consultation, *steps: ConsentStep) -> None:
 
 
 def expects_responses(consultation: Consultation) -> bool:
-    """False while the facilitator amends a proposal."""
+    """Return whether participants have something to answer, which they do not while a proposal is being amended."""
     return consultation.method != Method.CONSENT or consultation.step != ConsentStep.INTEGRATE
 
 
@@ -49,7 +49,8 @@ def find_next_step(consultation: Consultation) -> ConsentStep | None:
     return NEXT_STEP.get(step)
 
 
-def check_can_advance(consultation: Consultation) -> ConsentStep:
+def require_next_step(consultation: Consultation) -> ConsentStep:
+    """Return the next step; raise NotAllowedError if the process cannot advance yet."""
     check_step(consultation, *ConsentStep)
     next_step = find_next_step(consultation)
     if next_step is None:

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import date
 
 from django.db import transaction
-from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
@@ -17,25 +16,10 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
-from boucle.together.consultations.enums import ItemType, Stage
+from boucle.together.consultations.decisions.queries import list_decidable_items
+from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Decision, Item, Outcome
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
-
-
-def list_decidable_items(consultation: Consultation) -> QuerySet[Item]:
-    """Return the items that were asked, except open questions, whose answers become items of their own."""
-    items = consultation.items.filter(asked__round__opened_at__isnull=False, is_withdrawn=False)
-    return items.exclude(type=ItemType.OPEN).distinct().order_by("number")
-
-
-def find_decision(consultation: Consultation) -> Decision | None:
-    return Decision.objects.filter(consultation=consultation).first()
-
-
-def list_outcomes(consultation: Consultation) -> list[Outcome]:
-    outcomes = Outcome.objects.filter(decision__consultation=consultation).select_related("item")
-    return list(outcomes.order_by("-is_kept", "item__number"))
-
 
 MAX_TEXT_LENGTH, MAX_REASON_LENGTH = 8000, 1000
 

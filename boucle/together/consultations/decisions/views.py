@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.together.consultations.decisions import actions
+from boucle.together.consultations.decisions import actions, queries
 from boucle.together.consultations.decisions.actions import ItemOutcome
 from boucle.together.consultations.models import Consultation, Decision, Item
 from boucle.together.consultations.views.facilitate import layout
@@ -86,10 +86,10 @@ DEFAULT_REVIEW_MONTHS = 12
 @layout.private_login_required
 def decision_page(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show the decision form once the consultation is closed, or the published decision."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     context: dict[str, Any] = {
-        "decision": actions.find_decision(consultation),
-        "outcomes": actions.list_outcomes(consultation),
+        "decision": queries.find_decision(consultation),
+        "outcomes": queries.list_outcomes(consultation),
         "form": None,
     }
     if context["decision"] is not None or not consultation.is_over:
@@ -98,7 +98,7 @@ def decision_page(request: HttpRequest, reference: str) -> HttpResponseBase:
         )
     form = DecisionForm(
         form_actions.get_post_data(request),
-        items=actions.list_decidable_items(consultation),
+        items=queries.list_decidable_items(consultation),
         initial=_build_initial(consultation),
     )
     if form_actions.run_form_action(form, lambda: _publish_from_form(consultation, user, form)):
@@ -122,7 +122,7 @@ def _build_initial(consultation: Consultation) -> dict[str, Any]:
     months = int(consultation.rule.get("review_months", DEFAULT_REVIEW_MONTHS))
     initial: dict[str, Any] = {"review_on": add_months(clock.today(), months)}
     verdicts = {"agreed": "yes", "rejected": "no"}
-    for item in actions.list_decidable_items(consultation):
+    for item in queries.list_decidable_items(consultation):
         if item.verdict in verdicts:
             initial[f"kept_{item.number}"] = verdicts[item.verdict]
     return initial

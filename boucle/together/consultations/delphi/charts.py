@@ -25,7 +25,7 @@ def _build_bars(rows: Sequence[tuple[str, str, float]]) -> stacks.StackedBarChar
     return stacks.StackedBarChart([stacks.Stack(name, [share], label) for name, label, share in rows], has_track=True)
 
 
-def _draw_choice(feedback: Feedback) -> Figure:
+def _build_choice_figure(feedback: Feedback) -> Figure:
     shares = [count / feedback.n for _option, count in feedback.distribution]
     best = max(feedback.distribution, key=lambda row: row[1])
     values = {"option": best[0], "count": format_number(best[1]), "n": format_number(feedback.n)}
@@ -49,7 +49,7 @@ def _draw_choice(feedback: Feedback) -> Figure:
     )
 
 
-def _draw_ranking(feedback: Feedback) -> Figure:
+def _build_ranking_figure(feedback: Feedback) -> Figure:
     ordered = sorted(feedback.distribution, key=lambda row: row[1])
     rows = [(str(option), format_number(rank)) for option, rank in ordered]
     lines = [
@@ -60,7 +60,11 @@ def _draw_ranking(feedback: Feedback) -> Figure:
         key=f"tour{feedback.round}-{feedback.number}",
         headline=_("First for the group: “%(option)s”") % {"option": ordered[0][0]},
         reading=" ".join(
-            (format_round_summary(feedback), _("Mean rank, 1 being first."), _format_concordance(feedback.concordance))
+            (
+                format_round_summary(feedback),
+                _("Mean rank, 1 being first."),
+                _describe_concordance(feedback.concordance),
+            )
         ),
         title=_("Mean ranks of round %(round)s, question %(number)s")
         % {"round": feedback.round, "number": feedback.number},
@@ -70,7 +74,7 @@ def _draw_ranking(feedback: Feedback) -> Figure:
     )
 
 
-def _format_concordance(value: float | None) -> str:
+def _describe_concordance(value: float | None) -> str:
     if value is None:
         return _("How far the rankings agree cannot be told.")
     values = {"w": format_number(value)}
@@ -81,13 +85,13 @@ def _format_concordance(value: float | None) -> str:
     return _("The rankings agree weakly (Kendall's W %(w)s, from 0 to 1).") % values
 
 
-def _draw_placement(feedback: Feedback) -> Figure:
+def _build_placement_figure(feedback: Feedback) -> Figure:
     own = None if feedback.own is None else (float(feedback.own[0]), float(feedback.own[1]))
     rows = [(f"{format_number(x)} ; {format_number(y)}", format_number(count)) for x, y, count in feedback.cloud]
     return Figure(
         key=f"tour{feedback.round}-{feedback.number}",
         headline=_("Where the group places it"),
-        reading=format_round_summary(feedback) + " " + _format_axes(feedback),
+        reading=format_round_summary(feedback) + " " + _describe_axes(feedback),
         title=_("Places of round %(round)s, question %(number)s")
         % {"round": feedback.round, "number": feedback.number},
         description=_("%(count)s places on two axes from -100 to 100.") % {"count": feedback.n},
@@ -98,15 +102,15 @@ def _draw_placement(feedback: Feedback) -> Figure:
     )
 
 
-def _format_axes(feedback: Feedback) -> str:
+def _describe_axes(feedback: Feedback) -> str:
     templates = (_("From left to right: from “%(low)s” to “%(high)s”."), _("Upwards: from “%(low)s” to “%(high)s”."))
     return " ".join(
         template % {"low": low, "high": high} for template, (low, high) in zip(templates, feedback.axes, strict=False)
     )
 
 
-def draw_feedback(feedback: Feedback) -> Figure | None:
-    draw = DRAW_BY_TYPE.get(ItemType(feedback.type))
+def build_feedback_figure(feedback: Feedback) -> Figure | None:
+    draw = FIGURE_BUILDERS.get(ItemType(feedback.type))
     return draw(feedback) if draw is not None and not feedback.is_hidden else None
 
 
@@ -130,7 +134,7 @@ def _build_bands(
     )
 
 
-def _draw_scale(feedback: Feedback) -> Figure:
+def _build_scale_figure(feedback: Feedback) -> Figure:
     own = None if feedback.own is None else float(feedback.own)
     markers = (
         _("you: %(mark)s") % {"mark": format_number(own)},
@@ -232,7 +236,7 @@ def _format_with_unit(feedback: Feedback, value: float | None) -> str:
     return f"{format_number(value)} {feedback.unit}".strip()
 
 
-def _draw_estimate(feedback: Feedback) -> Figure:
+def _build_estimate_figure(feedback: Feedback) -> Figure:
     own = None if feedback.own is None else float(feedback.own["best"])
     parts = tuple(
         GroupStats(get_part_label(line.name), line.n, line.q1, line.median, line.q3, False) for line in feedback.parts
@@ -257,10 +261,10 @@ def _draw_estimate(feedback: Feedback) -> Figure:
     )
 
 
-DRAW_BY_TYPE: dict[ItemType, Callable[[Feedback], Figure]] = {
-    ItemType.SCALE: _draw_scale,
-    ItemType.ESTIMATE: _draw_estimate,
-    ItemType.CHOICE: _draw_choice,
-    ItemType.RANKING: _draw_ranking,
-    ItemType.PLACEMENT: _draw_placement,
+FIGURE_BUILDERS: dict[ItemType, Callable[[Feedback], Figure]] = {
+    ItemType.SCALE: _build_scale_figure,
+    ItemType.ESTIMATE: _build_estimate_figure,
+    ItemType.CHOICE: _build_choice_figure,
+    ItemType.RANKING: _build_ranking_figure,
+    ItemType.PLACEMENT: _build_placement_figure,
 }

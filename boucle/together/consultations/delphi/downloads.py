@@ -86,8 +86,8 @@ def _serialize_quotes(answers: DelphiAnswers) -> list[dict[str, Any]]:
         "item__number", "-said", "id"
     )
     return [
-        {"item": str(number), "side": side, "text": text, "said": said}
-        for number, side, text, said in quotes.values_list("item__number", "side", "text", "said")
+        {"item": str(number), "side": side, "text": text, "said": count}
+        for number, side, text, count in quotes.values_list("item__number", "side", "text", "said")
     ]
 
 

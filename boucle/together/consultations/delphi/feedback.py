@@ -24,16 +24,16 @@ def find_feedback(round_: Round, item: Item, participant: Participant) -> Feedba
     """
     if item.type not in item_stats.COMPUTE_BY_TYPE:
         return None
-    source = _find_source_round(round_, item)
+    source = _find_last_answered_round(round_, item)
     if source is None:
         return _build_derived_item_feedback(round_, item)
     rows = _list_item_answers(source, item)
     own = next((value for key, value, _group in rows if key == participant.pk), None)
     base = item_stats.compute_feedback(source, item, [(value, group) for _key, value, group in rows], own)
-    return base if base.is_hidden else _add_reasons(base, item)
+    return base if base.is_hidden else _with_quotes_for_shown_groups(base, item)
 
 
-def _find_source_round(round_: Round, item: Item) -> Round | None:
+def _find_last_answered_round(round_: Round, item: Item) -> Round | None:
     earlier = Round.objects.filter(consultation=round_.consultation_id, closed_at__isnull=False, asked__item=item)
     answers = Answer.objects.filter(item=item, sheet__is_sent=True, sheet__round=OuterRef("pk"))
     return (
@@ -76,16 +76,16 @@ def _build_derived_item_feedback(round_: Round, item: Item) -> Feedback | None:
         number=item.number,
         is_born=True,
     )
-    feedback = _add_quotes(base, item, list_nameable_groups(source.consultation, rule.minimum_cell))
+    feedback = _with_quotes(base, item, list_nameable_groups(source.consultation, rule.minimum_cell))
     return feedback if feedback.origin_count or feedback.quotes_for or feedback.quotes_against else None
 
 
-def _add_reasons(base: Feedback, item: Item) -> Feedback:
+def _with_quotes_for_shown_groups(base: Feedback, item: Item) -> Feedback:
     """Add quotes, naming only the groups whose statistics are shown."""
-    return _add_quotes(base, item, frozenset(line.name for line in base.groups if not line.is_hidden))
+    return _with_quotes(base, item, frozenset(line.name for line in base.groups if not line.is_hidden))
 
 
-def _add_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
+def _with_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
     """Add quotes and the number of source answers; `named` lists the groups large enough to be named."""
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "id")
     by_side: dict[str, list[PublicQuote]] = {Side.FOR: [], Side.AGAINST: []}

@@ -98,19 +98,22 @@ def compute_feedback(source: Round, item: Item, rows: Rows, own: Any) -> Feedbac
     if base.is_hidden:
         return base
     feedback = COMPUTE_BY_TYPE[ItemType(item.type)](base, item, opinions, rule)
-    return replace(feedback, groups=_order_groups(feedback.groups, consultation.groups.values_list("name", flat=True)))
+    return replace(
+        feedback, groups=_list_all_groups_in_order(feedback.groups, consultation.groups.values_list("name", flat=True))
+    )
 
 
-def _order_groups(lines: Sequence[GroupStats], names: Iterable[str]) -> tuple[GroupStats, ...]:
+def _list_all_groups_in_order(lines: Sequence[GroupStats], names: Iterable[str]) -> tuple[GroupStats, ...]:
+    """Return statistics for every group in `names`; a group without answers appears as hidden."""
     by_name = {line.name: line for line in lines}
     return tuple(
         by_name.get(name) or GroupStats(name, None, None, None, None, is_hidden=True) for name in names if lines
     )
 
 
-def _compute_scale(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_scale_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     values: Numbers = [queries.get_rating(item, value) for value, _group in rows]
-    item_rule = queries.fit_rule(item, rule, [value for value in values if value is not None])
+    item_rule = queries.adapt_rule_to_item(item, rule, [value for value in values if value is not None])
     summary = delphi_summary.summarize(values, item_rule)
     groups = delphi_groups.summarize_groups(values, [group for _value, group in rows], item_rule)
     return replace(
@@ -131,10 +134,10 @@ def _build_group_stats(group: delphi_groups.Group) -> GroupStats:
     return GroupStats(group.name, summary.n, summary.q1, summary.median, summary.q3, is_hidden=False)
 
 
-def _compute_estimate(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_estimate_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     all_values = [float(value[part]) for value, _group in rows for part in queries.ESTIMATE_PARTS]
-    fitted_rule = queries.fit_rule(item, rule, all_values)
-    feedback = _compute_scale(made, item, rows, fitted_rule)
+    fitted_rule = queries.adapt_rule_to_item(item, rule, all_values)
+    feedback = _compute_scale_stats(made, item, rows, fitted_rule)
     parts = []
     for part in queries.ESTIMATE_PARTS:
         quartiles = quantiles.quartiles([float(value[part]) for value, _group in rows], rule.quantile)
@@ -142,21 +145,21 @@ def _compute_estimate(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Fee
     return replace(feedback, scale=(*fitted_rule.scale, fitted_rule.step), parts=tuple(parts))
 
 
-def _compute_choice(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_choice_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     counts = [sum(index in value for value, _group in rows) for index in range(len(made.options))]
     return replace(made, distribution=tuple(zip(made.options, counts, strict=True)))
 
 
-def _compute_ranking(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
-    ranking = delphi_kinds.ranking([_list_ranks(value) for value, _group in rows])
+def _compute_ranking_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+    ranking = delphi_kinds.ranking([_convert_order_to_ranks(value) for value, _group in rows])
     return replace(made, distribution=tuple(zip(made.options, ranking.mean_ranks, strict=True)), concordance=ranking.w)
 
 
-def _list_ranks(order: Sequence[int]) -> list[float | None]:
+def _convert_order_to_ranks(order: Sequence[int]) -> list[float | None]:
     return [float(order.index(index) + 1) for index in range(len(order))]
 
 
-def _compute_placement(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
+def _compute_placement_stats(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Feedback:
     low, high = queries.PLACEMENT_SCALE
     plane = replace(rule, scale=(low, high), step=10.0, ipras=False, seventy_fifteen=None)
     placement = delphi_kinds.placement([value for value, _group in rows], plane)
@@ -164,9 +167,9 @@ def _compute_placement(made: Feedback, item: Item, rows: Rows, rule: Rule) -> Fe
 
 
 COMPUTE_BY_TYPE: dict[ItemType, Callable[[Feedback, Item, Rows, Rule], Feedback]] = {
-    ItemType.SCALE: _compute_scale,
-    ItemType.ESTIMATE: _compute_estimate,
-    ItemType.CHOICE: _compute_choice,
-    ItemType.RANKING: _compute_ranking,
-    ItemType.PLACEMENT: _compute_placement,
+    ItemType.SCALE: _compute_scale_stats,
+    ItemType.ESTIMATE: _compute_estimate_stats,
+    ItemType.CHOICE: _compute_choice_stats,
+    ItemType.RANKING: _compute_ranking_stats,
+    ItemType.PLACEMENT: _compute_placement_stats,
 }

@@ -75,15 +75,15 @@ def get_verdict_badge(verdict: Verdict) -> VerdictBadge:
     }[verdict]
 
 
-def summarize_items(judged_items: Sequence[JudgedItem]) -> str:
-    parts = list(filter(None, _list_verdict_counts(judged_items)))
+def summarize_verdicts(judged_items: Sequence[JudgedItem]) -> str:
+    parts = list(filter(None, _format_verdict_counts(judged_items)))
     first = ngettext("Of %(count)s proposal", "Of %(count)s proposals", len(judged_items)) % {
         "count": len(judged_items)
     }
     return _("%(first)s: %(parts)s.") % {"first": first, "parts": ", ".join(parts)}
 
 
-def _list_verdict_counts(judged_items: Sequence[JudgedItem]) -> Iterator[str]:
+def _format_verdict_counts(judged_items: Sequence[JudgedItem]) -> Iterator[str]:
     agreed = [judged_item for judged_item in judged_items if judged_item.verdict == Verdict.AGREED]
     fragile = sum(judged_item.is_fragile for judged_item in agreed)
     if agreed:
@@ -129,11 +129,13 @@ def _explain_consensus(judged: JudgedItem, rule: Rule) -> VerdictPart:
         return VerdictPart(_("Consensus"), VerdictBadge(_("Not known"), "stale"), text)
     badge = VerdictBadge(_("Reached"), "published") if is_met else VerdictBadge(_("Not reached"), "closed")
     return VerdictPart(
-        _("Consensus"), badge, _("; ").join([*_list_conditions(summary, rule), *_describe_interval(judged)]) + "."
+        _("Consensus"),
+        badge,
+        _("; ").join([*_describe_consensus_conditions(summary, rule), *_describe_interval(judged)]) + ".",
     )
 
 
-def _list_conditions(summary: Summary, rule: Rule) -> Iterator[str]:
+def _describe_consensus_conditions(summary: Summary, rule: Rule) -> Iterator[str]:
     consensus, bands = rule.consensus, rule.seventy_fifteen
     if bands:
         values = {"share": format_share(summary.high_share), "asked": format_share(bands.in_at_least)}

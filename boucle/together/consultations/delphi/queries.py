@@ -40,14 +40,14 @@ def _get_scale(item: Item) -> tuple[float, float] | None:
     return DEFAULT_SCALE if item.type == ItemType.SCALE else None
 
 
-def _is_judged(item: Item, rule: Rule) -> bool:
+def _does_rule_apply(item: Item, rule: Rule) -> bool:
     """Return whether the rule applies to the item: its thresholds only make sense on its own scale."""
     if item.type == ItemType.CHOICE:
         return True
     return item.type in (ItemType.SCALE, ItemType.ESTIMATE) and _get_scale(item) == rule.scale
 
 
-def fit_rule(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
+def adapt_rule_to_item(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
     """Adapt the rule to the item's scale, for statistics on items that get no verdict."""
     scale = _get_scale(item)
     if scale == rule.scale:
@@ -120,7 +120,7 @@ class DelphiAnswers:
         return frozenset(item.number for item in self.items if self.is_on_scale(item))
 
     def is_on_scale(self, item: Item) -> bool:
-        if item.type == ItemType.CHOICE or not _is_judged(item, self.rule):
+        if item.type == ItemType.CHOICE or not _does_rule_apply(item, self.rule):
             return False
         low, high = self.rule.scale
         lines = (line for round_ in self.asked[item.number] for line in self.by_item.get((item.number, round_), []))
@@ -149,13 +149,13 @@ def load_answers(consultation: Consultation) -> DelphiAnswers:
     rounds = tuple(consultation.rounds.filter(closed_at__isnull=False).order_by("number"))
     items, rounds_by_item = _list_asked_items(rounds)
     lines = tuple(_list_submitted_answers(consultation, rounds, rule))
-    return DelphiAnswers(consultation, rule, rounds, items, _find_answered_rounds(rounds_by_item, lines), lines)
+    return DelphiAnswers(consultation, rule, rounds, items, _drop_unanswered_rounds(rounds_by_item, lines), lines)
 
 
-def _find_answered_rounds(
+def _drop_unanswered_rounds(
     rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
 ) -> dict[int, tuple[int, ...]]:
-    """Drop each item's unanswered rounds, unless all are: an empty round must not hide earlier results."""
+    """Remove each item's rounds without answers, so that they hide no earlier result; keep all if none has any."""
     answered = {(line.item, line.round) for line in lines}
     return {
         item: tuple(number for number in numbers if (item, number) in answered) or numbers

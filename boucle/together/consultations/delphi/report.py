@@ -20,7 +20,7 @@ from boucle.together.consultations.setup import rule_text
 def build_delphi_report(consultation: Consultation) -> Report:
     """Build the report, without statistics if they would reveal someone's answer."""
     answers = queries.load_answers(consultation)
-    judged = [] if answers.is_hidden else verdicts.judge_items(answers)
+    judged = [] if answers.is_hidden else verdicts.compute_item_verdicts(answers)
     turnout = queries.count_turnout(answers)
     source = _(
         "After the headings of ACCORD (PLoS Medicine 2024) and DELPHISTAR (PLoS One 2024), in our own words. "
@@ -32,14 +32,14 @@ def build_delphi_report(consultation: Consultation) -> Report:
 
 def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Section]:
     consultation = answers.consultation
-    yield from sections.build_intro_sections(consultation)
+    yield from sections.list_intro_sections(consultation)
     yield Section(_("Who took part"), (), _build_turnout_table(turnout))
     yield Section(
         _("What the group decided"), _build_summary(answers, judged), _build_verdicts_table(judged) if judged else None
     )
     if judged:
         yield Section(_("How sure it is"), tuple(_build_confidence_paragraphs(answers, judged)))
-    yield from sections.build_decision_section(consultation)
+    yield from sections.list_decision_sections(consultation)
     if not answers.is_hidden:
         yield _build_recompute_section(consultation)
 
@@ -66,7 +66,7 @@ def _build_turnout_table(turnout: PanelTurnout) -> Table:
 def _build_summary(answers: DelphiAnswers, judged: list[JudgedItem]) -> tuple[str, ...]:
     if answers.is_hidden:
         return sections.get_too_few_note()
-    return (labels.summarize_items(judged),) if judged else (_("Nothing was marked on the scale of the rule."),)
+    return (labels.summarize_verdicts(judged),) if judged else (_("Nothing was marked on the scale of the rule."),)
 
 
 def _build_verdicts_table(judged: list[JudgedItem]) -> Table:
@@ -189,7 +189,7 @@ def _list_result_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout
     )
     if not judged:
         return
-    yield Line(_("Verdicts"), labels.summarize_items(judged))
+    yield Line(_("Verdicts"), labels.summarize_verdicts(judged))
     settled = [
         f"{judged_item.item.number} ({judged_item.item.settled_in.number})"
         for judged_item in judged

@@ -66,7 +66,7 @@ class JudgedItem:
         return max(earlier, default=None)
 
 
-def judge_items(answers: DelphiAnswers) -> list[JudgedItem]:
+def compute_item_verdicts(answers: DelphiAnswers) -> list[JudgedItem]:
     rounds = delphi_rounds.rounds(answers.lines(), answers.rule)
     judged_items = []
     for item in answers.items:
@@ -76,11 +76,11 @@ def judge_items(answers: DelphiAnswers) -> list[JudgedItem]:
             if str(item.number) in round_.items
         }
         if item_rounds:
-            judged_items.append(_judge_item(answers, item, item_rounds))
+            judged_items.append(_build_judged_item(answers, item, item_rounds))
     return judged_items
 
 
-def _judge_item(answers: DelphiAnswers, item: Item, rounds: dict[int, ItemResult]) -> JudgedItem:
+def _build_judged_item(answers: DelphiAnswers, item: Item, rounds: dict[int, ItemResult]) -> JudgedItem:
     last = max(rounds)
     ratings = [queries.get_rating(item, value) for value, _group in answers.rows(item, last)]
     return JudgedItem(
@@ -138,14 +138,14 @@ def list_dropout_ratings(answers: DelphiAnswers, item: Item, before: int, last: 
 def compute_verdict(answers: DelphiAnswers, item: Item, round_: int) -> Verdict | None:
     values = [value for value, _group in answers.rows(item, round_)]
     if item.type == ItemType.CHOICE:
-        return _judge_choice(item, values, answers.rule)
+        return _compute_choice_verdict(item, values, answers.rule)
     if item.number not in answers.judged:
         return None
     ratings = [queries.get_rating(item, value) for value in values]
     return delphi_verdict.compute_verdict(delphi_summary.summarize(ratings, answers.rule), answers.rule)
 
 
-def _judge_choice(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | None:
+def _compute_choice_verdict(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | None:
     """Return a single-choice item's verdict; None for multiple choice, where the rule's share does not apply."""
     if int(item.settings.get("most", 1)) > 1:
         return None
@@ -154,6 +154,7 @@ def _judge_choice(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | No
 
 
 def get_stop_reason(consultation: Consultation) -> str:
+    """Return why the Delphi's stopping rule forbids another round, or "" if it does not."""
     closed = consultation.rounds.filter(closed_at__isnull=False).count()
     if consultation.method != Method.DELPHI or not closed:
         return ""
@@ -169,6 +170,6 @@ def get_stop_reason(consultation: Consultation) -> str:
 
 
 def _is_every_item_stable(consultation: Consultation) -> bool:
-    judged = judge_items(queries.load_answers(consultation))
+    judged = compute_item_verdicts(queries.load_answers(consultation))
     last = max((judged_item.round for judged_item in judged), default=0)
     return bool(judged) and all(judged_item.is_stable for judged_item in judged if judged_item.round == last)

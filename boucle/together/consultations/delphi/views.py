@@ -10,7 +10,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from boucle.together.consultations.decisions import actions as decisions_actions
+from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.delphi import charts, feedback, item_stats, labels, queries, verdicts, zone_chart
 from boucle.together.consultations.delphi.labels import VerdictBadge, format_number, format_share
 from boucle.together.consultations.delphi.queries import DelphiAnswers
@@ -37,26 +37,26 @@ class VerdictRow:
 
 def render_delphi_results(request: HttpRequest, consultation: Consultation) -> HttpResponse:
     answers = queries.load_answers(consultation)
-    judged = [] if answers.is_hidden else verdicts.judge_items(answers)
+    judged = [] if answers.is_hidden else verdicts.compute_item_verdicts(answers)
     others = [item for item in answers.items if item.number not in {judged_item.item.number for judged_item in judged}]
     context: dict[str, Any] = {
         "row": consultation,
         "found": answers,
-        "lede": labels.summarize_items(judged) if judged else "",
+        "lede": labels.summarize_verdicts(judged) if judged else "",
         "rows": [_build_verdict_row(judged_item, answers) for judged_item in judged],
-        "others": [_get_other_item_badge(answers, item) for item in others if item.type != ItemType.OPEN],
+        "others": [_pair_item_with_badge(answers, item) for item in others if item.type != ItemType.OPEN],
         "open_items": [item for item in others if item.type == ItemType.OPEN],
         "people": queries.count_turnout(answers),
         "taking": public.count_respondents(consultation),
         "rule": rule_text.describe_rule(consultation),
-        "decision": decisions_actions.find_decision(consultation),
-        "outcomes": decisions_actions.list_outcomes(consultation),
+        "decision": decisions_queries.find_decision(consultation),
+        "outcomes": decisions_queries.list_outcomes(consultation),
         "is_open": access.is_open_data(consultation) and not answers.is_hidden,
     }
     return access.set_cache_control(consultation, render(request, "consultations/results/delphi.html", context))
 
 
-def _get_other_item_badge(answers: DelphiAnswers, item: Item) -> tuple[Item, VerdictBadge | None]:
+def _pair_item_with_badge(answers: DelphiAnswers, item: Item) -> tuple[Item, VerdictBadge | None]:
     verdict = None if answers.is_hidden else verdicts.compute_verdict(answers, item, answers.asked[item.number][-1])
     return item, labels.get_verdict_badge(verdict) if verdict is not None else None
 
@@ -81,8 +81,8 @@ def _build_verdict_row(judged: JudgedItem, answers: DelphiAnswers) -> VerdictRow
 @require_safe
 def item_result(request: HttpRequest, reference: str, number: int) -> HttpResponse:
     """Show an item's consensus, stability, dropouts, distribution, provenance and outcome."""
-    consultation, answers, item = _get_item_or_404(request, reference, number)
-    judged_items = [] if answers.is_hidden else verdicts.judge_items(answers)
+    consultation, answers, item = _load_item_results_or_404(request, reference, number)
+    judged_items = [] if answers.is_hidden else verdicts.compute_item_verdicts(answers)
     judged = next((judged_item for judged_item in judged_items if judged_item.item.number == number), None)
     last = answers.asked[number][-1]
     round_ = next(consultation_round for consultation_round in answers.rounds if consultation_round.number == last)
@@ -95,13 +95,14 @@ def item_result(request: HttpRequest, reference: str, number: int) -> HttpRespon
         "judged": judged,
         "mark": labels.get_item_badge(judged) if judged else None,
         "parts": labels.explain_verdict(judged, answers.rule) if judged else [],
-        "zones": zone_chart.draw_zones(answers, judged) if judged else None,
+        "zones": zone_chart.build_zones_figure(answers, judged) if judged else None,
         "seen": stats,
-        "figure": charts.draw_feedback(stats) if stats else None,
+        "figure": charts.build_feedback_figure(stats) if stats else None,
         "measures": [*_list_dispersion_measures(judged), *_list_stability_measures(judged)] if judged else [],
         "lineage": feedback.get_lineage(item),
         "outcome": next(
-            (outcome for outcome in decisions_actions.list_outcomes(consultation) if outcome.item_id == item.pk), None
+            (outcome for outcome in decisions_queries.list_outcomes(consultation) if outcome.item_id == item.pk),
+            None,
         ),
     }
     return access.set_cache_control(consultation, render(request, "consultations/results/item.html", context))
@@ -115,7 +116,7 @@ def _compute_item_stats(answers: DelphiAnswers, round_: Any, item: Item) -> Any:
 @require_safe
 def item_quotes(request: HttpRequest, reference: str, number: int) -> HttpResponse:
     """List the quotable open answers that an item derives from."""
-    consultation, answers, item = _get_item_or_404(request, reference, number)
+    consultation, answers, item = _load_item_results_or_404(request, reference, number)
     context: dict[str, Any] = {
         "row": consultation,
         "item": item,
@@ -125,7 +126,9 @@ def item_quotes(request: HttpRequest, reference: str, number: int) -> HttpRespon
     return access.set_cache_control(consultation, render(request, "consultations/results/verbatims.html", context))
 
 
-def _get_item_or_404(request: HttpRequest, reference: str, number: int) -> tuple[Consultation, DelphiAnswers, Item]:
+def _load_item_results_or_404(
+    request: HttpRequest, reference: str, number: int
+) -> tuple[Consultation, DelphiAnswers, Item]:
     """Raise Http404 while results are hidden, so that the URL reveals nothing."""
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     if consultation.method != Method.DELPHI or not access.can_read_results(consultation, request):

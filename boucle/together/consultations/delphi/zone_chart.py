@@ -15,7 +15,7 @@ from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.engine.delphi_zones import Row, ZoneBounds, ZoneChart
 
 
-def draw_zones(answers: DelphiAnswers, judged: JudgedItem) -> Figure | None:
+def build_zones_figure(answers: DelphiAnswers, judged: JudgedItem) -> Figure | None:
     cut, rule = delphi_zones.get_zone_bounds(answers.rule), answers.rule
     if cut.high is None:
         return None

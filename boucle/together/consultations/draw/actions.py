@@ -25,7 +25,7 @@ NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
 def queue_draw(*, consultation: Consultation, user: User, files: draw_files.DrawFiles, seed: int) -> Draw:
     """Queue a draw, or return the existing one for the same files and seed, restoring its names if purged."""
     rules.check_facilitate(consultation, user)
-    rules.check_running(consultation)
+    rules.check_not_closed(consultation)
     fields = {"seed": seed, **draw_files.to_model_fields(files), "asked_by": user, "asked_at": clock.now()}
     digest = draw_files.hash_files(files, seed)
     draw, is_new = Draw.objects.get_or_create(consultation=consultation, digest=digest, defaults=fields)
@@ -62,17 +62,17 @@ def finish_draw(*, draw: Draw, drawn_panel: sortition.DrawnPanel) -> None:
     people = {name: draw.people[name] for name in drawn_panel.panel}
     result = {**asdict(drawn_panel), "seats": draw_files.count_seats(draw, drawn_panel)}
     until = clock.now() + NAMES_RETENTION
-    _finish_once(draw, state=DrawState.DONE, found=result, people=people, names_until=until)
+    _finish_if_running(draw, state=DrawState.DONE, found=result, people=people, names_until=until)
 
 
 @transaction.atomic
 def _fail_draw(*, draw: Draw, error: errors.TranslatableError) -> None:
     """Save why the draw is infeasible, untranslated so that each reader sees it in their language."""
-    _finish_once(draw, state=DrawState.IMPOSSIBLE, refusal=[error.message, error.values], people={})
+    _finish_if_running(draw, state=DrawState.IMPOSSIBLE, refusal=[error.message, error.values], people={})
 
 
-def _finish_once(draw: Draw, **fields: object) -> None:
-    """Finish the draw only if it is still running: a worker presumed lost may return."""
+def _finish_if_running(draw: Draw, **fields: object) -> None:
+    """Save the outcome only if the draw is still running: after a lease expires, two workers may finish it."""
     running = Draw.objects.filter(pk=draw.pk, state=DrawState.RUNNING)
     running.update(pool={}, finished_at=clock.now(), **fields)
 
@@ -86,7 +86,8 @@ HEARTBEAT_SECONDS = 10
 THREAD_NAME = "draws"
 
 
-def start_draws() -> int:
+def start_draw_thread() -> int:
+    """Run the pending draws in a background thread, unless one is running; return how many are pending."""
     if background.is_running(THREAD_NAME) or not (waiting := draw_files.list_pending_draws().count()):
         return 0
     background.start(THREAD_NAME, run_pending_draws)
@@ -96,17 +97,17 @@ def start_draws() -> int:
 def run_pending_draws() -> int:
     done = 0
     while (draw := claim_draw()) is not None:
-        _run_draw(draw)
+        _run_with_heartbeat(draw)
         done += 1
     return done
 
 
-def _run_draw(draw: Draw) -> None:
+def _run_with_heartbeat(draw: Draw) -> None:
     finished = threading.Event()
     heartbeat = threading.Thread(target=_send_heartbeats, args=[draw, finished], name="draw-signs", daemon=True)
     heartbeat.start()
     try:
-        _compute_draw(draw)
+        _draw_and_save_result(draw)
     except Exception as error:  # retried later; other draws continue
         logger.warning("draw failed", extra={"error": type(error).__name__})
     finally:
@@ -114,9 +115,9 @@ def _run_draw(draw: Draw) -> None:
         heartbeat.join()
 
 
-def _compute_draw(draw: Draw) -> None:
+def _draw_and_save_result(draw: Draw) -> None:
     try:
-        drawn_panel = draw_files.draw_panel(draw)
+        drawn_panel = draw_files.run_sortition(draw)
     except TranslatableError as error:
         _fail_draw(draw=draw, error=error)
     else:

@@ -112,8 +112,8 @@ def hash_files(files: DrawFiles, seed: int) -> str:
     return hashlib.sha256(f"{files.pool_hash}|{files.quotas_hash}|{seed}|{files.size}".encode()).hexdigest()
 
 
-def draw_panel(draw: Draw) -> sortition.DrawnPanel:
-    """Raise TranslatableError if the quotas are infeasible."""
+def run_sortition(draw: Draw) -> sortition.DrawnPanel:
+    """Draw the panel from the stored pool and quotas; raise TranslatableError if the quotas are infeasible."""
     return sortition.draw(_load_pool(draw), _load_quotas(draw), draw.seed, draw.size)
 
 

@@ -20,7 +20,7 @@ from boucle.together.consultations.views.facilitate import layout
 @layout.private_login_required
 def draw_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List a consultation's draws and request a new one. The same files and seed give the same draw."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     form = DrawForm(form_actions.get_post_data(request), request.FILES or None, initial={"seed": consultation.seed})
     draws: list[Draw] = []
     if form_actions.run_form_action(form, lambda: draws.append(_queue_draw_from_form(consultation, user, form))):
@@ -46,7 +46,7 @@ def _get_draw_url(consultation: Consultation, draw: Draw) -> str:
 @layout.private_login_required
 def draw_detail(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Show a draw's result or why it is infeasible. The page polls while the draw runs."""
-    consultation, _user = layout.get_facilitated(request, reference)
+    consultation, _user = layout.get_facilitated_or_404(request, reference)
     draw = get_object_or_404(consultation.draws, pk=number)
     if request.headers.get("HX-Request"):
         return _render_progress(request, consultation, draw)

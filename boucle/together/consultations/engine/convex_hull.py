@@ -13,10 +13,10 @@ def compute_hull(points: Sequence[Point], padding: float = PADDING) -> list[Poin
         (x + dx, y + dy) for x, y in points for dx in (-padding, padding) for dy in (-padding / 2, padding / 2)
     ] + [(x + dx, y + dy) for x, y in points for dx in (-padding / 2, padding / 2) for dy in (-padding, padding)]
     corners = sorted(set(padded))
-    return _build_chain(corners) + _build_chain(corners[::-1])
+    return _build_half_hull(corners) + _build_half_hull(corners[::-1])
 
 
-def _build_chain(corners: Sequence[Point]) -> list[Point]:
+def _build_half_hull(corners: Sequence[Point]) -> list[Point]:
     side: list[Point] = []
     for corner in corners:
         while len(side) > 1 and cross_product(side[-2], side[-1], corner) <= 0:
@@ -26,5 +26,5 @@ def _build_chain(corners: Sequence[Point]) -> list[Point]:
 
 
 def cross_product(one: Point, two: Point, three: Point) -> float:
-    """Positive for a left turn."""
+    """Return the cross product of one→two and one→three, which is positive for a left turn."""
     return (two[0] - one[0]) * (three[1] - one[1]) - (two[1] - one[1]) * (three[0] - one[0])

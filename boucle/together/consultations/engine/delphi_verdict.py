@@ -23,9 +23,9 @@ def compute_verdict(stats: Summary, rule: Rule) -> Verdict:
         return Verdict.TOO_FEW
     if not (rule.has_consensus_condition and all(_consensus_conditions(stats, rule))):
         return Verdict.NO_CONSENSUS
-    if _is_met(_agreement_conditions(stats, rule)):
+    if _are_stated_and_met(_agreement_conditions(stats, rule)):
         return Verdict.AGREED
-    return Verdict.REJECTED if _is_met(_disagreement_conditions(stats, rule)) else Verdict.UNDECIDED
+    return Verdict.REJECTED if _are_stated_and_met(_disagreement_conditions(stats, rule)) else Verdict.UNDECIDED
 
 
 def compute_choice_verdict(n: int, share: float | None, is_tied: bool, rule: Rule) -> Verdict:
@@ -61,38 +61,41 @@ def _consensus_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
     if rule.ipras:
         yield stats.is_ipras_disagreement is False
     if rule.seventy_fifteen:
-        yield _is_in(stats, rule.seventy_fifteen) or _is_out(stats, rule.seventy_fifteen)
+        yield _is_high_band_consensus(stats, rule.seventy_fifteen) or _is_low_band_consensus(
+            stats, rule.seventy_fifteen
+        )
 
 
 def _agreement_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
     if rule.median_at_least is not None:
         yield at_least(stats.median, rule.median_at_least)
     if rule.seventy_fifteen:
-        yield _is_in(stats, rule.seventy_fifteen)
+        yield _is_high_band_consensus(stats, rule.seventy_fifteen)
 
 
 def _disagreement_conditions(stats: Summary, rule: Rule) -> Iterator[bool]:
     if rule.median_at_most is not None:
         yield at_most(stats.median, rule.median_at_most)
     if rule.seventy_fifteen:
-        yield _is_out(stats, rule.seventy_fifteen)
+        yield _is_low_band_consensus(stats, rule.seventy_fifteen)
 
 
-def _is_met(conditions: Iterator[bool]) -> bool:
+def _are_stated_and_met(conditions: Iterator[bool]) -> bool:
+    """Return whether there is at least one condition and all of them hold."""
     found = list(conditions)
     return bool(found) and all(found)
 
 
-def _is_in(stats: Summary, bands: SeventyFifteen) -> bool:
+def _is_high_band_consensus(stats: Summary, bands: SeventyFifteen) -> bool:
     return at_least(stats.high_share, bands.in_at_least) and is_below(stats.low_share, bands.out_below)
 
 
-def _is_out(stats: Summary, bands: SeventyFifteen) -> bool:
+def _is_low_band_consensus(stats: Summary, bands: SeventyFifteen) -> bool:
     return at_least(stats.low_share, bands.in_at_least) and is_below(stats.high_share, bands.out_below)
 
 
 def at_least(value: float | None, threshold: float | None) -> bool:
-    """An unset threshold is always met; an undefined value meets no other."""
+    """Return value ≥ threshold, within tolerance: True if the threshold is None, else False if the value is None."""
     return threshold is None or (value is not None and value >= threshold - TOLERANCE)
 
 

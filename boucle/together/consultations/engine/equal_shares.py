@@ -42,7 +42,11 @@ def allocate(
         raise ValueError("a step is at least one unit of money")
     count = payments.SharesProblem(asked, satisfaction)
     first = _compute_initial_share(asked) if fills or step is None else _compute_initial_share(asked) // step * step
-    state = raise_shares(count, step, first) if completes else payments.run_count(count, _compute_initial_share(asked))
+    state = (
+        raise_shares(count, step, first)
+        if completes
+        else payments.simulate_payments(count, _compute_initial_share(asked))
+    )
     funded = {
         payment.at: _explain_funded(asked, payment, before) for payment, before in _with_remaining_budget(asked, state)
     }
@@ -65,11 +69,11 @@ def raise_shares(
     first = _compute_initial_share(count.asked) if first is None else first
     step = step or max(1, -int(-first // 100))
     certain = payments.FundedPrefix(count)
-    best = payments.run_count(count, first, certain)
+    best = payments.simulate_payments(count, first, certain)
     raises = 0
     while _can_fund_more(count, best) and first + (raises + 1) * step <= MAX_SHARE_FACTOR * first:
         raises += 1
-        state = payments.run_count(count, first + raises * step, certain)
+        state = payments.simulate_payments(count, first + raises * step, certain)
         if state.spent > count.asked.budget:
             break
         best = state

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 
 from boucle.together.consultations.engine.votes import Counts
 
-Leans = Mapping[str, float]  # by statement number, a string as in JSON
+Profile = Mapping[str, float]  # by statement number, a string as in JSON
 
 MIN_SIMILARITY = 0.6
 PSEUDO_VOTES = 2
@@ -28,7 +28,7 @@ class Name:
     sentence: str = ""
 
 
-def compute_leans(counts: Counts, statements: Sequence[int]) -> list[dict[str, float]]:
+def compute_profiles(counts: Counts, statements: Sequence[int]) -> list[dict[str, float]]:
     """Return each group's profile from (group, statement) counts, omitting statements it has not seen."""
     net_votes = counts.agree - counts.disagree
     everybody, seen_by_all = net_votes.sum(axis=0), counts.seen.sum(axis=0)
@@ -48,7 +48,7 @@ def compute_leans(counts: Counts, statements: Sequence[int]) -> list[dict[str, f
     ]
 
 
-def compute_similarity(named: Leans, group: Leans) -> float:
+def compute_similarity(named: Profile, group: Profile) -> float:
     """Return the cosine similarity (-1 to 1), or 0 if too little of the named profile can be compared."""
     both = [(value, group[key]) for key, value in named.items() if key in group]
     shared_norm, total_norm = sum(a * a for a, _ in both), sum(a * a for a in named.values())
@@ -58,7 +58,7 @@ def compute_similarity(named: Leans, group: Leans) -> float:
     return sum(a * b for a, b in both) / math.sqrt(shared_norm * group_norm)
 
 
-def match_names(named: Sequence[Leans], groups: Sequence[Leans]) -> dict[int, int]:
+def match_names(named: Sequence[Profile], groups: Sequence[Profile]) -> dict[int, int]:
     """Map each group to an index in `named`, one-to-one, most similar first and none under MIN_SIMILARITY.
 
     Ties go to the first name, then the first group.

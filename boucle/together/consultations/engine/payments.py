@@ -107,7 +107,7 @@ class FundedPrefix:
         return begun
 
 
-def run_count(count: SharesProblem, amount: float, prefix: FundedPrefix | None = None) -> CountState:
+def simulate_payments(count: SharesProblem, amount: float, prefix: FundedPrefix | None = None) -> CountState:
     """Run one count with this share per voter, stopping as soon as the budget is exceeded."""
     state = (prefix or FundedPrefix(count)).begin(amount)
     ranks = {index: rank for rank, index in enumerate(count.supporters)}

@@ -25,9 +25,9 @@ Labels = NDArray[np.int64]
 
 
 @dataclass(frozen=True)
-class Trial:
-    """For one number of groups: its silhouette (None if that many cannot be formed) and the share of resamples in
-    which it holds."""
+class GroupCountScore:
+    """Silhouette of one number of groups (None if it cannot be formed), and the share of resamples that reproduce
+    it."""
 
     count: int
     silhouette: float | None
@@ -43,14 +43,14 @@ class BootstrapResult:
     """
 
     draws: int
-    trials: tuple[Trial, ...]
+    trials: tuple[GroupCountScore, ...]
     sizes: tuple[tuple[int, int], ...]
     held: tuple[float, ...]
     shares: NDArray[np.float64]
 
 
 @dataclass
-class Accumulator:
+class ResampleTotals:
     drawn: NDArray[np.float64]
     members: NDArray[np.float64]
     sizes: list[NDArray[np.int64]]
@@ -76,7 +76,7 @@ def _run_bootstrap(votes: Votes, found: opinions.Map, limits: opinions.Limits) -
         for number in range(2, max_groups + 1)
     }
     scores: dict[int, list[float]] = {number: [] for number in clusterings}
-    totals = Accumulator(np.zeros(len(matrix)), np.zeros((len(matrix), max(1, found.count))), [], [])
+    totals = ResampleTotals(np.zeros(len(matrix)), np.zeros((len(matrix), max(1, found.count))), [], [])
     resample_count = max(1, min(limits.resamples, limits.redrawn // len(sample)))  # same as for the map
     for iteration in range(resample_count):
         people = np.sort(np.random.default_rng((limits.seed, iteration)).choice(sample, len(sample)))
@@ -90,9 +90,10 @@ def _run_bootstrap(votes: Votes, found: opinions.Map, limits: opinions.Limits) -
             if number == found.count:
                 _add_resample(totals, found.labels, people, new_labels)
     trials = tuple(
-        _build_trial(found.places, sample, number, labels, scores[number]) for number, labels in clusterings.items()
+        _score_group_count(found.places, sample, number, labels, scores[number])
+        for number, labels in clusterings.items()
     )
-    return _summarize(totals, trials, found, resample_count, len(sample))
+    return _build_result(totals, trials, found, resample_count, len(sample))
 
 
 def _adjusted_rand_index(labels: Labels, others: Labels) -> float:
@@ -102,9 +103,9 @@ def _adjusted_rand_index(labels: Labels, others: Labels) -> float:
     return float(metrics.adjusted_rand_score(labels, others))
 
 
-def _build_trial(
+def _score_group_count(
     points: NDArray[np.float64], sample: Labels, number: int, labels: Labels, scores: list[float]
-) -> Trial:
+) -> GroupCountScore:
     from sklearn import metrics
 
     sample_labels = labels[sample]
@@ -113,10 +114,10 @@ def _build_trial(
         distances = scipy.spatial.distance.cdist(points[sample], points[sample])
         silhouette = float(metrics.silhouette_score(distances, sample_labels, metric="precomputed"))
     holds = float(np.mean(np.array(scores) >= MIN_RAND_INDEX)) if silhouette is not None else 0.0
-    return Trial(number, silhouette, holds)
+    return GroupCountScore(number, silhouette, holds)
 
 
-def _add_resample(totals: Accumulator, labels: Labels, people: Labels, new_labels: Labels) -> None:
+def _add_resample(totals: ResampleTotals, labels: Labels, people: Labels, new_labels: Labels) -> None:
     """Add a resample: `people` may repeat, and `new_labels` gives their groups in it."""
     groups = totals.members.shape[1]
     table = np.zeros((groups, max(groups, int(new_labels.max()) + 1)), np.int64)
@@ -133,8 +134,8 @@ def _add_resample(totals: Accumulator, labels: Labels, people: Labels, new_label
     totals.held.append(both >= MIN_JACCARD * np.maximum(either, 1))
 
 
-def _summarize(
-    totals: Accumulator, trials: tuple[Trial, ...], found: opinions.Map, resample_count: int, sample: int
+def _build_result(
+    totals: ResampleTotals, trials: tuple[GroupCountScore, ...], found: opinions.Map, resample_count: int, sample: int
 ) -> BootstrapResult:
     if not found.count:
         return BootstrapResult(resample_count, trials, (), (), np.empty((len(found.people), 0)))

@@ -39,7 +39,7 @@ def submit_statement(
 
     Raise NotAllowedError if the consultation accepts none, or the text is empty or too long.
     """
-    rules.check_running(consultation)
+    rules.check_not_closed(consultation)
     if not consultation.is_open_to_statements:
         raise NotAllowedError(_("This consultation takes no new statements."))
     line = core_text.clean_line(text)
@@ -58,7 +58,7 @@ def submit_statement(
 
 @transaction.atomic
 def sync_statement_item(transition_id: int) -> None:
-    """Ask a published statement, or withdraw an unpublished one while retaining its answers."""
+    """Outbox job: create or restore the item of a published statement, or withdraw that of an unpublished one."""
     transition = Transition.objects.select_related("contribution").get(pk=transition_id)
     statements = Statement.objects.select_related("consultation__contribution", "contribution")
     row = statements.filter(contribution=transition.contribution_id).first()
@@ -99,7 +99,7 @@ def cast_vote(*, participant: Participant, item: Item, value: object) -> Vote:
 
 @transaction.atomic
 def name_group(
-    *, consultation: Consultation, user: User, name: str, sentence: str = "", leans: group_matching.Leans
+    *, consultation: Consultation, user: User, name: str, sentence: str = "", leans: group_matching.Profile
 ) -> GroupName:
     """Name the group with this profile, replacing any previous name.
 

@@ -64,7 +64,7 @@ def _scale_points(opinion_map: OpinionMap, rows: NDArray[np.int64]) -> list[Poin
     return [(float(x), float(y)) for x, y in places]
 
 
-def draw_map(opinion_map: OpinionMap, own: OwnPosition | None = None) -> Figure:
+def build_map_figure(opinion_map: OpinionMap, own: OwnPosition | None = None) -> Figure:
     sample = clusters.sample_indexes(opinion_map.participants.tolist(), MAX_POINTS, opinion_map.limits.seed)
     labels = opinion_map.labels
     clouds = [
@@ -180,15 +180,15 @@ def _build_group_row(opinion_map: OpinionMap, group: int) -> tuple[str, ...]:
     )
 
 
-def draw_bridging_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
+def build_bridging_charts(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
     return [
-        _draw_bridging_statement(opinion_map, items[opinion_map.statements[bridge.statement]], bridge, interval)
+        _build_bridging_chart(opinion_map, items[opinion_map.statements[bridge.statement]], bridge, interval)
         for bridge, interval in zip(opinion_map.ties, opinion_map.intervals, strict=True)
         if not items[opinion_map.statements[bridge.statement]].is_withdrawn
     ]
 
 
-def _draw_bridging_statement(
+def _build_bridging_chart(
     opinion_map: OpinionMap, item: Item, bridge: Bridge, interval: tuple[float, float]
 ) -> StatementChart:
     lines = [
@@ -200,7 +200,7 @@ def _draw_bridging_statement(
     if bridge.way == DISAGREE:
         note = _("Common refusal: %(value)s, between %(low)s and %(high)s")
     formatted_note = note % {name: formatting.format_decimal(value) for name, value in values.items()}
-    return _draw_statement(f"pont-{item.number}", item, lines, formatted_note)
+    return _build_statement_chart(f"pont-{item.number}", item, lines, formatted_note)
 
 
 def build_bridging_table(opinion_map: OpinionMap, items: dict[int, Item]) -> Table | None:
@@ -248,7 +248,7 @@ def build_statements_table(opinion_map: OpinionMap, items: dict[int, Item]) -> T
     return Table(caption, [_("Statement"), _("agree"), _("pass"), _("disagree")], rows)
 
 
-def draw_group_profiles(opinion_map: OpinionMap, items: dict[int, Item]) -> list[GroupProfile]:
+def build_group_profiles(opinion_map: OpinionMap, items: dict[int, Item]) -> list[GroupProfile]:
     profiles = []
     for group, chosen in enumerate(opinion_map.chosen):
         columns = [
@@ -257,7 +257,7 @@ def draw_group_profiles(opinion_map: OpinionMap, items: dict[int, Item]) -> list
             if not items[opinion_map.statements[chosen_statement.statement]].is_withdrawn
         ]
         own = [
-            _draw_representative_statement(opinion_map, items, group, column)
+            _build_representative_chart(opinion_map, items, group, column)
             for column in columns[:MAX_STATEMENTS_PER_GROUP]
         ]
         text = opinion_map.names[group].sentence if group in opinion_map.names else ""
@@ -267,7 +267,7 @@ def draw_group_profiles(opinion_map: OpinionMap, items: dict[int, Item]) -> list
     return profiles
 
 
-def _draw_representative_statement(
+def _build_representative_chart(
     opinion_map: OpinionMap, items: dict[int, Item], group: int, column: int
 ) -> StatementChart:
     item = items[opinion_map.statements[column]]
@@ -275,10 +275,10 @@ def _draw_representative_statement(
     inside = (_("Group %(letter)s") % {"letter": GROUP_LETTERS[group]}, _get_counts(opinion_map.counts, group, column))
     cells = zip(*(_get_counts(opinion_map.counts, other, column) for other in others), strict=True)
     others_count = (_("The others"), tuple(sum(cell) for cell in cells))
-    return _draw_statement(f"g{GROUP_LETTERS[group]}-{item.number}", item, [inside, others_count])
+    return _build_statement_chart(f"g{GROUP_LETTERS[group]}-{item.number}", item, [inside, others_count])
 
 
-def draw_shared_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
+def build_majority_charts(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
     columns = [
         shared_statement.statement
         for shared_statement in opinion_map.shared
@@ -288,7 +288,7 @@ def draw_shared_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> l
         np.array(part) for part in (opinion_map.totals.agree, opinion_map.totals.passed, opinion_map.totals.disagree)
     ]
     return [
-        _draw_statement(
+        _build_statement_chart(
             f"tous-{column}",
             items[opinion_map.statements[column]],
             [(_("Everybody"), [int(part[column]) for part in totals])],
@@ -297,7 +297,9 @@ def draw_shared_statements(opinion_map: OpinionMap, items: dict[int, Item]) -> l
     ]
 
 
-def _draw_statement(key: str, item: Item, lines: Iterable[tuple[str, Sequence[int]]], note: str = "") -> StatementChart:
+def _build_statement_chart(
+    key: str, item: Item, lines: Iterable[tuple[str, Sequence[int]]], note: str = ""
+) -> StatementChart:
     stacks = [_build_stack(name, counts) for name, counts in lines]
     described = " ; ".join(f"{stack.name} : {stack.label}" for stack in stacks) + "."
     names = (_("agree"), _("pass"), _("disagree"))

@@ -8,7 +8,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.together.consultations.engine.group_matching import Leans
+from boucle.together.consultations.engine.group_matching import Profile
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MAX_SENTENCE_LENGTH
 
@@ -29,15 +29,15 @@ class GroupNameForm(forms.Form):
         super().__init__(*args, **options)
         self.consultation = consultation
 
-    def clean_seen(self) -> Leans:
+    def clean_seen(self) -> Profile:
         try:
-            leans: Leans = signing.loads(self.cleaned_data["seen"], salt=_get_signing_salt(self.consultation))
+            leans: Profile = signing.loads(self.cleaned_data["seen"], salt=_get_signing_salt(self.consultation))
         except signing.BadSignature as error:
             raise ValidationError(_("Open this page again: it no longer says which group you saw.")) from error
         return leans
 
 
-def sign_leans(consultation: Consultation, leans: Leans) -> str:
+def sign_profile(consultation: Consultation, leans: Profile) -> str:
     return signing.dumps(dict(leans), salt=_get_signing_salt(consultation), compress=True)
 
 

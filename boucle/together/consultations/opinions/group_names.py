@@ -17,7 +17,7 @@ class GroupNames:
 def match_group_names(consultation: Consultation, opinion_map: OpinionMap) -> GroupNames:
     group_names = list(consultation.group_names.all())
     matches = (
-        group_matching.match_names([group_name.leans for group_name in group_names], list_leans(opinion_map))
+        group_matching.match_names([group_name.leans for group_name in group_names], list_profiles(opinion_map))
         if group_names
         else {}
     )
@@ -27,16 +27,16 @@ def match_group_names(consultation: Consultation, opinion_map: OpinionMap) -> Gr
     )
 
 
-def list_leans(opinion_map: OpinionMap) -> list[dict[str, float]]:
-    return group_matching.compute_leans(opinion_map.counts, opinion_map.statements)
+def list_profiles(opinion_map: OpinionMap) -> list[dict[str, float]]:
+    return group_matching.compute_profiles(opinion_map.counts, opinion_map.statements)
 
 
-def with_group_names(consultation: Consultation, opinion_map: OpinionMap) -> OpinionMap:
+def load_group_names(consultation: Consultation, opinion_map: OpinionMap) -> OpinionMap:
     """Return the map with its group names, which are not cached with it because they change independently."""
-    return add_names(opinion_map, match_group_names(consultation, opinion_map))
+    return apply_group_names(opinion_map, match_group_names(consultation, opinion_map))
 
 
-def add_names(opinion_map: OpinionMap, names: GroupNames) -> OpinionMap:
+def apply_group_names(opinion_map: OpinionMap, names: GroupNames) -> OpinionMap:
     names_by_group = {
         group: group_matching.Name(group_name.name, group_name.sentence) for group, group_name in names.by_group.items()
     }

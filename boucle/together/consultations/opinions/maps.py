@@ -92,7 +92,7 @@ def _get_limits(consultation: Consultation) -> opinions.Limits:
 def compute_map(consultation: Consultation) -> OpinionMap:
     started = time.monotonic()
     vote_log = queries.load_votes(consultation.pk)
-    votes, limits = queries.build_votes(vote_log), _get_limits(consultation)
+    votes, limits = queries.build_vote_matrix(vote_log), _get_limits(consultation)
     opinion_map = opinions.chart(votes, limits)
     counts = representative.tally(votes.matrix, opinion_map.all_labels(len(votes.participants)), opinion_map.count)
     totals = count_latest(votes.matrix)
@@ -129,7 +129,7 @@ def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.Majori
     return sorted(statements, key=lambda shared_statement: (-shared_statement.rank, shared_statement.statement))
 
 
-def find_map(consultation: Consultation) -> OpinionMap | None:
+def get_or_compute_map(consultation: Consultation) -> OpinionMap | None:
     """Return the cached map, or None if it is not ready.
 
     With few votes, compute it inline if it is missing, or stale after the close.
@@ -208,19 +208,19 @@ THREAD_NAME = "opinion-maps"
 
 
 def start_map_refresh() -> int:
-    if background.is_running(THREAD_NAME) or not (consultations := list_outdated_maps()):
+    if background.is_running(THREAD_NAME) or not (consultations := list_consultations_to_refresh()):
         return 0
     background.start(THREAD_NAME, lambda: refresh_maps(consultations))
     return len(consultations)
 
 
-def list_outdated_maps() -> list[Consultation]:
+def list_consultations_to_refresh() -> list[Consultation]:
     consultations = lookups.select_consultations().filter(method=Method.OPINIONS).exclude(stage=Stage.DRAFT)
     return [consultation for consultation in consultations if _needs_refresh(consultation)]
 
 
 def _needs_refresh(consultation: Consultation) -> bool:
-    """Long after the close, only check that the map is still cached."""
+    """Return whether the map is missing or stale. An hour after the close it can only be missing."""
 
     if consultation.closed_at is not None and clock.now() > consultation.closed_at + RECHECK_PERIOD:
         return not cache.has_key(build_cache_key(consultation.pk))

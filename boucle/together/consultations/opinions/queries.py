@@ -95,7 +95,7 @@ def load_votes(consultation_id: int, last_id: int = MAX_VOTE_ID) -> VoteLog:
 
 
 def _to_statement_numbers(items: NDArray[np.int64], consultation_id: int) -> NDArray[np.int64]:
-    """Call after loading the votes, so that every voted item exists."""
+    """Convert item ids to item numbers. Call it after loading the votes, so that every voted item is found."""
     numbers = dict(Item.objects.filter(consultation=consultation_id).values_list("pk", "number"))
     distinct, indexes = np.unique(items, return_inverse=True)
     return np.array([numbers[item] for item in distinct.tolist()], np.int64)[indexes]
@@ -106,7 +106,7 @@ def _to_hex(participant: object) -> str:
     return participant.hex if isinstance(participant, uuid.UUID) else str(participant)
 
 
-def build_votes(vote_log: VoteLog) -> votes.Votes:
+def build_vote_matrix(vote_log: VoteLog) -> votes.Votes:
     """Build the engine's input, without unvoted statements so that it matches the export."""
     return votes.collect(
         vote_log.participants, vote_log.statements, vote_log.values, np.arange(len(vote_log.participants))
@@ -158,7 +158,7 @@ class OwnVote:
     value: int
 
 
-def get_next_statements(participant: Participant) -> VotingQueue:
+def build_voting_queue(participant: Participant) -> VotingQueue:
     """Pick the next statements deterministically, so that a reload shows the same one."""
     statements = _list_asked_statements(participant.consultation)
     voted = set(get_latest_votes(participant)) & {item.pk for item in statements}
@@ -198,7 +198,11 @@ def list_own_votes(participant: Participant) -> list[OwnVote]:
 
 
 def count_by_statement(consultation: Consultation, keys: list[int]) -> Counts:
-    """While results are hidden, use only how often each statement was seen, so that the order leaks nothing."""
+    """Return vote counts per statement, to prioritise them.
+
+    While results are hidden, agreements and disagreements are evened out, so that the order of statements leaks
+    nothing.
+    """
     seen_counts = _get_cached_counts(consultation.pk)
     table = np.array([seen_counts.get(key, (0, 0, 0)) for key in keys], np.int64).reshape(-1, 3)
     if consultation.is_hidden and not consultation.is_over:
@@ -215,14 +219,14 @@ def _get_cached_counts(consultation_id: int) -> CountsByItem:
     if not lock.acquire(blocking=False):
         return tally.seen
     try:
-        tally_cache[consultation_id] = tally = update_tally(consultation_id, tally)
+        tally_cache[consultation_id] = tally = add_new_votes(consultation_id, tally)
     finally:
         lock.release()
     return tally.seen
 
 
-def update_tally(consultation_id: int, tally: CachedTally) -> CachedTally:
-    """Add the votes cast since the last tally; votes are append-only."""
+def add_new_votes(consultation_id: int, tally: CachedTally) -> CachedTally:
+    """Return the tally plus the votes cast since it was computed; votes are append-only."""
     sides = {name: Count("pk", Q(value=value)) for name, value in (("agree", AGREE), ("no", DISAGREE), ("skip", PASS))}
     new = Vote.objects.filter(consultation=consultation_id, id__gt=tally.last)
     seen, last = dict(tally.seen), tally.last

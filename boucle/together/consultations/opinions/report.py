@@ -38,12 +38,12 @@ def build_opinions_report(consultation: Consultation) -> Report:
 
 
 def _load_map_data(consultation: Consultation) -> MapData:
-    opinion_map = maps.find_map(consultation)
+    opinion_map = maps.get_or_compute_map(consultation)
     if opinion_map is None:
         raise report.NotReadyError
     return MapData(
         consultation,
-        group_names.with_group_names(consultation, opinion_map),
+        group_names.load_group_names(consultation, opinion_map),
         {item.number: item for item in consultation.items.all()},
     )
 
@@ -51,7 +51,7 @@ def _load_map_data(consultation: Consultation) -> MapData:
 def _build_sections(
     consultation: Consultation, turnout: public.PublicTurnout, data: MapData | None
 ) -> Iterator[Section]:
-    yield from sections.build_intro_sections(consultation)
+    yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(consultation, turnout, labels.describe_sample(turnout))
     if data is None:
         yield Section(_("What came out"), sections.get_too_few_note())
@@ -61,14 +61,14 @@ def _build_sections(
         yield _build_stability_section(data)
         statements = sections.to_report_table(charts.build_statements_table(data.opinion_map, data.items))
         yield Section(_("All the statements"), (), statements)
-    yield from sections.build_decision_section(consultation)
+    yield from sections.list_decision_sections(consultation)
     if data is not None:
         yield _build_recompute_section(data)
 
 
 def _build_outcome_section(data: MapData) -> Section:
     opinion_map = data.opinion_map
-    bridging = charts.draw_bridging_statements(opinion_map, data.items)
+    bridging = charts.build_bridging_charts(opinion_map, data.items)
     sentences = (
         labels.summarize_map(opinion_map, bridging),
         labels.format_map_counts(opinion_map),
@@ -91,7 +91,7 @@ def _build_group_sections(data: MapData) -> Iterator[Section]:
     head = (_("Group"), _("Statement"), _("In the group"), _("The others"))
     rows = tuple(
         (profile.name, _quote_statement(statement), *_list_labels(statement))
-        for profile in charts.draw_group_profiles(data.opinion_map, data.items)
+        for profile in charts.build_group_profiles(data.opinion_map, data.items)
         for statement in profile.said
     )
     nothing = () if rows else (_("No statement sets it apart with enough certainty."),)
@@ -104,7 +104,7 @@ def _build_group_sections(data: MapData) -> Iterator[Section]:
 def _build_majority_sections(data: MapData) -> Iterator[Section]:
     rows = tuple(
         (_quote_statement(statement), *_list_labels(statement))
-        for statement in charts.draw_shared_statements(data.opinion_map, data.items)
+        for statement in charts.build_majority_charts(data.opinion_map, data.items)
     )
     message = _("Statements on which most of everybody stand on the same side.")
     none = _("No statement has most people on the same side yet.")
@@ -121,7 +121,7 @@ def _list_labels(statement: StatementChart) -> tuple[str, ...]:
 
 
 def _build_stability_section(data: MapData) -> Section:
-    stability = stability_chart.draw_stability(data.opinion_map)
+    stability = stability_chart.build_stability_figure(data.opinion_map)
     cautions = labels.list_caveats(data.opinion_map)
     if stability is None:
         message = _("Nobody was drawn again by lot: how steady groups would be is not known.")
@@ -211,7 +211,7 @@ def _list_group_lines(opinion_map: OpinionMap) -> Iterator[Line]:
         else labels.explain_no_groups(opinion_map)
     )
     yield Line(_("How many groups, and whether “none” could be the answer"), summary)
-    stability = stability_chart.draw_stability(opinion_map)
+    stability = stability_chart.build_stability_figure(opinion_map)
     yield Line(_("Stability of the groups"), f"{stability.headline}. {stability.reading}" if stability else "")
     drawn = _("Seed %(seed)s; the order of the votes changes nothing.") % {"seed": opinion_map.limits.seed}
     yield Line(_("What was left to chance"), drawn)

@@ -9,7 +9,7 @@ from boucle.together.consultations.opinions.maps import OpinionMap
 from boucle.together.consultations.queries import formatting
 
 
-def draw_stability(opinion_map: OpinionMap) -> Figure | None:
+def build_stability_figure(opinion_map: OpinionMap) -> Figure | None:
     if not opinion_map.sureness.trials:
         return None
     chosen_count = opinion_map.found.count

@@ -41,7 +41,7 @@ def invite_person(
     email, or after the close.
     """
     rules.check_facilitate(consultation, user)
-    rules.check_running(consultation)
+    rules.check_not_closed(consultation)
     if not details:
         raise NotAllowedError(_("Give a name, or an email address."))
     panellist = _find_panellist(consultation, details, group)
@@ -75,7 +75,7 @@ def sign_up(*, consultation: Consultation, email: str, group: Group | None = Non
     locked = setup_consultation.lock_consultation(consultation)
     if locked.access != Access.MAIL:
         raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
-    validators.check_open_round(lookups.find_open_round(locked))
+    validators.require_open_round(lookups.find_open_round(locked))
     details = ContactDetails(email=email)
     panellist = _find_panellist(locked, details, group)
     if panellist is None:
@@ -99,7 +99,7 @@ def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # 
     Raise NotAllowedError if nothing is being asked.
     """
     rules.check_facilitate(round.consultation, user)
-    validators.check_open_round(round)
+    validators.require_open_round(round)
     if not consent_rules.expects_responses(round.consultation):
         raise NotAllowedError(_("Nothing is asked of people at this step: remind them at the next one."))
     today = clock.today()
@@ -116,13 +116,13 @@ def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # 
 
 
 @transaction.atomic
-def renew_code(*, panellist: Panellist, user: User) -> Invitation:
+def issue_extra_code(*, panellist: Panellist, user: User) -> Invitation:
     """Issue another access code, by email if possible; earlier codes remain valid.
 
     It behaves the same for everybody, so it does not reveal who has answered.
     """
     rules.check_facilitate(panellist.consultation, user)
-    rules.check_running(panellist.consultation)
+    rules.check_not_closed(panellist.consultation)
     code = participants.issue_codes([panellist])[panellist.pk]
     if panellist.left_on is None and panellist.consultation.opened_at is not None:
         emails.send_code(panellist, code, dedupe_key=f"renewed:{codes.hash_for_panellist(code)[:16]}")
@@ -132,7 +132,7 @@ def renew_code(*, panellist: Panellist, user: User) -> Invitation:
 @transaction.atomic
 def opt_out(*, panellist: Panellist) -> None:
     """Stop emailing a panellist. Their answers remain, anonymously."""
-    panellist.left_on = panellist.left_on or attendance.get_date_to_record(panellist)
+    panellist.left_on = panellist.left_on or attendance.get_privacy_safe_date(panellist)
     panellist.save(update_fields=["left_on"])
 
 

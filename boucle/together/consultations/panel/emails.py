@@ -1,4 +1,4 @@
-"""Emails to the panel; each has its own private link, so losing earlier ones does not matter."""
+"""Emails to the panel. Each carries a new private link, so a participant only needs the latest one."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any
@@ -26,10 +26,10 @@ def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
     return staying.select_related("contact", "consultation__contribution__territory").order_by("id")
 
 
-def list_deliveries(
+def list_email_statuses(
     consultation: Consultation, people: list[Panellist]
 ) -> list[tuple[Panellist, OutgoingEmail | None]]:
-    """Each person with their latest email. Under anonymity, their first: later ones reveal who answered or left."""
+    """Pair each panellist with their latest email, or their first if anonymous: later ones reveal who answered."""
     emails = OutgoingEmail.objects.filter(contact__in=[panellist.contact_id for panellist in people]).defer(
         "context", "once"
     )
@@ -102,7 +102,10 @@ def notify_consent_step(consultation: Consultation) -> None:
 
 
 def send_reminders(people: Iterable[Panellist], round_: Round) -> None:
-    """On an opinion map, those who have started get no new code: it would create a second participant."""
+    """Queue a reminder for each person.
+
+    Those who have opened an opinion map get no new code, which would count them twice.
+    """
     nonrespondents = list(people)
     access_codes = participants.issue_codes(nonrespondents) if nonrespondents else {}
     for panellist in nonrespondents:
@@ -128,14 +131,14 @@ def resend_links(*, email: str) -> None:
 
 
 def send_new_link(panellist: Panellist) -> None:
-    """Send at most one per ten-minute slot, to prevent harassment."""
+    """Queue an email with a new link; at most one per ten minutes, so that nobody can flood an address."""
     now = clock.now()
     slot = f"again:{now:%Y%m%d%H}:{now.minute // RESEND_INTERVAL_MINUTES}"
     send_code(panellist, participants.issue_codes([panellist])[panellist.pk], dedupe_key=slot)
 
 
 def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
-    """Send a code as a reminder, so that it is purged with them and leaves no trace of who lost an email."""
+    """Queue an email with a code. It uses the reminder template, whose emails are purged when the round closes."""
     is_map = panellist.consultation.method == Method.OPINIONS and panellist.has_said
     round_ = lookups.find_open_round(panellist.consultation)
     context = {"again": True, **(_build_round_context(round_) if round_ is not None else {})}

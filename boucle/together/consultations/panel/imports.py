@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text as core_text
+from boucle.foundation.core import text
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
@@ -68,21 +68,21 @@ def _find_person_columns(columns: list[str]) -> dict[str, str]:
 def match_columns(columns: list[str]) -> dict[str, str]:
     matches = {}
     for name, aliases in COLUMN_ALIASES.items():
-        matching = [column for column in columns if " ".join(core_text.tokenize(column)) in aliases]
+        matching = [column for column in columns if " ".join(text.tokenize(column)) in aliases]
         if matching:
             matches[name] = matching[0]
     return matches
 
 
 def _parse_person(row: files.Row, columns: dict[str, str]) -> ListedPerson:
-    cells = {name: core_text.clean_line(row.cells.get(column, "")) for name, column in columns.items()}
+    cells = {name: text.clean_line(row.cells.get(column, "")) for name, column in columns.items()}
     name = " ".join(cells[part] for part in ("first_name", "name") if cells.get(part))
     person = ListedPerson(row.line, name, cells.get("email", ""), cells.get("group", ""))
-    problem = next(_list_person_problems(row, person), "")
+    problem = next(_list_row_errors(row, person), "")
     return replace(person, problem=problem)
 
 
-def _list_person_problems(row: files.Row, person: ListedPerson) -> Iterator[str]:
+def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
     if row.problem == "quote":
         yield _("A quotation mark is opened and never closed.")
     if row.problem == "cells":
@@ -113,7 +113,7 @@ class InvitedRow:
 @transaction.atomic
 def invite_many(*, consultation: Consultation, user: User, people: Sequence[ListedPerson]) -> list[InvitedRow]:
     rules.check_facilitate(consultation, user)
-    rules.check_running(consultation)
+    rules.check_not_closed(consultation)
     groups = {group.name.lower(): group for group in consultation.groups.all()}
     return [_invite_row(consultation, user, person, groups) for person in people]
 

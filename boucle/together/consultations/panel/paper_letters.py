@@ -25,7 +25,7 @@ from boucle.together.consultations.views.facilitate import layout
 @transaction.atomic
 def issue_letter_codes(*, panellists: Iterable[Panellist], user: User) -> list[Invitation]:
     """Issue a new code for each panellist, to print at once; earlier codes remain valid."""
-    return [actions.renew_code(panellist=panellist, user=user) for panellist in panellists]
+    return [actions.issue_extra_code(panellist=panellist, user=user) for panellist in panellists]
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -35,7 +35,7 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
 
     A POST issues new codes, shown only once.
     """
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     candidates = list(turnout.list_letter_recipients(consultation))
     if request.method != "POST":
         _log_contact_access(candidates, user)
@@ -69,7 +69,7 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
 @layout.private_login_required
 def print_blank_ballot(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Print a blank ballot to photocopy for a meeting or a front desk."""
-    consultation, _user = layout.get_facilitated(request, reference)
+    consultation, _user = layout.get_facilitated_or_404(request, reference)
     round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
     return layout.render_page(
         request, consultation, "facilitate/sheet", {"here": round_, "lines": _list_printed_items(round_)}

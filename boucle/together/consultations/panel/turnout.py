@@ -153,10 +153,10 @@ def get_display_turnout(consultation: Consultation, round_: Round | None) -> Dis
             counts.on_paper,
         )
     minimum, total = consultation.minimum_cell, counts.total
-    sent = hide_extremes(total.sent, total.invited, minimum) if round_ is not None else 0
+    sent = mask_extreme_count(total.sent, total.invited, minimum) if round_ is not None else 0
     came, left = (
-        hide_extremes(total.came, total.invited, minimum),
-        _hide_small_count(total.left, minimum) if total.invited else 0,
+        mask_extreme_count(total.came, total.invited, minimum),
+        _mask_small_count(total.left, minimum) if total.invited else 0,
     )
     others = counts.others if sent == total.sent else _("hidden")
     return DisplayTurnout(
@@ -187,16 +187,16 @@ def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayT
     ]
 
 
-def hide_extremes(count: int, total: int, minimum: int) -> DisplayCount:
+def mask_extreme_count(count: int, total: int, minimum: int) -> DisplayCount:
     """Mask a count that is close to zero or to the total; return 0 if the total is 0."""
     if not total:
         return 0
     if count < minimum:
-        return _hide_small_count(count, minimum)
+        return _mask_small_count(count, minimum)
     return count if total - count >= minimum else _("%(count)s or more") % {"count": max(minimum, total - minimum + 1)}
 
 
-def _hide_small_count(count: int, minimum: int) -> DisplayCount:
+def _mask_small_count(count: int, minimum: int) -> DisplayCount:
     return count if count >= minimum else _("fewer than %(count)s") % {"count": minimum}
 
 

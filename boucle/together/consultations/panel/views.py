@@ -132,7 +132,7 @@ MAX_LISTED = 500
 @layout.private_login_required
 def panel_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List the panel and invite one more person."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     form = InviteForm(
         form_actions.get_post_data(request), consultation=consultation, initial={"group": request.GET.get("group")}
     )
@@ -187,7 +187,7 @@ def _render_panel(request: HttpRequest, consultation: Consultation, user: User, 
         "here": round_,
         "people": turnout.get_display_turnout(consultation, round_),
         "panel": people,
-        "deliveries": emails.list_deliveries(consultation, people),
+        "deliveries": emails.list_email_statuses(consultation, people),
         "late": turnout.format_nonrespondent_count(consultation),
         "can_remind": _can_remind(consultation),
         "letters": turnout.list_letter_recipients(consultation).count(),
@@ -206,7 +206,7 @@ def _can_remind(consultation: Consultation) -> bool:
 @layout.private_login_required
 def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Add a stakeholder group."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     form = GroupForm(request.POST)
     if form_actions.run_form_action(
         form, lambda: setup_consultation.add_group(consultation=consultation, user=user, **form.cleaned_data)
@@ -220,7 +220,7 @@ def add_group(request: HttpRequest, reference: str) -> HttpResponseBase:
 @layout.private_login_required
 def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Invite a pasted or uploaded list of people. Each row is reported as invited, duplicate or invalid."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     form = ImportPeopleForm(request.POST, request.FILES)
     results: list[imports.InvitedRow] = []
     if not form_actions.run_form_action(form, lambda: results.extend(_import_from_form(consultation, user, form))):
@@ -253,7 +253,7 @@ def _import_from_form(consultation: Consultation, user: Any, form: ImportPeopleF
 @layout.private_login_required
 def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Remove a person from the panel; their answers remain."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
     message = _("They receive no letter any more. What they sent stays.")
     form_actions.run_with_message(request, message, lambda: actions.remove_panellist(panellist=panellist, user=user))
@@ -264,14 +264,14 @@ def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpR
 @layout.private_login_required
 def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Email a panellist a new access code, or redirect to print their letter."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
     if not (panellist.contact and panellist.contact.email):
         return redirect(_get_letters_url(consultation, [panellist]))
     message = _("An email with another link is queued. Earlier links still work.")
     if consultation.opened_at is None:
         message = _("Another link leaves when the first round opens.")
-    form_actions.run_with_message(request, message, lambda: actions.renew_code(panellist=panellist, user=user))
+    form_actions.run_with_message(request, message, lambda: actions.issue_extra_code(panellist=panellist, user=user))
     return layout.redirect_to_route("panel", consultation)
 
 
@@ -279,7 +279,7 @@ def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> H
 @layout.private_login_required
 def remind_panel(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Remind those who have not answered the open round, at most once a day."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = lookups.find_open_round(consultation)
     if round_ is None:
         messages.error(request, _("No round is open: nobody is late."))

@@ -127,6 +127,7 @@ def _list_generations(tip: Item) -> list[list[Item]]:
 
 
 def list_with_open_rounds(consultations: QuerySet[Consultation], limit: int) -> list[Consultation]:
+    """Return the first `limit` consultations, each with an `open_round` attribute."""
     rows = list(consultations[:limit])
     opened = Round.objects.filter(
         consultation__in=[consultation.pk for consultation in rows], opened_at__isnull=False, closed_at=None

@@ -31,8 +31,7 @@ def can_read_results(consultation: Consultation, request: HttpRequest) -> bool:
 
 
 def has_closed_round(consultation: Consultation) -> bool:
-    """Return whether a round is closed and none is open; a Delphi ignores the open one, as it reads closed rounds
-    only."""
+    """Return whether a round is closed and none is open. A Delphi may have an open round: its results ignore it."""
     if consultation.method != Method.DELPHI and lookups.find_open_round(consultation) is not None:
         return False
     return consultation.rounds.filter(closed_at__isnull=False).exists()

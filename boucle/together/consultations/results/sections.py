@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.foundation.figures.engine import figure
-from boucle.together.consultations.decisions import actions as decisions_actions
+from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import formatting, public
 from boucle.together.consultations.results import report
@@ -16,7 +16,7 @@ from boucle.together.consultations.results.report import File, Section, Table
 from boucle.together.consultations.setup import rule_text
 
 
-def build_intro_sections(consultation: Consultation) -> Iterator[Section]:
+def list_intro_sections(consultation: Consultation) -> Iterator[Section]:
     yield Section(_("What was asked"), report.split_paragraphs(consultation.contribution.text))
     yield Section(_("The rule"), (*rule_text.describe_rule(consultation), _describe_rule_lock(consultation)))
 
@@ -109,11 +109,12 @@ def to_report_table(table: figure.Table) -> Table:
     return Table(table.caption, tuple(str(cell) for cell in table.head), rows)
 
 
-def build_decision_section(consultation: Consultation) -> Iterator[Section]:
-    decision = decisions_actions.find_decision(consultation)
+def list_decision_sections(consultation: Consultation) -> Iterator[Section]:
+    """Yield the section on the decision, if there is one."""
+    decision = decisions_queries.find_decision(consultation)
     if decision is None:
         return
-    outcomes = decisions_actions.list_outcomes(consultation)
+    outcomes = decisions_queries.list_outcomes(consultation)
     rows = [
         (outcome.item.text, _("kept") if outcome.is_kept else _("not kept"), outcome.reason) for outcome in outcomes
     ]

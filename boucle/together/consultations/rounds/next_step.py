@@ -118,7 +118,7 @@ def _needs_coding(consultation: Consultation, rounds: Sequence[Round]) -> bool:
         key=lambda consultation_round: consultation_round.number,
         default=None,
     )
-    if consultation.method != Method.DELPHI or last is None or list_default_items(consultation, rounds):
+    if consultation.method != Method.DELPHI or last is None or list_items_for_next_round(consultation, rounds):
         return False
     return last.asked.filter(item__type=ItemType.OPEN, item__is_withdrawn=False).exists()
 
@@ -139,7 +139,7 @@ def list_setup_checks(consultation: Consultation, rounds: Sequence[Round]) -> li
     return checks
 
 
-def list_default_items(consultation: Consultation, rounds: Sequence[Round]) -> list[Any]:
+def list_items_for_next_round(consultation: Consultation, rounds: Sequence[Round]) -> list[Any]:
     items = consultation.items.filter(is_withdrawn=False)
     if any(consultation_round.opened_at for consultation_round in rounds):
         items = items.filter(verdict="", settled_in=None).exclude(

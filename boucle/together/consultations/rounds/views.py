@@ -91,7 +91,7 @@ DEFAULT_DURATION, FAST_DURATION = timedelta(days=14), timedelta(hours=24)
 @layout.private_login_required
 def round_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List a consultation's rounds and plan the next one."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     all_rounds = list(consultation.rounds.all())
     planned = next(
         (consultation_round for consultation_round in all_rounds if consultation_round.opened_at is None), None
@@ -109,7 +109,7 @@ def _build_round_form(
     items = consultation.items.filter(is_withdrawn=False).order_by("number")
     if planned is not None:
         return RoundForm(data, items=items, initial=_build_initial(planned))
-    proposed = [str(item.pk) for item in next_step.list_default_items(consultation, all_rounds)]
+    proposed = [str(item.pk) for item in next_step.list_items_for_next_round(consultation, all_rounds)]
     return RoundForm(data, items=items, initial={"items": proposed, "closes_at": _get_default_deadline(consultation)})
 
 
@@ -153,7 +153,7 @@ def _render_rounds(
 @layout.private_login_required
 def open_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Open a planned round."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is open.") % {"number": number}
     form_actions.run_with_message(request, message, lambda: rounds.open_round(round=round_, by=Principal(user=user)))
@@ -164,7 +164,7 @@ def open_round(request: HttpRequest, reference: str, number: int) -> HttpRespons
 @layout.private_login_required
 def extend_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Change the open round's deadline."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     form = DeadlineForm(request.POST)
     if form_actions.run_form_action(form, lambda: schedule.extend_round(round=round_, user=user, **form.cleaned_data)):
@@ -180,7 +180,7 @@ def extend_round(request: HttpRequest, reference: str, number: int) -> HttpRespo
 @layout.private_login_required
 def close_round(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Close the open round."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     message = _("Round %(number)s is closed: it takes no more answers.") % {"number": number}
     form_actions.run_with_message(request, message, lambda: rounds.close_round(round=round_, by=Principal(user=user)))
@@ -191,7 +191,7 @@ def close_round(request: HttpRequest, reference: str, number: int) -> HttpRespon
 @layout.private_login_required
 def close_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Close the consultation and publish its results. Asks for confirmation, as it cannot be undone."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     if request.method == "POST":
         message = _("The consultation is closed: its results are public.")
         done = form_actions.run_with_message(

@@ -18,12 +18,12 @@ def describe_rule(consultation: Consultation) -> list[str]:
     if consultation.quorum:
         sentences.append(
             _("At least %(count)s people must take part; otherwise nothing is decided.")
-            % _count_params(consultation.quorum)
+            % _format_count_params(consultation.quorum)
         )
     return sentences
 
 
-def _count_params(count: float) -> dict[str, str]:
+def _format_count_params(count: float) -> dict[str, str]:
     return {"count": _format_number(count)}
 
 
@@ -32,7 +32,7 @@ def _format_number(number: float) -> str:
     return number_format(number, decimals, use_l10n=True, force_grouping=True)
 
 
-def _share_params(share: float) -> dict[str, str]:
+def _format_share_params(share: float) -> dict[str, str]:
     return {"share": _format_number(round(share * 100, 1))}
 
 
@@ -46,7 +46,9 @@ def _describe_delphi_rule(rule: Rule) -> Iterator[str]:
     yield from _describe_extra_conditions(rule)
     yield from _describe_median_thresholds(rule)
     yield from _describe_stability_rule(rule.get("stability") or {"histogram_below": 0.15})
-    yield _("With fewer than %(count)s opinions there is no verdict.") % _count_params(rule.get("minimum_answers", 2))
+    yield _("With fewer than %(count)s opinions there is no verdict.") % _format_count_params(
+        rule.get("minimum_answers", 2)
+    )
     yield _("A proposal that is settled is not asked again. Agreement, stability and who left are told apart.")
     yield from _describe_stop_rule(rule.get("stop") or {"rounds_at_most": 3})
 
@@ -55,7 +57,7 @@ def _describe_stop_rule(stop: Rule) -> Iterator[str]:
     if stop.get("rounds_at_most"):
         yield ngettext(
             "There is %(count)s round at most.", "There are %(count)s rounds at most.", stop["rounds_at_most"]
-        ) % _count_params(stop["rounds_at_most"])
+        ) % _format_count_params(stop["rounds_at_most"])
     if stop.get("when_stable"):
         yield _("It stops earlier when every result is steady.")
 
@@ -64,11 +66,13 @@ def _describe_dispersion_rule(consensus: Rule) -> Iterator[str]:
     if consensus.get("iqr_at_most") is not None:
         yield _(
             "The group agrees with itself when the middle half of its marks spans %(count)s at most."
-        ) % _count_params(consensus["iqr_at_most"])
+        ) % _format_count_params(consensus["iqr_at_most"])
     if consensus.get("sd_at_most") is not None:
-        yield _("The standard deviation of the marks is %(count)s at most.") % _count_params(consensus["sd_at_most"])
+        yield _("The standard deviation of the marks is %(count)s at most.") % _format_count_params(
+            consensus["sd_at_most"]
+        )
     if consensus.get("share_at_least") is not None:
-        yield _("At least %(share)s %% give the commonest mark.") % _share_params(consensus["share_at_least"])
+        yield _("At least %(share)s %% give the commonest mark.") % _format_share_params(consensus["share_at_least"])
 
 
 def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
@@ -84,7 +88,7 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
     if rule.get("ipras"):
         yield _("The marks do not split in two camps, by the test of RAND/UCLA (IPRAS).")
     if rule.get("coefficient_of_variation"):
-        yield _("The coefficient of variation is %(count)s at most.") % _count_params(
+        yield _("The coefficient of variation is %(count)s at most.") % _format_count_params(
             rule["coefficient_of_variation"]["at_most"]
         )
 
@@ -92,44 +96,46 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
 def _describe_median_thresholds(rule: Rule) -> Iterator[str]:
     agreement, disagreement = rule.get("agreement"), rule.get("disagreement")
     if agreement:
-        yield _("It is for a proposal when half of the marks reach %(count)s or more.") % _count_params(
+        yield _("It is for a proposal when half of the marks reach %(count)s or more.") % _format_count_params(
             agreement["median_at_least"]
         )
     if disagreement:
-        yield _("It is against it when half of the marks are %(count)s or less.") % _count_params(
+        yield _("It is against it when half of the marks are %(count)s or less.") % _format_count_params(
             disagreement["median_at_most"]
         )
 
 
 def _describe_stability_rule(stability: Rule) -> Iterator[str]:
     if stability.get("histogram_below") is not None:
-        yield _("A result is steady when less than %(share)s %% of the marks move between two rounds.") % _share_params(
-            stability["histogram_below"]
-        )
+        yield _(
+            "A result is steady when less than %(share)s %% of the marks move between two rounds."
+        ) % _format_share_params(stability["histogram_below"])
     if stability.get("kappa_at_least") is not None:
         yield _(
             "A result is steady when people agree with their former selves: kappa of %(count)s or more."
-        ) % _count_params(stability["kappa_at_least"])
+        ) % _format_count_params(stability["kappa_at_least"])
 
 
 def _describe_opinions_rule(rule: Rule) -> Iterator[str]:
     yield _("One statement at a time: agree, disagree or pass. Your last answer on a statement counts.")
-    yield _("Whoever answers %(count)s statements or more is placed on the map.") % _count_params(
+    yield _("Whoever answers %(count)s statements or more is placed on the map.") % _format_count_params(
         rule.get("minimum_votes", 7)
     )
-    yield _("No group of opinions has fewer than %(count)s people.") % _count_params(rule.get("minimum_group", 5))
+    yield _("No group of opinions has fewer than %(count)s people.") % _format_count_params(
+        rule.get("minimum_group", 5)
+    )
     yield _("“No clear groups” is a possible result. The map decides nothing: it shows what divides and what joins.")
 
 
 def _describe_dots(count: int) -> str:
-    return ngettext("Each person has one dot.", "Each person has %(count)s dots.", count) % _count_params(count)
+    return ngettext("Each person has one dot.", "Each person has %(count)s dots.", count) % _format_count_params(count)
 
 
 BALLOT_DESCRIPTIONS: dict[str, Callable[[Rule], str]] = {
     BallotType.DOTS: lambda rule: _describe_dots(rule.get("points", 2)),
     BallotType.APPROVAL: lambda rule: _("Each person ticks everything that they approve."),
     BallotType.CUMULATIVE: lambda rule: (
-        _("Each person shares %(count)s points.") % _count_params(rule.get("points", 10))
+        _("Each person shares %(count)s points.") % _format_count_params(rule.get("points", 10))
     ),
     BallotType.KNAPSACK: lambda rule: _("Each person fills a basket that fits the budget."),
     BallotType.RANKING: lambda rule: _("Each person ranks what they prefer."),
@@ -139,10 +145,10 @@ BALLOT_DESCRIPTIONS: dict[str, Callable[[Rule], str]] = {
 def _describe_budget_rule(rule: Rule) -> Iterator[str]:
     yield BALLOT_DESCRIPTIONS[rule["ballot"]](rule)
     if rule["ballot"] in (BallotType.DOTS, BallotType.CUMULATIVE) and rule.get("per_item"):
-        yield _("At most %(count)s of them go to one line.") % _count_params(rule["per_item"])
+        yield _("At most %(count)s of them go to one line.") % _format_count_params(rule["per_item"])
     yield _describe_allocation_rule(rule)
     if rule.get("minimum_votes"):
-        yield _("Nothing is kept with fewer than %(count)s votes.") % _count_params(rule["minimum_votes"])
+        yield _("Nothing is kept with fewer than %(count)s votes.") % _format_count_params(rule["minimum_votes"])
     yield _("A ballot on paper counts as one on a screen.")
 
 
@@ -152,8 +158,8 @@ def _describe_allocation_rule(rule: Rule) -> str:
         message = ngettext(
             "The line with the most votes is kept.", "The %(count)s lines with the most votes are kept.", winners
         )
-        return message % _count_params(winners)
-    money = _count_params(rule.get("budget", 0))
+        return message % _format_count_params(winners)
+    money = _format_count_params(rule.get("budget", 0))
     if rule["allocation"] == "equal-shares":
         return _("The budget of %(count)s is split in equal shares among those who vote, who pay together.") % money
     if rule["allocation"] == "greedy":
@@ -169,7 +175,9 @@ def _describe_consent_rule(rule: Rule) -> Iterator[str]:
         yield _("At least %(share)s %% of those invited must answer: silence is no consent.") % {
             "share": rule["quorum_share"]
         }
-    yield _("What is decided is looked at again after %(count)s months.") % _count_params(rule.get("review_months", 12))
+    yield _("What is decided is looked at again after %(count)s months.") % _format_count_params(
+        rule.get("review_months", 12)
+    )
 
 
 MAJORITY_DESCRIPTIONS: dict[str, Callable[[], str]] = {

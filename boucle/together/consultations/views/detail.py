@@ -7,7 +7,7 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from boucle.together.consultations.consent import process
-from boucle.together.consultations.decisions import actions as decisions_actions
+from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.queries import lookups, public
@@ -36,6 +36,6 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
         "steps": process.list_steps(consultation) if consultation.method == Method.CONSENT else [],
         "has_results": consultation.is_over or not consultation.is_hidden,
         "is_decided": consultation.stage == Stage.DECIDED,
-        "decision": decisions_actions.find_decision(consultation),
-        "outcomes": decisions_actions.list_outcomes(consultation),
+        "decision": decisions_queries.find_decision(consultation),
+        "outcomes": decisions_queries.list_outcomes(consultation),
     }

@@ -54,8 +54,8 @@ def _summarize_proposal(consultation: Consultation, result: ProposalResult) -> V
         verdict=_("Adopted") if verdict.met else _("Not adopted"),
         why=_explain_majority(verdict),
         quorum=_describe_quorum(result.quorum),
-        figure=_draw_proposal(result),
-        rules=_compare_rules(consultation, result.compared),
+        figure=_build_proposal_figure(result),
+        rules=_list_rule_verdicts(consultation, result.compared),
         groups_table=_build_groups_table(consultation, result, ANSWER_KEYS),
     )
 
@@ -92,7 +92,7 @@ def _describe_quorum(quorum: tally.Quorum) -> str:
     return _("Quorum not reached: %(reached)s voted, %(needed)s were needed. Nothing is decided.") % values
 
 
-def _compare_rules(consultation: Consultation, comparison: tally.Comparison) -> list[RuleVerdict]:
+def _list_rule_verdicts(consultation: Consultation, comparison: tally.Comparison) -> list[RuleVerdict]:
     """Show the same votes under consent, consensus and majority, which are often confused."""
     return [
         RuleVerdict(_("Nobody says no (consent)"), comparison.consent.met, _explain_consent(comparison.consent), False),
@@ -129,7 +129,7 @@ def _explain_consensus(verdict: tally.Verdict) -> str:
     return _("Everybody says yes.") if verdict.met else _explain_majority(verdict)
 
 
-def _draw_proposal(result: ProposalResult) -> Figure:
+def _build_proposal_figure(result: ProposalResult) -> Figure:
     poll = result.poll
     shares = [poll.share_of_cast[answer] or 0.0 for answer in (tally.YES, tally.ABSTAIN, tally.NO)]
     stack = Stack(_("All votes"), shares, _format_counts(result.verdict), is_marked=True)
@@ -171,7 +171,7 @@ def _summarize_choice(consultation: Consultation, result: ChoiceResult) -> VoteS
         verdict=_get_choice_verdict_label(result),
         why=_explain_choice(result),
         quorum=_describe_quorum(result.quorum),
-        figure=_draw_choice(result),
+        figure=_build_choice_figure(result),
         rules=[],
         groups_table=_build_groups_table(consultation, result, [str(index) for index in range(len(result.options))]),
     )
@@ -202,7 +202,7 @@ def _explain_choice(result: ChoiceResult) -> str:
     return template % {"name": names, "count": count, "people": people}
 
 
-def _draw_choice(result: ChoiceResult) -> Figure:
+def _build_choice_figure(result: ChoiceResult) -> Figure:
     stacks, table = [], []
     order = sorted(range(len(result.options)), key=lambda at: (-result.counts[at], at))
     for index in order:

@@ -36,7 +36,7 @@ def build_vote_report(consultation: Consultation) -> Report:
 def _build_sections(
     consultation: Consultation, turnout: public.PublicTurnout, summaries: list[VoteSummary], too_few: bool
 ) -> Iterator[Section]:
-    yield from sections.build_intro_sections(consultation)
+    yield from sections.list_intro_sections(consultation)
     yield sections.build_turnout_section(consultation, turnout)
     if too_few:
         yield Section(_("What came out"), sections.get_too_few_note())
@@ -46,7 +46,7 @@ def _build_sections(
         yield from _build_question_sections(consultation, summary)
     if summaries:
         yield Section(_("How sure it is"), (sections.get_full_count_note(), *sections.get_receipts_note(consultation)))
-    yield from sections.build_decision_section(consultation)
+    yield from sections.list_decision_sections(consultation)
     if not too_few:
         yield _build_recompute_section(consultation)
 

@@ -75,11 +75,11 @@ def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[Pr
     results: list[ProposalResult | ChoiceResult] = []
     for item in lookups.list_round_items(round_):
         if item.type in (ItemType.PROPOSAL, ItemType.STATEMENT):
-            results.append(_count_proposal(consultation, item, cast, panel))
+            results.append(_compute_proposal_result(consultation, item, cast, panel))
         elif item.type == ItemType.CHOICE:
-            results.append(_count_choice(consultation, item, cast, panel))
+            results.append(_compute_choice_result(consultation, item, cast, panel))
     options = [item for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION]
-    return [*results, _count_rival_options(consultation, options, cast, panel)] if options else results
+    return [*results, _count_options_as_one_choice(consultation, options, cast, panel)] if options else results
 
 
 def count_electorate(consultation: Consultation) -> int:
@@ -94,7 +94,9 @@ def compute_quorum(consultation: Consultation, people: int, panel: int) -> tally
     return tally.quorum(people, panel, share=share, number=consultation.quorum or 0)
 
 
-def _count_proposal(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> ProposalResult:
+def _compute_proposal_result(
+    consultation: Consultation, item: Item, cast: list[CastVote], panel: int
+) -> ProposalResult:
     group_answers = [
         (cast_vote.group_id, ANSWER_BY_VALUE[cast_vote.answers[item.number]])
         for cast_vote in cast
@@ -107,17 +109,17 @@ def _count_proposal(consultation: Consultation, item: Item, cast: list[CastVote]
     return ProposalResult(item, poll, quorum, verdict, tally.compare(poll, quorate=quorum), by_group)
 
 
-def _count_choice(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> ChoiceResult:
+def _compute_choice_result(consultation: Consultation, item: Item, cast: list[CastVote], panel: int) -> ChoiceResult:
     options = [str(name) for name in item.settings.get("options", [])]
     group_answers = [
         (cast_vote.group_id, _get_chosen_indexes(cast_vote.answers[item.number]))
         for cast_vote in cast
         if item.number in cast_vote.answers
     ]
-    return _count_options(consultation, item, item.text, options, group_answers, panel)
+    return _build_choice_result(consultation, item, item.text, options, group_answers, panel)
 
 
-def _count_rival_options(
+def _count_options_as_one_choice(
     consultation: Consultation, items: list[Item], cast: list[CastVote], panel: int
 ) -> ChoiceResult:
     """Count a ballot's options as a single choice, which one of them at most can win."""
@@ -126,10 +128,10 @@ def _count_rival_options(
         for cast_vote in cast
     ]
     options = [item.text for item in items]
-    return _count_options(consultation, items[0], consultation.contribution.title, options, group_answers, panel)
+    return _build_choice_result(consultation, items[0], consultation.contribution.title, options, group_answers, panel)
 
 
-def _count_options(
+def _build_choice_result(
     consultation: Consultation,
     item: Item,
     text: str,

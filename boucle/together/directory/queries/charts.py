@@ -18,10 +18,10 @@ MAX_DRAWN_ACTORS = 40  # the table lists them all
 
 def build_ties_figure(territory: Territory) -> Figure | None:
     ties = actors_ties.list_territory_ties(territory)
-    return _draw_ties(territory, ties) if ties else None
+    return _build_figure(territory, ties) if ties else None
 
 
-def _draw_ties(territory: Territory, ties: Sequence[Tie]) -> Figure:
+def _build_figure(territory: Territory, ties: Sequence[Tie]) -> Figure:
     people = list_actors_by_degree(ties)
     drawn = people[:MAX_DRAWN_ACTORS]
     rank = {actor.pk: index for index, actor in enumerate(drawn)}

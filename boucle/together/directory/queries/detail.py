@@ -36,13 +36,13 @@ class ActorDetail:
 
 def get_actor_detail(actor: Actor) -> ActorDetail:
     return ActorDetail(
-        list_sides(actor),
+        list_knows_seeks_offers(actor),
         [Partner(tie, ties.get_other_actor(tie, actor)) for tie in ties.list_actor_ties(actor)],
         _list_linked_contributions(actor.contribution),
     )
 
 
-def list_sides(actor: Actor) -> list[SideSummary]:
+def list_knows_seeks_offers(actor: Actor) -> list[SideSummary]:
     return listing.list_side_summaries(actor, listing.get_theme_names([actor.pk]).get(actor.pk, {}))
 
 

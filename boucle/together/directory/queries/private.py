@@ -43,10 +43,10 @@ class PrivatePage:
     has_email: bool
 
 
-def get_private_page(actor: Actor) -> PrivatePage:
+def load_private_page(actor: Actor) -> PrivatePage:
     is_public = actor.contribution.is_public
     return PrivatePage(
-        detail.list_sides(actor),
+        detail.list_knows_seeks_offers(actor),
         [
             _summarize_request(tie, actor)
             for tie in requests.list_requests(Tie, actor)

@@ -23,7 +23,7 @@ def get_visible_actor(request: HttpRequest, reference: str) -> Actor:
     return actor
 
 
-def count_submission(request: HttpRequest) -> tuple[guard_rules.Visitor, QueryDict | None]:
+def record_submission(request: HttpRequest) -> tuple[guard_rules.Visitor, QueryDict | None]:
     """Count a POST against the visitor's network; return the visitor and the form data."""
     visitor = guard_rules.get_visitor(request)
     if request.method == "POST":

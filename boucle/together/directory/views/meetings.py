@@ -28,7 +28,7 @@ def request_meeting(
     request: HttpRequest, actor: Actor, other: Actor, by: rules.Principal, secret: str
 ) -> HttpResponseBase:
     """Send a meeting request to another actor. Their email stays hidden until they accept."""
-    visitor, form_data = base.count_submission(request)
+    visitor, form_data = base.record_submission(request)
     form = MeetingRequestForm(form_data, visitor=visitor)
 
     def send() -> None:

@@ -52,7 +52,7 @@ class ActorPages(ContributionPages):
 
     def get_extra_context(self, own: Actor) -> dict[str, Any]:
         can_rejoin = own.contribution.state in private.RESTORABLE_STATES
-        return {"actor": own, "shown": private.get_private_page(own), "may_return": can_rejoin}
+        return {"actor": own, "shown": private.load_private_page(own), "may_return": can_rejoin}
 
     def build_form(self, request: HttpRequest, own: Actor) -> directory_actor.ReviseForm:
         contribution, territory = own.contribution, layout.get_request_territory(request)

@@ -39,7 +39,7 @@ def search_partners(request: HttpRequest, actor: Actor, by: rules.Principal, sec
 @with_other_actor
 def request_tie(request: HttpRequest, actor: Actor, other: Actor, by: rules.Principal, secret: str) -> HttpResponseBase:
     """Ask another actor to confirm a working relationship."""
-    visitor, form_data = base.count_submission(request)
+    visitor, form_data = base.record_submission(request)
     form = TieRequestForm(form_data, visitor=visitor)
 
     def send() -> None:

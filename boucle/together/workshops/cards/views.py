@@ -25,11 +25,7 @@ from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.formats.projects import MAX_FIELD_LENGTH, PROJECT_FIELDS
 from boucle.together.workshops.models import Card, Workshop
 from boucle.together.workshops.steps.board import load_board
-from boucle.together.workshops.steps.views import (
-    facilitator_action,
-    get_facilitated,
-    get_posted_step,
-)
+from boucle.together.workshops.steps.views import facilitator_action, get_facilitated_or_404, get_posted_step
 
 
 def _list_cards_by_id(workshop: Workshop, numbers: list[str]) -> list[Card]:
@@ -173,7 +169,7 @@ class ProjectForm(forms.Form):
 @private_login_required
 def edit_project(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Create a project sheet from a card, or edit an existing one."""
-    workshop, user = get_facilitated(request, reference)
+    workshop, user = get_facilitated_or_404(request, reference)
     card = get_object_or_404(Card, step__workshop=workshop, pk=number)
     board = load_board(workshop)
     is_project = card.step.way == StepType.PROJECT

@@ -25,27 +25,27 @@ class RoleCount:
 def count_roles(workshop: Workshop) -> list[RoleCount]:
     """Count the requested roles in order, then the others. People who have left still count."""
     counts: Counter[str] = Counter()
-    words: dict[str, str] = {}
+    label: dict[str, str] = {}
     for role in workshop.participants.exclude(role="").values_list("role", flat=True):
-        counts[_fold_role(role)] += 1
-        words.setdefault(_fold_role(role), role)
-    wanted = [RoleCount(role, number, counts.pop(_fold_role(role), 0)) for role, number in workshop.wanted]
-    return wanted + [RoleCount(words[role], 0, number) for role, number in counts.most_common()]
+        counts[_normalize_role(role)] += 1
+        label.setdefault(_normalize_role(role), role)
+    wanted = [RoleCount(role, number, counts.pop(_normalize_role(role), 0)) for role, number in workshop.wanted]
+    return wanted + [RoleCount(label[role], 0, number) for role, number in counts.most_common()]
 
 
-def _fold_role(role: str) -> str:
+def _normalize_role(role: str) -> str:
     """Normalize a role so that "Residents" and "resident" match."""
     return " ".join(text.list_stems(role)) or text.fold(role)
 
 
-def parse_roles(typed: str) -> list[tuple[str, int]]:
+def parse_roles(value: str) -> list[tuple[str, int]]:
     """Parse roles separated by lines or commas: `8 residents`, `residents: 8`, or `mayor` for one."""
     roles = []
-    for line in typed.replace(",", "\n").splitlines():
-        words = text.clean_line(line)
-        first, last = words.split(" ")[0], words.split(" ")[-1]
+    for line in value.replace(",", "\n").splitlines():
+        label = text.clean_line(line)
+        first, last = label.split(" ")[0], label.split(" ")[-1]
         number = next((token for token in (first, last) if token.isascii() and token.isdigit()), "")
-        role = words.removeprefix(number) if number == first else words.removesuffix(number)
+        role = label.removeprefix(number) if number == first else label.removesuffix(number)
         role = role.strip(" :,;–-")[:MAX_ROLE_LENGTH]
         if role:
             roles.append((role, min(int(number[:4] or 1), MAX_PEOPLE)))

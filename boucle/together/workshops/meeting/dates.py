@@ -27,7 +27,7 @@ def list_date_tallies(workshop: Workshop, participant: Participant | None = None
     counts = {
         date.pk: [sum(answer.suits == value for answer in date.answers.all()) for value in DateAnswer] for date in dates
     }
-    best = max((_rank_date(value) for value in counts.values()), default=(0, 0))
+    best = max((_get_date_sort_key(value) for value in counts.values()), default=(0, 0))
     tallies = []
     for date in dates:
         no, if_needed, yes = counts[date.pk]
@@ -35,11 +35,13 @@ def list_date_tallies(workshop: Workshop, participant: Participant | None = None
             (answer.suits for answer in date.answers.all() if participant and answer.participant_id == participant.pk),
             None,
         )
-        tallies.append(DateTally(date, yes, if_needed, no, own, any(best) and _rank_date(counts[date.pk]) == best))
+        tallies.append(
+            DateTally(date, yes, if_needed, no, own, any(best) and _get_date_sort_key(counts[date.pk]) == best)
+        )
     return tallies
 
 
-def _rank_date(counts: list[int]) -> tuple[int, int]:
+def _get_date_sort_key(counts: list[int]) -> tuple[int, int]:
     _no, if_needed, yes = counts
     return yes + if_needed, yes
 

@@ -23,7 +23,7 @@ from boucle.together.workshops.meeting import actions, attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
 from boucle.together.workshops.people import cookies, emails
 from boucle.together.workshops.people.views import get_workshop_or_404
-from boucle.together.workshops.steps.views import get_facilitated
+from boucle.together.workshops.steps.views import get_facilitated_or_404
 
 
 class DateForm(forms.Form):
@@ -40,7 +40,7 @@ class DateForm(forms.Form):
 @private_login_required
 def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Manage a workshop's proposed dates, venue and expected roles."""
-    workshop, user = get_facilitated(request, reference)
+    workshop, user = get_facilitated_or_404(request, reference)
     form = DateForm(request.POST if "starts_at" in request.POST else None)
     action = next((item for name, item in ACTIONS_BY_BUTTON.items() if name in request.POST), None)
     if action is not None:
@@ -89,7 +89,7 @@ ACTIONS_BY_BUTTON: dict[str, Callable[[HttpRequest, Workshop, User], object]] = 
 def answer_dates(request: HttpRequest, code: str) -> HttpResponseBase:
     """Save a participant's availabilities. Unanswered dates are left unchanged."""
     workshop = get_workshop_or_404(request, code)
-    participant = cookies.find_request_participant(request, workshop)
+    participant = cookies.resume_from_cookie(request, workshop)
     if participant is not None:
         posted = {name.removeprefix("date_"): request.POST[name] for name in request.POST if name.startswith("date_")}
         choices = {str(item.value): item for item in DateAnswer}

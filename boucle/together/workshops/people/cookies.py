@@ -10,7 +10,8 @@ from boucle.together.workshops.people import actions
 MAX_AGE_SECONDS = 90 * 24 * 60 * 60  # long enough to reach the next meeting
 
 
-def find_request_participant(request: HttpRequest, workshop: Workshop) -> Participant | None:
+def resume_from_cookie(request: HttpRequest, workshop: Workshop) -> Participant | None:
+    """Return the participant that the request's cookie identifies, marking them present again; None if unknown."""
     return actions.resume_participant(workshop, request.COOKIES.get(_get_cookie_name(workshop), ""))
 
 

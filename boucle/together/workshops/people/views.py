@@ -92,7 +92,7 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
     """Join a workshop, then show its current step."""
     workshop = get_workshop_or_404(request, code)
-    participant = cookies.find_request_participant(request, workshop)
+    participant = cookies.resume_from_cookie(request, workshop)
     if participant is not None:
         return page_cache.mark_private(_render_step(request, workshop, participant))
     form = JoinForm(form_actions.get_post_data(request))
@@ -134,7 +134,7 @@ def _participant_action(act: Callable[[HttpRequest, Step, Participant], object])
     @require_POST
     def view(request: HttpRequest, code: str) -> HttpResponseBase:
         workshop = get_workshop_or_404(request, code)
-        participant = cookies.find_request_participant(request, workshop)
+        participant = cookies.resume_from_cookie(request, workshop)
         if participant is None:
             return redirect("workshops:take_part", workshop.code)
         step = get_object_or_404(workshop.steps, number=get_post_int(request, "step"))
@@ -219,7 +219,7 @@ def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -
 def leave_workshop(request: HttpRequest, code: str) -> HttpResponseBase:
     """Leave a workshop."""
     workshop = get_workshop_or_404(request, code)
-    participant = cookies.find_request_participant(request, workshop)
+    participant = cookies.resume_from_cookie(request, workshop)
     if participant is not None:
         actions.leave_workshop(participant=participant)
     return render(request, "workshops/people/left.html", {"workshop": workshop})

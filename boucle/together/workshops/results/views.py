@@ -20,7 +20,7 @@ from boucle.together.workshops.models import Photo, Workshop
 from boucle.together.workshops.results import document, exports, printouts, queries, report
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.board import Board, load_board
-from boucle.together.workshops.steps.views import get_facilitated
+from boucle.together.workshops.steps.views import get_facilitated_or_404
 
 MAX_LISTED = 200
 
@@ -48,7 +48,7 @@ def workshop_detail(request: HttpRequest, reference: str) -> HttpResponse:
 @private_login_required
 def preview_report(request: HttpRequest, reference: str) -> HttpResponse:
     """Preview the public report, and publish or withdraw it."""
-    workshop, user = get_facilitated(request, reference)
+    workshop, user = get_facilitated_or_404(request, reference)
     if request.method == "POST":
         is_public = "publish" in request.POST
         message = _("The report is public.") if is_public else _("The report is private.")

@@ -134,15 +134,15 @@ def load_board(workshop: Workshop) -> Board:
     marks: dict[tuple[int, int], list[Mark]] = defaultdict(list)
     for mark in Mark.objects.filter(step__workshop=workshop).select_related("participant"):
         marks[mark.step_id, mark.card_id].append(mark)
-    whole = {card.pk: card for card in cards.prefetch_related("origins")}
-    return Board(workshop, steps, whole, marks, last_event)
+    board = {card.pk: card for card in cards.prefetch_related("origins")}
+    return Board(workshop, steps, board, marks, last_event)
 
 
-def list_silent_participants(whole: Board, step: Step) -> list[str]:
+def list_nicknames_without_cards(board: Board, step: Step) -> list[str]:
     if step.way not in TYPES_WITH_OWN_CARDS or step.began_at is None:
         return []
-    authors = {card.author_id for card in whole.cards.values() if card.author_id and card.step_id == step.pk}
-    present = Participant.objects.filter(workshop=whole.workshop, left_at=None).exclude(pk__in=authors)
+    authors = {card.author_id for card in board.cards.values() if card.author_id and card.step_id == step.pk}
+    present = Participant.objects.filter(workshop=board.workshop, left_at=None).exclude(pk__in=authors)
     return list(present.values_list("nickname", flat=True)[:MAX_SILENT_LISTED])
 
 

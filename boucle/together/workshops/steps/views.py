@@ -99,7 +99,7 @@ class StepForm(forms.Form):
         return [line for line in lines if line][:8]
 
 
-def get_facilitated(request: HttpRequest, reference: str) -> tuple[Workshop, User]:
+def get_facilitated_or_404(request: HttpRequest, reference: str) -> tuple[Workshop, User]:
     workshop = results_queries.find_workshop(reference)
     if workshop is None:
         raise Http404
@@ -146,7 +146,7 @@ def create_workshop(request: HttpRequest, slug: str) -> HttpResponseBase:
 @private_login_required
 def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show the facilitator the current step, with its timer and board. `?step=` selects another."""
-    workshop, _user = get_facilitated(request, reference)
+    workshop, _user = get_facilitated_or_404(request, reference)
     workshop_board = board.load_board(workshop)
     number = parse_int(request.GET.get("step"), None)
     step = workshop_board.current if number is None else workshop_board.find_step(number)
@@ -168,7 +168,7 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
     if shown is not None:
         context |= {
             "photos": shown.photos.defer("image"),
-            "silent": board.list_silent_participants(workshop_board, shown),
+            "silent": board.list_nicknames_without_cards(workshop_board, shown),
             "aside": [card for card in workshop_board.cards.values() if card.step_id == shown.pk and card.is_aside],
         }
     return render(request, "workshops/steps/desk.html", context)
@@ -181,7 +181,7 @@ def facilitator_action(act: Callable[[HttpRequest, Workshop, User], str | None])
     @require_POST
     @private_login_required
     def view(request: HttpRequest, reference: str) -> HttpResponseBase:
-        workshop, user = get_facilitated(request, reference)
+        workshop, user = get_facilitated_or_404(request, reference)
         results: list[str] = []
         if (
             form_actions.run_with_message(request, "", lambda: results.append(act(request, workshop, user) or ""))
@@ -286,7 +286,7 @@ def add_step(request: HttpRequest, workshop: Workshop, user: User) -> str:
 @private_login_required
 def edit_step(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit a step's texts, duration, columns and events, or delete it."""
-    workshop, user = get_facilitated(request, reference)
+    workshop, user = get_facilitated_or_404(request, reference)
     step = get_object_or_404(workshop.steps, number=number)
     if "remove" in request.POST:
         form_actions.run_with_message(

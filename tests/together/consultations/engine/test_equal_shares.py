@@ -69,7 +69,7 @@ def test_half_of_the_budget_goes_to_the_half_that_is_outnumbered() -> None:
 
 def test_more_points_pay_more() -> None:
     # 3 points against 1: 9 and 3 of 12.
-    purse = payments.run_count(
+    purse = payments.simulate_payments(
         payments.SharesProblem(allocation.problem({"a": 12}, [{"a": 3}, {"a": 1}], 20), "number"), 10
     )
     assert purse.payments[0].paid.tolist() == [9, 3]

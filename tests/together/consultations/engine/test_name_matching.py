@@ -19,16 +19,16 @@ def counts(*groups: list[tuple[int, int, int]]) -> Counts:
 def leans_of(votes: Votes) -> list[dict[str, float]]:
     found = opinions.chart(votes, QUICK)
     tally = representative.tally(votes.matrix, found.all_labels(len(votes.participants)), found.count)
-    return group_matching.compute_leans(tally, [int(number) for number in votes.statements])
+    return group_matching.compute_profiles(tally, [int(number) for number in votes.statements])
 
 
 def test_leans_are_the_opinion_of_a_group_minus_that_of_everybody() -> None:
-    found = group_matching.compute_leans(counts([(10, 0, 0), (8, 0, 2)], [(0, 10, 0), (10, 0, 0)]), [3, 7])
+    found = group_matching.compute_profiles(counts([(10, 0, 0), (8, 0, 2)], [(0, 10, 0), (10, 0, 0)]), [3, 7])
     assert found == [{"3": 0.833, "7": -0.083}, {"3": -0.833, "7": 0.083}]
 
 
 def test_a_statement_that_a_group_has_not_seen_gives_no_lean() -> None:
-    found = group_matching.compute_leans(counts([(10, 0, 0), (0, 0, 0)], [(0, 10, 0), (4, 6, 0)]), [1, 2])
+    found = group_matching.compute_profiles(counts([(10, 0, 0), (0, 0, 0)], [(0, 10, 0), (4, 6, 0)]), [1, 2])
     assert found == [{"1": 0.833}, {"1": -0.833, "2": 0.0}]
 
 
@@ -95,6 +95,6 @@ def test_in_real_conversations_half_of_the_people_give_the_same_names(name: str)
     count = given.max() + 1
     half = np.where(np.arange(len(given)) % 2 == 0, given, -1)
     numbers = [int(number) for number in votes.statements]
-    whole = group_matching.compute_leans(representative.tally(votes.matrix, given, count), numbers)
-    part = group_matching.compute_leans(representative.tally(votes.matrix, half, count), numbers)
+    whole = group_matching.compute_profiles(representative.tally(votes.matrix, given, count), numbers)
+    part = group_matching.compute_profiles(representative.tally(votes.matrix, half, count), numbers)
     assert group_matching.match_names(part, whole) == {group: group for group in range(count)}

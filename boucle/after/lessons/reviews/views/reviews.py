@@ -16,7 +16,7 @@ from boucle.after.lessons import catalogue, rules
 from boucle.after.lessons.catalogue import VALIDITY_QUESTIONS
 from boucle.after.lessons.engine import validity
 from boucle.after.lessons.enums import ReviewFormat
-from boucle.after.lessons.forms.fields import EventChoiceForm, event_field
+from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field
 from boucle.after.lessons.models import Lesson, Review
 from boucle.after.lessons.queries import lookups
 from boucle.after.lessons.reviews import actions, queries
@@ -38,7 +38,7 @@ class ReviewForm(EventChoiceForm):
         widget=forms.RadioSelect,
         error_messages={"required": gettext_lazy("Say which format it had.")},
     )
-    event = event_field(gettext_lazy("About which event"))
+    event = build_event_field(gettext_lazy("About which event"))
     held_on = DateField(label=gettext_lazy("Day when it was held"), initial=clock.today)
     people = forms.IntegerField(
         label=gettext_lazy("How many people took part"), min_value=0, max_value=MAX_PEOPLE, initial=0
@@ -92,20 +92,20 @@ def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseB
 
 
 def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any]:
-    number = validity.score(review.answers)
-    missing = [words for name, words in catalogue.VALIDITY_QUESTIONS if name not in review.answers]
+    number = validity.compute_score(review.answers)
+    missing = [form_page for name, form_page in catalogue.VALIDITY_QUESTIONS if name not in review.answers]
     return {
         "row": review,
         "lessons": raised,
         "score": number,
         "share": number / len(validity.QUESTIONS),
-        "style": STYLES[validity.grade(review.answers)],
+        "style": STYLES[validity.compute_grade(review.answers)],
         "missing": missing,
     }
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def create_review(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Record a review held during or after an event."""
     place, user = base.get_managed_territory(request, slug)
@@ -113,13 +113,13 @@ def create_review(request: HttpRequest, slug: str) -> HttpResponseBase:
     created: list[Review] = []
     if form_actions.run_form_action(form, lambda: created.append(_save_review(place, user, form))):
         return redirect("lessons:review", layout.set_nearest_page_context(request, place).slug, created[0].pk)
-    words = base.FormPage(
+    form_page = base.FormPage(
         title=_("Write a review"),
         lede=_("What was held, what it changes, and how much it can be trusted. Everybody reads it."),
         button=_("Write it down"),
         back=reverse("lessons:kept", args=[place.slug]),
     )
-    return base.render_form(request, form, words, {"place": place})
+    return base.render_form(request, form, form_page, {"place": place})
 
 
 def _save_review(place: Territory, user: User, form: ReviewForm) -> Review:

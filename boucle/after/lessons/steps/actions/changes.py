@@ -43,7 +43,7 @@ def record_change(
     fields: dict[str, Any] = {"target": Target(target), "words": text.clean_line(words)[:MAX_DESCRIPTION_LENGTH]}
     fields |= {"evidence": text.clean(evidence)[:MAX_EVIDENCE_LENGTH], "on": on or clock.today()}
     if target == Target.SECTION:
-        fields |= _validate_section_change(section, revisions)
+        fields |= _clean_section_fields(section, revisions)
     elif not fields["words"] or not fields["evidence"]:
         raise NotAllowedError(_("Say what changed, and what proves it: a report, an invoice, an attendance sheet."))
     return _get_or_create_change(locked, user, fields)
@@ -53,25 +53,25 @@ def _get_or_create_change(lesson: Lesson, user: User, fields: dict[str, Any]) ->
     key = {name: fields[name] for name in ("target", "words", "section", "after") if name in fields}
     existing = lesson.changes.filter(**key).first()
     if existing is not None:
-        _set_changed_on(lesson, clock.today())
+        _set_changed_on_if_empty(lesson, clock.today())
         return existing
     created = Change.objects.create(lesson=lesson, at=clock.now(), by=user, **fields)
     if created.section is not None:
         by = lifecycle_rules.Principal(user=user)
         lifecycle_actions.create_link(source=lesson.contribution, target=created.section, type=LinkType.CHANGES, by=by)
-    _set_changed_on(lesson, created.on)
+    _set_changed_on_if_empty(lesson, created.on)
     stages.invalidate_pages(lesson)
     return created
 
 
-def _set_changed_on(lesson: Lesson, on: date) -> None:
+def _set_changed_on_if_empty(lesson: Lesson, on: date) -> None:
     """Date the first change since the lesson was created or reopened."""
     if lesson.changed_on is None:
         lesson.changed_on = on
         lesson.save(update_fields=["changed_on"])
 
 
-def _validate_section_change(section: Contribution | None, revisions: tuple[int, int] | None) -> dict[str, Any]:
+def _clean_section_fields(section: Contribution | None, revisions: tuple[int, int] | None) -> dict[str, Any]:
     """Validate two ordered revisions of a section and return the change's fields. Revision 0 means a new section."""
     if section is None or section.kind != "section" or revisions is None:
         raise NotAllowedError(_("Choose the section, and what it was before and after."))
@@ -86,7 +86,7 @@ def _validate_section_change(section: Contribution | None, revisions: tuple[int,
 def mark_done(*, lesson: Lesson, user: User) -> Lesson:
     """Move the lesson to "done", once all its tasks have ended and a change is recorded."""
     locked = stages.lock_lesson(lesson, user)
-    stages.check_done(locked)
+    stages.check_can_mark_done(locked)
     return stages.move_lesson(locked, Stage.DONE, user)
 
 

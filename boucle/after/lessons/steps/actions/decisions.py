@@ -106,14 +106,14 @@ def add_task(
     )
     created = tasks_actions.create_task(territory=origin.territory, draft=draft, by=user)
     if owner is None and not created.entrusted.exists():
-        _delegate_task(created, email)
+        _assign_and_email_contacts(created, email)
     if locked.stage == Stage.DECIDED:
         stages.move_lesson(locked, Stage.UNDER_WAY, user)
     stages.invalidate_pages(locked)
     return created
 
 
-def _delegate_task(task: Task, email: str) -> None:
+def _assign_and_email_contacts(task: Task, email: str) -> None:
     details = lifecycle_actions.ContactDetails(name=task.role, email=email)
     given = (
         lifecycle_actions.save_contact(contribution=None, purpose=Purpose.DIRECTORY, details=details) if email else None

@@ -75,7 +75,7 @@ def create_lesson(
 
 
 def _build_initial_content(title: str, event: Situation | None, *, is_positive: bool) -> dict[str, Any]:
-    """The text stays empty until the lesson is analysed."""
+    """Return a new lesson's content, whose public text stays empty until it is analysed."""
     words = {"title": title, "text": "", "language": get_language() or "fr"}
     return {**words, "event": event.pk if event else 0, "is_positive": is_positive}
 

@@ -28,6 +28,7 @@ MAX_REASON_LENGTH = 1000
 
 
 def lock_lesson(lesson: Lesson, user: User) -> Lesson:
+    """Lock and reload a lesson; raise ForbiddenError unless the user manages its territory's lessons."""
     Lesson.objects.select_for_update(of=("self",)).values_list("pk").get(pk=lesson.pk)
     reloaded = Lesson.objects.select_related("contribution__territory", "contribution__situation", "event").get(
         pk=lesson.pk
@@ -99,7 +100,7 @@ def check_correction_reason(lesson: Lesson, why: str) -> None:
         raise NotAllowedError(_("This lesson has ended: say why its text changes. Everybody reads the reason."))
 
 
-def check_done(lesson: Lesson) -> None:
+def check_can_mark_done(lesson: Lesson) -> None:
     """Require no open task, one done task and a change, all counted since the last reopening."""
     check_transition(lesson, Stage.DONE)
     tasks = Task.objects.filter(origin=lesson.contribution_id)

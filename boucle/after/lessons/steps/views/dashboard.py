@@ -35,7 +35,7 @@ PAGE_SIZE, MAX_TITLE_LENGTH = 50, 120
 
 
 @require_safe
-@base.require_sign_in
+@base.private_login_required
 def dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's open lessons and unused testimonies."""
     place, _user = base.get_managed_territory(request, slug)
@@ -50,7 +50,7 @@ def dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def create_lesson(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a lesson. `?from=` names its source testimonies, and `?review=` its review."""
     place, user = base.get_managed_territory(request, slug)
@@ -108,11 +108,11 @@ def _save_new_lesson(
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def enter_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Enter a testimony received by phone or on paper."""
     place, user = base.get_managed_territory(request, slug)
-    options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.list_place_names(place)}
+    options: dict[str, Any] = {"events": lookups.list_events(place), "places": views.get_place_names(place)}
     form = StaffTestimonyForm(form_actions.get_post_data(request), initial={"key": uuid4()}, **options)
     if form_actions.run_form_action(form, lambda: _save_entered_testimony(place, user, form)):
         messages.success(request, _("The testimony is written: a referent publishes it if it may be quoted."))
@@ -137,7 +137,7 @@ def _save_entered_testimony(place: Territory, user: User, form: StaffTestimonyFo
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def edit_embargo(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Hide a testimony during an inquiry or until a date."""
     testimony = lookups.find_testimony(reference)

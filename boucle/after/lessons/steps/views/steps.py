@@ -64,7 +64,7 @@ def _handle_step_button(
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Edit a lesson's analysis, next to its raw notes and the event's statistics."""
     lesson, user = base.get_managed_lesson(request, reference)
@@ -81,7 +81,7 @@ def analyse_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     extra_context = {
         "raw": lesson.raw,
         "facts": facts.get_event_facts(lesson.event),
-        "may_open": rules.can_open_facts(lesson, user),
+        "may_open": rules.can_open_event(lesson, user),
     }
     return _handle_step_form(request, lesson, form, _save_analysis, labels, **extra_context)
 
@@ -93,7 +93,7 @@ def _save_analysis(lesson: Lesson, user: User, theme: Theme | None, reason: str 
 
 
 @require_POST
-@base.require_sign_in
+@base.private_login_required
 def publish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson."""
     lesson, user = base.get_managed_lesson(request, reference)
@@ -102,7 +102,7 @@ def publish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def publish_error(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Publish a lesson in the register of errors."""
     lesson, _user = base.get_managed_lesson(request, reference)
@@ -126,7 +126,7 @@ def _suggest_error_text(lesson: Lesson) -> str:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def link_lesson_source(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Link a lesson to a testimony, an earlier lesson or the review that raised it."""
     lesson, _user = base.get_managed_lesson(request, reference)
@@ -152,7 +152,7 @@ def _save_source_links(lesson: Lesson, user: User, reference: str = "", review: 
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Reopen a verified or refused lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
@@ -162,7 +162,7 @@ def reopen_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Add a recommendation to a lesson."""
     lesson, _user = base.get_managed_lesson(request, reference)
@@ -172,7 +172,7 @@ def create_recommendation(request: HttpRequest, reference: str) -> HttpResponseB
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record the decision on a lesson: accepted, amended or refused, with a public reason."""
     lesson, _user = base.get_managed_lesson(request, reference)
@@ -187,7 +187,7 @@ def create_decision(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Create a task for a lesson, with its assignee, due date and means."""
     lesson, _user = base.get_managed_lesson(request, reference)
@@ -209,7 +209,7 @@ def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: A
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record a change: two revisions of a plan section, or a rule, training or equipment with evidence."""
     lesson, _user = base.get_managed_lesson(request, reference)
@@ -229,7 +229,7 @@ def create_change(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 @require_POST
-@base.require_sign_in
+@base.private_login_required
 def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Mark a lesson as done and ready to be verified."""
     lesson, user = base.get_managed_lesson(request, reference)
@@ -238,7 +238,7 @@ def finish_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@base.require_sign_in
+@base.private_login_required
 def verify_lesson(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record whether a lesson's change holds, which closes the lesson or sends it back to its tasks."""
     lesson, _user = base.get_managed_lesson(request, reference)

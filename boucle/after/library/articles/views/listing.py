@@ -38,8 +38,8 @@ def article_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "rows": queries.build_article_rows(page.rows),
         "sentences": filter_messages,
         "heading": queries.format_list_heading(search_filter),
-        "fields": queries.list_filter_fields(search_filter),
-        "shelves": queries.count_by_type(place, search_filter),
+        "fields": queries.get_filter_choices(search_filter),
+        "shelves": queries.list_type_counts(place, search_filter),
         "formats": [
             (label, search_filter.to_query(format=name), exports.FORMATS[name]) for name, label in EXPORT_FORMATS
         ],

@@ -58,7 +58,7 @@ def publish_draft(*, draft: Draft, user: User) -> Contribution:
 
 
 @transaction.atomic
-def publish_next(*, draft_id: int) -> int:
+def publish_next_session(*, draft_id: int) -> int:
     """Publish a queued draft's next session and return the number of articles processed.
 
     Returns 0 if nothing is left or another worker holds it. A rule violation returns the draft to review, with its

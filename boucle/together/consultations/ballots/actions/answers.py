@@ -53,14 +53,15 @@ def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     ):
         with suppress(NotAllowedError):  # the former code is unused, or its votes cannot be merged
             return participants.merge_codes(code=code, former=former)
-    return participant or _handle_first_visit(panellist, code)
+    return participant or _admit_panellist(panellist, code)
 
 
 @transaction.atomic
-def _handle_first_visit(panellist: Panellist, code: str) -> Participant:
-    rules.check_running(panellist.consultation)
-    participant = participants.create_participant(panellist, code)
-    _record_arrival(panellist, participant)
+def _admit_panellist(panellist: Panellist, code: str) -> Participant:
+    """Create the participant for a panellist's unused code, and record the visit."""
+    rules.check_not_closed(panellist.consultation)
+    participant = participants.get_or_create_for_code(panellist, code)
+    _record_first_visit(panellist, participant)
     return participant
 
 
@@ -70,13 +71,13 @@ def _check_not_replaced(participant: Participant, panellist: Panellist | None) -
         raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest mail."))
 
 
-def _record_arrival(panellist: Panellist, participant: Participant) -> None:
-    """Record the first visit, linking the panellist to the participant only if not anonymous.
+def _record_first_visit(panellist: Panellist, participant: Participant) -> None:
+    """Record a panellist's first visit; link them to the participant only if the consultation is not anonymous.
 
-    Votes need no submission, so anyone who opens an opinion map may have voted.
+    Opinion map votes need no submission, so opening the map already counts as having answered.
     """
     consultation = panellist.consultation
-    panellist.came_on = panellist.came_on or attendance.get_date_to_record(panellist)
+    panellist.came_on = panellist.came_on or attendance.get_privacy_safe_date(panellist)
     panellist.has_said = panellist.has_said or consultation.method == Method.OPINIONS
     if not consultation.is_anonymous:
         panellist.key = participant.pk
@@ -92,7 +93,7 @@ def join_consultation(
     `code` comes from the form, which makes a double submission idempotent. Raise NotAllowedError if an invitation is
     required.
     """
-    rules.check_running(consultation)
+    rules.check_not_closed(consultation)
     if consultation.access != Access.PUBLIC and not (on_paper and consultation.access == Access.MAIL):
         raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
     code = code or codes.generate_code()
@@ -116,7 +117,7 @@ def save_answer(
 
     Raise NotAllowedError after the close, for an item that the round does not ask, or for an invalid value.
     """
-    round_ = validators.check_open_round(round or lookups.find_open_round(participant.consultation))
+    round_ = validators.require_open_round(round or lookups.find_open_round(participant.consultation))
     if item.is_withdrawn or not round_.asked.filter(item=item).exists():
         raise NotAllowedError(_("This round does not ask that."))
     consent_rules.check_final_vote_open(item)
@@ -127,8 +128,8 @@ def save_answer(
     ballot = _get_or_create_ballot(participant, round_)
     answer = _upsert_answer(ballot, item, value=checked, reason=reason, may_quote=may_quote)
     if ballot.is_sent:
-        _validate_ballot(participant.consultation, ballot)
-        seal_ballot(ballot)
+        _check_ballot_totals(participant.consultation, ballot)
+        mark_ballot_sent(ballot)
     return answer
 
 
@@ -139,7 +140,7 @@ def save_option_answers(*, participant: Participant, values: dict[Item, Any]) ->
     Dots on a withdrawn option are returned. Raise NotAllowedError after the close, for an option that is not asked, or
     for too many dots.
     """
-    round_ = validators.check_open_round(lookups.find_open_round(participant.consultation))
+    round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
     asked = {item.pk for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION}
     if not asked.issuperset(item.pk for item in values):
         raise NotAllowedError(_("This round does not ask that."))
@@ -149,14 +150,14 @@ def save_option_answers(*, participant: Participant, values: dict[Item, Any]) ->
     ballot.answers.filter(item__type=ItemType.OPTION).exclude(item__in=[item.pk for item in filled]).delete()
     for item, value in filled.items():
         _upsert_answer(ballot, item, value=value)
-    _validate_ballot(participant.consultation, ballot)
+    _check_ballot_totals(participant.consultation, ballot)
     if ballot.is_sent:
-        seal_ballot(ballot)
+        mark_ballot_sent(ballot)
     return ballot
 
 
 def _get_or_create_ballot(participant: Participant, round_: Round) -> Ballot:
-    """Safe against concurrent requests."""
+    """Return the participant's ballot for the round; concurrent requests get the same row."""
     ballot = Ballot.objects.filter(voice=participant, round=round_).first()
     if ballot is not None:
         return ballot
@@ -190,13 +191,13 @@ def submit_ballot(*, participant: Participant, code: str) -> Ballot:
 
     Raise NotAllowedError if it is empty or exceeds the dots or the budget.
     """
-    round_ = validators.check_open_round(lookups.find_open_round(participant.consultation))
+    round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
     ballot = lookups.find_ballot(participant, round_)
     if ballot is None or not ballot.answers.exists():
         raise NotAllowedError(_("Your sheet is empty: answer one question at least."))
-    _validate_ballot(participant.consultation, ballot)
+    _check_ballot_totals(participant.consultation, ballot)
     attendance.record_attendance(round_, code, is_again=bool(ballot.receipt))
-    seal_ballot(ballot)
+    mark_ballot_sent(ballot)
     return ballot
 
 
@@ -204,17 +205,18 @@ def submit_ballot(*, participant: Participant, code: str) -> Ballot:
 def finish_voting(*, participant: Participant, code: str) -> None:
     """Mark an opinion map's participant as done, which stops reminders. Raise NotAllowedError after the close."""
     attendance.record_attendance(
-        validators.check_open_round(lookups.find_open_round(participant.consultation)), code, is_again=True
+        validators.require_open_round(lookups.find_open_round(participant.consultation)), code, is_again=True
     )
 
 
-def _validate_ballot(consultation: Consultation, ballot: Ballot) -> None:
-    """Check the constraints on a whole ballot: total dots and total cost."""
+def _check_ballot_totals(consultation: Consultation, ballot: Ballot) -> None:
+    """Check the total dots or total cost of a budget ballot."""
     if consultation.method == Method.BUDGET:
         validators.check_option_totals(consultation, list(ballot.answers.select_related("item")))
 
 
-def seal_ballot(ballot: Ballot) -> None:
+def mark_ballot_sent(ballot: Ballot) -> None:
+    """Mark the ballot as submitted, and compute its receipt from the current answers."""
     ballot.is_sent = True
     ballot.salt = ballot.salt or secrets.token_hex(16)
     ballot.receipt = compute_receipt(

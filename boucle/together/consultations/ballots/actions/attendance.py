@@ -1,4 +1,4 @@
-"""Record who took part in a round, for reminders; if anonymous, only counts survive its close."""
+"""Record who took part in a round, for reminders. In an anonymous consultation, only counts outlive the round."""
 
 from collections import Counter
 from datetime import date
@@ -21,7 +21,7 @@ def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> No
     Call inside a transaction. Raise NotAllowedError if the round closed meanwhile, as a late row would never be purged,
     or if the person submitted with another code.
     """
-    validators.check_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
+    validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
     panellist = lookups.find_panellist_by_code(code)
     if panellist is not None and panellist.consultation_id == round_.consultation_id:
         if not Attendance.objects.filter(panellist=panellist, round=round_).exists():
@@ -37,8 +37,8 @@ def _mark_has_answered(panellist: Panellist) -> None:
         panellist.save(update_fields=["has_said"])
 
 
-def get_date_to_record(panellist: Panellist) -> date:
-    """Return today or, if anonymous, the invitation date: today's would reveal the round."""
+def get_privacy_safe_date(panellist: Panellist) -> date:
+    """Return today, or the invitation date in an anonymous consultation, where today would reveal the round."""
     today = clock.today()
     return (panellist.invited_on or today) if panellist.consultation.is_anonymous else today
 

@@ -36,25 +36,25 @@ def record_paper_ballot(
     """
     consultation = round.consultation
     rules.check_facilitate(consultation, user)
-    validators.check_open_round(round)
+    validators.require_open_round(round)
     values = {item: value for item, value in answers.items() if value not in (None, "", [])}
     if not values:
         raise NotAllowedError(_("This sheet is empty: type one answer at least."))
     if code.strip():
-        participant = _resolve_participant(consultation, code)
+        participant = _get_or_create_participant(consultation, code)
     else:
         participant, code = _create_walk_in_participant(consultation, group)
     if _has_answered(participant, round) and not replaces:
         raise NotAllowedError(
             _("This code already answered. Tick “replaces” if the sheet on paper is the one that counts.")
         )
-    _save_answers(participant, round, values, code)
+    _save_and_submit_answers(participant, round, values, code)
     participant.is_paper, participant.entered_by = True, user
     participant.save(update_fields=["is_paper", "entered_by"])
     return participant
 
 
-def _resolve_participant(consultation: Consultation, code: str) -> Participant:
+def _get_or_create_participant(consultation: Consultation, code: str) -> Participant:
     if not codes.normalize_code(code):
         raise NotAllowedError(_("A code has twelve letters and digits, such as 7K4P-92QX-M3TD."))
     participant = ballots_answers.get_or_create_participant(code=code)
@@ -75,7 +75,7 @@ def _has_answered(participant: Participant, round_: Round) -> bool:
     return participant.sheets.filter(round=round_, is_sent=True).exists()
 
 
-def _save_answers(participant: Participant, round_: Round, values: ValuesByItem, code: str) -> None:
+def _save_and_submit_answers(participant: Participant, round_: Round, values: ValuesByItem, code: str) -> None:
     if participant.consultation.method == Method.OPINIONS:
         for item, value in values.items():
             opinions_actions.cast_vote(participant=participant, item=item, value=value)

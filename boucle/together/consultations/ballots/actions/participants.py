@@ -40,8 +40,8 @@ def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
     return new_codes
 
 
-def create_participant(panellist: Panellist, code: str) -> Participant:
-    """Return the participant for a panellist's new code. Raise AlreadyAnsweredError if they answered with another."""
+def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
+    """Return the participant for a panellist's new code; raise AlreadyAnsweredError if they already answered."""
     if panellist.key is not None:
         participant = Participant.objects.get(pk=panellist.key)
         ParticipantPass.objects.get_or_create(

@@ -31,9 +31,9 @@ STATEMENT_TYPES = (ItemType.SCALE, ItemType.STATEMENT, ItemType.PROPOSAL)
 def answer_item(request: HttpRequest, voice: Participant, code: str, number: int) -> HttpResponseBase:
     """Show an item of the open round and save its answer. A POST redirects to the next unanswered item."""
     try:
-        round_ = validators.check_open_round(lookups.find_open_round(voice.consultation))
+        round_ = validators.require_open_round(lookups.find_open_round(voice.consultation))
     except NotAllowedError as error:
-        return participant.render_ballot(request, voice, code, message=str(error), status=409)
+        return participant.render_overview(request, voice, code, message=str(error), status=409)
     progress = queries.load_progress(voice, round_)
     line = progress.line(number)
     if line is None:
@@ -99,7 +99,7 @@ def _render_question(
         "line": line,
         "form": form,
         "feedback": feedback,
-        "picture": charts.draw_feedback(feedback) if feedback and not feedback.is_born else None,
+        "picture": charts.build_feedback_figure(feedback) if feedback and not feedback.is_born else None,
         "former": queries.find_previous_answer(participant, line.item, progress.round),
         "wrote": queries.list_own_source_answers(participant, line.item) if feedback and feedback.is_born else [],
         "is_statement": line.item.type in STATEMENT_TYPES,
@@ -117,7 +117,7 @@ def submit_ballot(request: HttpRequest, voice: Participant, code: str) -> HttpRe
     try:
         answers.submit_ballot(participant=voice, code=code)
     except NotAllowedError as error:
-        return participant.render_ballot(request, voice, code, message=str(error), status=HTTP_UNPROCESSABLE)
+        return participant.render_overview(request, voice, code, message=str(error), status=HTTP_UNPROCESSABLE)
     return redirect("consultations:take_part", code)
 
 
@@ -130,7 +130,7 @@ def download_receipt(request: HttpRequest, voice: Participant, code: str, number
     if ballot is None:
         raise Http404
     response = HttpResponse(
-        receipts.render_receipt(voice.consultation, ballot), content_type="text/plain; charset=utf-8"
+        receipts.format_receipt_text(voice.consultation, ballot), content_type="text/plain; charset=utf-8"
     )
     name = _("receipt-%(reference)s-round-%(number)s.txt")
     name %= {"reference": voice.consultation.contribution.reference, "number": number}

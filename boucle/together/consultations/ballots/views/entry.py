@@ -108,7 +108,7 @@ def participant_home(request: HttpRequest, voice: Participant, code: str) -> Htt
     """
     round_ = lookups.find_open_round(voice.consultation)
     if round_ is None or voice.consultation.has_ended or voice.consultation.method == Method.OPINIONS:
-        return participant.render_ballot(request, voice, code)
+        return participant.render_overview(request, voice, code)
     if voice.consultation.method == Method.CONSENT:
         return redirect("consultations:consent_part", code)
     progress = queries.load_progress(voice, round_)
@@ -117,7 +117,7 @@ def participant_home(request: HttpRequest, voice: Participant, code: str) -> Htt
     )
     if progress.is_one and not progress.done and not has_more:
         return redirect(_get_single_item_url(progress, code))
-    return participant.render_ballot(request, voice, code, progress=progress)
+    return participant.render_overview(request, voice, code, progress=progress)
 
 
 def _get_single_item_url(progress: queries.BallotProgress, code: str) -> str:
@@ -146,17 +146,18 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
         return _render_join_form(request, consultation, form)
     if not form.is_valid():
         return _render_join_form(request, consultation, form, status=HTTP_UNPROCESSABLE)
-    if not rate_limits.can_join(request):
+    if not rate_limits.consume_join_quota(request):
         form.add_error(None, _("A great many people joined from your network this hour. Try again in an hour."))
         return _render_join_form(request, consultation, form, status=HTTP_TOO_MANY_REQUESTS)
     try:
-        return _issue_code(request, consultation, form)
+        return _join_and_respond(request, consultation, form)
     except NotAllowedError as error:
         form.add_error(None, str(error))
         return _render_join_form(request, consultation, form, status=409)
 
 
-def _issue_code(request: HttpRequest, consultation: Consultation, form: JoinForm) -> HttpResponseBase:
+def _join_and_respond(request: HttpRequest, consultation: Consultation, form: JoinForm) -> HttpResponseBase:
+    """Sign the visitor up, then redirect to their new code or say that it was emailed."""
     if consultation.access == Access.MAIL:
         panel_actions.sign_up(consultation=consultation, email=form.cleaned_data["email"], group=form.group())
         return page_cache.mark_private(render(request, "consultations/participate/mailed.html", {"row": consultation}))
@@ -164,7 +165,7 @@ def _issue_code(request: HttpRequest, consultation: Consultation, form: JoinForm
         consultation=consultation, group=form.group(), code=form.cleaned_data["drawn"]
     )
     response = redirect("consultations:link", code)
-    cookies.remember_code(request, response, consultation, code)
+    cookies.set_code_cookies(request, response, consultation, code)
     return page_cache.mark_private(response)
 
 
@@ -186,7 +187,7 @@ def request_new_link(request: HttpRequest) -> HttpResponseBase:
     form = LostLinkForm(request.POST if request.method == "POST" else None)
     status = 200
     if form.is_valid():
-        if rate_limits.can_join(request):
+        if rate_limits.consume_join_quota(request):
             emails.resend_links(email=form.cleaned_data["email"])
             return page_cache.mark_private(render(request, "consultations/participate/mailed.html", {"row": None}))
         form.add_error(None, _("A great many links were asked for from your network this hour. Try again in an hour."))
@@ -213,14 +214,14 @@ def merge_codes(request: HttpRequest, code: str) -> HttpResponseBase:
             participant.render_already_answered(request, code, message=str(error), status=HTTP_UNPROCESSABLE)
         )
     response = redirect("consultations:take_part", code)
-    cookies.remember_code(request, response, voice.consultation, code)
+    cookies.set_code_cookies(request, response, voice.consultation, code)
     return page_cache.mark_private(response)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD"])
 @participant.participant_required
-def code_detail(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+def show_access_code(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Show the participant's access code and link, to write down, print or scan."""
     consultation = layout.set_page_context(request, voice.consultation)
     url = request.build_absolute_uri(reverse("consultations:take_part", args=[code]))

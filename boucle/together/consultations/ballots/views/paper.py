@@ -141,7 +141,7 @@ def parse_paper_answer(item: Item, text: str) -> Any:
 @layout.private_login_required
 def enter_paper_ballot(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Enter paper ballots one after another."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = lookups.find_open_round(consultation)
     if round_ is None:
         return layout.render_page(

@@ -39,7 +39,7 @@ def participant_required(view: View) -> View:
         except NotAllowedError as error:
             return page_cache.mark_private(render_invalid_code(request, code, str(error)))
         response = view(request, participant, code, **options)
-        cookies.remember_code(request, response, participant.consultation, code)
+        cookies.set_code_cookies(request, response, participant.consultation, code)
         return page_cache.mark_private(response)
 
     return wrapper
@@ -67,7 +67,7 @@ def render_invalid_code(request: HttpRequest, code: str, message: str) -> HttpRe
     return render(request, "consultations/participate/closed_door.html", context, status=status)
 
 
-def render_ballot(
+def render_overview(
     request: HttpRequest,
     participant: Participant,
     code: str,
@@ -92,7 +92,7 @@ def render_ballot(
         "filled": progress,
         "following": progress.next_unanswered() if progress is not None else None,
         "next_round": consultation.rounds.filter(opened_at=None).first() if round_ is None else None,
-        "turn": opinions_queries.get_next_statements(participant) if consultation.method == Method.OPINIONS else None,
+        "turn": opinions_queries.build_voting_queue(participant) if consultation.method == Method.OPINIONS else None,
         "sent": queries.list_submitted_ballots(participant),
         "is_invited": consultation.access != Access.PUBLIC,
         "is_asked": progress is not None and bool(progress.total) and consultation.method not in METHODS_WITHOUT_BALLOT,
@@ -113,10 +113,10 @@ def is_late_newcomer(participant: Participant, round_: Round) -> bool:
 
 def render_unknown_question(request: HttpRequest, participant: Participant, code: str, number: int) -> HttpResponse:
     message = _("This round does not ask question %(number)s: here is what it asks.") % {"number": number}
-    return render_ballot(request, participant, code, message=message, status=404)
+    return render_overview(request, participant, code, message=message, status=404)
 
 
-def can_vote(consultation: Consultation) -> bool:
+def accepts_votes(consultation: Consultation) -> bool:
     try:
         rules.check_accepts_votes(consultation)
     except NotAllowedError:

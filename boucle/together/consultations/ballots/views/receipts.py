@@ -12,7 +12,7 @@ from boucle.together.consultations.results import access
 from boucle.together.consultations.views import layout
 
 
-def render_receipt(consultation: Consultation, ballot: Ballot) -> str:
+def format_receipt_text(consultation: Consultation, ballot: Ballot) -> str:
     """Return plain text with the receipt, the salt, the answers and a command to verify them."""
     canonical = receipts.get_canonical_answers(ballot)
     lines = [

@@ -39,7 +39,7 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
 
 
 def _build_count_context(consultation: Consultation, budget_results: results.BudgetResults) -> dict[str, Any]:
-    legend = presentation.build_channel_legend(budget_results, consultation.minimum_cell)
+    legend = presentation.build_paper_online_legend(budget_results, consultation.minimum_cell)
     return {
         "lede": presentation.format_summary(budget_results),
         "winners": [
@@ -50,8 +50,8 @@ def _build_count_context(consultation: Consultation, budget_results: results.Bud
         ],
         "count_legend": legend,
         "declared": presentation.get_rule_label(budget_results.declared_rule),
-        "rules": presentation.summarise_rules(budget_results),
-        "compared": presentation.compare_options(budget_results),
+        "rules": presentation.list_rule_summaries(budget_results),
+        "compared": presentation.list_wins_by_rule(budget_results),
         "has_money": budget_results.has_money,
         "families": presentation.build_group_table(consultation, budget_results),
         "command": results.build_recompute_command(consultation, budget_results),
@@ -104,9 +104,10 @@ TYPES_WITH_POINTS = ("cumulative", "ordinal")
 
 def _serialize_pabulib(consultation: Consultation, budget_results: results.BudgetResults) -> Iterator[str]:
     kind = PABULIB_VOTE_TYPES[consultation.rule["ballot"]]
-    yield _format_section("META", [("key", "value"), *_list_meta(consultation, budget_results, kind)])
-    yield _format_section(
-        "PROJECTS", [("project_id", "cost", "votes", "score", "name", "selected"), *_list_projects(budget_results)]
+    yield _format_pabulib_section("META", [("key", "value"), *_list_pabulib_meta(consultation, budget_results, kind)])
+    yield _format_pabulib_section(
+        "PROJECTS",
+        [("project_id", "cost", "votes", "score", "name", "selected"), *_list_pabulib_projects(budget_results)],
     )
     columns = [
         "voter_id",
@@ -114,14 +115,14 @@ def _serialize_pabulib(consultation: Consultation, budget_results: results.Budge
         *(["points"] if kind in TYPES_WITH_POINTS else []),
         *_get_voting_method_column(consultation, budget_results.box),
     ]
-    yield _format_section("VOTES", [columns])
+    yield _format_pabulib_section("VOTES", [columns])
     has_method = "voting_method" in columns
     for number, ballot in enumerate(budget_results.box.cast, start=1):
         cells = [number, *_format_vote_cells(ballot, kind), *([VOTING_METHODS[ballot.is_paper]] if has_method else [])]
-        yield _format_rows([cells])
+        yield _format_pabulib_rows([cells])
 
 
-def _list_meta(
+def _list_pabulib_meta(
     consultation: Consultation, budget_results: results.BudgetResults, kind: str
 ) -> Iterator[tuple[str, str | int]]:
     contribution = consultation.contribution
@@ -143,7 +144,7 @@ def _list_meta(
     yield "language", contribution.language
 
 
-def _list_projects(budget_results: results.BudgetResults) -> Iterator[Sequence[object]]:
+def _list_pabulib_projects(budget_results: results.BudgetResults) -> Iterator[Sequence[object]]:
     for line in sorted(budget_results.lines, key=lambda option: option.item.number):
         reason = line.reason
         selected = int(reason.reason in allocation.WINNING)
@@ -171,9 +172,9 @@ def _serialize_ballots_csv(consultation: Consultation, box: queries.BallotBox) -
         yield csv_writer.format_rows([[number, *method_cell, *(ballot.points.get(option, "") for option in numbers)]])
 
 
-def _format_section(name: str, rows: Sequence[Sequence[object]]) -> str:
-    return f"{name}\n{_format_rows(rows)}"
+def _format_pabulib_section(name: str, rows: Sequence[Sequence[object]]) -> str:
+    return f"{name}\n{_format_pabulib_rows(rows)}"
 
 
-def _format_rows(rows: Sequence[Sequence[object]]) -> str:
+def _format_pabulib_rows(rows: Sequence[Sequence[object]]) -> str:
     return csv_writer.format_rows(rows, delimiter=";")

@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import answers
-from boucle.together.consultations.ballots.views import participant as ballots_participant
+from boucle.together.consultations.ballots.views import participant
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation, Item, Participant
 from boucle.together.consultations.queries import lookups
@@ -152,18 +152,16 @@ def _parse_points(entered: Any) -> int:
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-@ballots_participant.participant_required
+@participant.participant_required
 def fill_ballot(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
     """Save a participant's ballot as a draft or submit it, depending on the button pressed."""
     try:
-        round_ = validators.check_open_round(lookups.find_open_round(voice.consultation))
+        round_ = validators.require_open_round(lookups.find_open_round(voice.consultation))
     except NotAllowedError as error:
-        return ballots_participant.render_ballot(request, voice, code, message=str(error), status=409)
+        return participant.render_overview(request, voice, code, message=str(error), status=409)
     filled = ballots_queries.load_progress(voice, round_)
     if not filled.options:
-        return ballots_participant.render_ballot(
-            request, voice, code, message=str(ballots_participant.NOT_ASKED_ERROR), status=404
-        )
+        return participant.render_overview(request, voice, code, message=str(participant.NOT_ASKED_ERROR), status=404)
     form = BallotForm(form_actions.get_post_data(request), filled=filled, consultation=voice.consultation)
 
     def save() -> None:

@@ -50,11 +50,13 @@ def consent_dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 def _bind_form(consultation: Consultation, name: str, request: HttpRequest) -> django_forms.Form:
     if name == "amend":
-        return forms.AmendForm(request.POST, standing=_label_objections(process.load_proposal_history(consultation)))
+        return forms.AmendForm(
+            request.POST, standing=_list_labelled_objections(process.load_proposal_history(consultation))
+        )
     return FORMS.get(name, django_forms.Form)(request.POST)
 
 
-def _label_objections(history: process.ProposalHistory) -> list[tuple[Objection, str]]:
+def _list_labelled_objections(history: process.ProposalHistory) -> list[tuple[Objection, str]]:
     objections = []
     for remark in history.open_objections:
         assert isinstance(remark.row, Objection)
@@ -124,7 +126,7 @@ def _render_dashboard(
         "step": consultation.step if consultation.stage == Stage.OPEN else "",
         "write_form": bound_forms.get("write") or forms.ProposalForm(initial={"text": text}),
         "amend_form": bound_forms.get("amend")
-        or forms.AmendForm(initial={"text": text}, standing=_label_objections(history)),
+        or forms.AmendForm(initial={"text": text}, standing=_list_labelled_objections(history)),
         "answers": [
             (remark, bound_forms.get(f"answer{remark.row.pk}") or _build_reply_form(remark))
             for remark in history.questions

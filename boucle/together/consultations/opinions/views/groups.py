@@ -41,7 +41,7 @@ def group_list(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _get_opinion_consultation_or_404(request: HttpRequest, reference: str) -> tuple[Consultation, User]:
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     if consultation.method != Method.OPINIONS:
         raise Http404
     return consultation, user
@@ -57,7 +57,7 @@ def _name_group_from_form(consultation: Consultation, user: User, form: forms.Gr
 def _render_groups(
     request: HttpRequest, consultation: Consultation, bound_form: forms.GroupNameForm | None
 ) -> HttpResponse:
-    opinion_map = _find_visible_map(consultation)
+    opinion_map = _get_public_map(consultation)
     names = (
         group_names.match_group_names(consultation, opinion_map)
         if opinion_map is not None
@@ -75,15 +75,15 @@ def _render_groups(
     return layout.render_page(request, consultation, "facilitate/groups", context)
 
 
-def _find_visible_map(consultation: Consultation) -> maps.OpinionMap | None:
-    """Return the map only if it is public: the facilitator sees no more of it, and no sooner."""
+def _get_public_map(consultation: Consultation) -> maps.OpinionMap | None:
+    """Return the map if the public can see it, else None: facilitators get no early access."""
     if (
         consultation.opened_at is None
         or not access.are_results_public(consultation)
         or public.count_respondents(consultation) < consultation.minimum_cell
     ):
         return None
-    return maps.find_map(consultation)
+    return maps.get_or_compute_map(consultation)
 
 
 def _list_named_groups(
@@ -93,7 +93,7 @@ def _list_named_groups(
     bound_form: forms.GroupNameForm | None,
 ) -> list[NamedGroup]:
     items = {item.number: item for item in consultation.items.all()}
-    portraits = charts.draw_group_profiles(group_names.add_names(opinion_map, names), items)
+    portraits = charts.build_group_profiles(group_names.apply_group_names(opinion_map, names), items)
     return [
         NamedGroup(
             portrait,
@@ -103,14 +103,14 @@ def _list_named_groups(
             if bound_form is not None and bound_form.data.get("letter") == portrait.letter
             else _build_name_form(consultation, portrait.letter, leans, names.by_group.get(group)),
         )
-        for group, (portrait, leans) in enumerate(zip(portraits, group_names.list_leans(opinion_map), strict=True))
+        for group, (portrait, leans) in enumerate(zip(portraits, group_names.list_profiles(opinion_map), strict=True))
     ]
 
 
 def _build_name_form(
     consultation: Consultation, letter: str, leans: Any, group_name: GroupName | None
 ) -> forms.GroupNameForm:
-    initial = {"letter": letter, "seen": forms.sign_leans(consultation, leans)}
+    initial = {"letter": letter, "seen": forms.sign_profile(consultation, leans)}
     if group_name is not None:
         initial |= {"name": group_name.name, "sentence": group_name.sentence}
     return forms.GroupNameForm(initial=initial, consultation=consultation, auto_id=f"id_{letter}_%s")

@@ -50,7 +50,7 @@ def _build_context(consultation: Consultation, participant: Participant | None =
         "poll": opinions_labels.describe_sample(turnout),
     }
     has_enough = turnout.taking >= consultation.minimum_cell
-    opinion_map = maps.find_map(consultation) if has_enough else None
+    opinion_map = maps.get_or_compute_map(consultation) if has_enough else None
     return (
         context
         | {"is_few": not has_enough, "found": opinion_map}
@@ -61,23 +61,23 @@ def _build_context(consultation: Consultation, participant: Participant | None =
 def _build_chart_context(
     consultation: Consultation, cached_map: maps.OpinionMap, participant: Participant | None
 ) -> dict[str, Any]:
-    opinion_map = group_names.with_group_names(consultation, cached_map)
+    opinion_map = group_names.load_group_names(consultation, cached_map)
     items = {item.number: item for item in consultation.items.all()}
     own_position = maps.find_own_position(opinion_map, participant) if participant is not None else None
-    bridging = charts.draw_bridging_statements(opinion_map, items)
+    bridging = charts.build_bridging_charts(opinion_map, items)
     return {
         "lede": opinions_labels.summarize_map(opinion_map, bridging),
         "figures": opinions_labels.format_map_counts(opinion_map),
-        "map": charts.draw_map(opinion_map, own_position)
+        "map": charts.build_map_figure(opinion_map, own_position)
         if opinion_map.found.why not in (Why.FEW_PEOPLE, Why.SAME_VOTES)
         else None,
         "own": opinions_labels.describe_own_position(opinion_map, own_position) if participant is not None else "",
         "cautions": opinions_labels.list_caveats(opinion_map),
         "ties": bridging,
         "ties_table": charts.build_bridging_table(opinion_map, items),
-        "camps": charts.draw_group_profiles(opinion_map, items),
-        "shared": charts.draw_shared_statements(opinion_map, items) if not opinion_map.found.count else [],
-        "sure": stability_chart.draw_stability(opinion_map),
+        "camps": charts.build_group_profiles(opinion_map, items),
+        "shared": charts.build_majority_charts(opinion_map, items) if not opinion_map.found.count else [],
+        "sure": stability_chart.build_stability_figure(opinion_map),
         "statements": charts.build_statements_table(opinion_map, items),
         "command": opinions_labels.build_recompute_command(consultation, opinion_map),
         "is_open_data": access.is_open_data(consultation),
@@ -131,8 +131,8 @@ def download_map(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _get_published_map(request: HttpRequest, reference: str) -> tuple[Consultation, maps.OpinionMap | None]:
     consultation = access.get_published_or_404(request, reference, Method.OPINIONS)
     access.check_min_respondents(consultation, public.count_respondents(consultation))
-    opinion_map = maps.find_map(consultation)
-    return consultation, group_names.with_group_names(consultation, opinion_map) if opinion_map is not None else None
+    opinion_map = maps.get_or_compute_map(consultation)
+    return consultation, group_names.load_group_names(consultation, opinion_map) if opinion_map is not None else None
 
 
 VOTE_COLUMNS = ("timestamp", "comment-id", "voter-id", "vote")

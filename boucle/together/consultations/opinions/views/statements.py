@@ -40,7 +40,7 @@ def submit_statement(request: HttpRequest, voice: Participant, code: str) -> Htt
     if request.method != "POST":
         return render(request, "consultations/participate/bring.html", context | {"key": uuid.uuid4()})
     key = _parse_form_key(request.POST.get("key", ""))
-    if not rate_limits.can_submit_statement(request):
+    if not rate_limits.consume_statement_quota(request):
         message = _("A great many statements came from your network this hour. Try again in an hour.")
         return render(
             request, "consultations/participate/bring.html", context | {"said": message, "key": key}, status=429

@@ -28,7 +28,7 @@ def vote_on_statement(request: HttpRequest, voice: Participant, code: str) -> Ht
     if request.method != "POST":
         return _render_statement(request, voice, code)
     item = Item.objects.filter(consultation=voice.consultation, number=get_post_int(request, "item", -1)).first()
-    error_message = _try_vote(voice, item, request.POST.get("value", ""))
+    error_message = _cast_vote_or_get_error(voice, item, request.POST.get("value", ""))
     if error_message:
         return _render_statement(request, voice, code, message=error_message, status=HTTP_UNPROCESSABLE)
     if request.POST.get("back"):
@@ -38,7 +38,7 @@ def vote_on_statement(request: HttpRequest, voice: Participant, code: str) -> Ht
     return redirect("consultations:vote", code)
 
 
-def _try_vote(voice: Participant, item: Item | None, value: str) -> str:
+def _cast_vote_or_get_error(voice: Participant, item: Item | None, value: str) -> str:
     if item is None:
         return str(participant.NOT_ASKED_ERROR)
     try:
@@ -55,7 +55,7 @@ def _render_statement(
     consultation = (
         voice.consultation if is_partial else layout.set_page_context(request, voice.consultation)
     )  # a fragment has no layout
-    queue = queries.get_next_statements(voice)
+    queue = queries.build_voting_queue(voice)
     ahead = [{"number": item.number, "text": text.apply_french_spacing(item.text)} for item in queue.ahead]
     context: dict[str, Any] = {
         "row": consultation,
@@ -65,7 +65,7 @@ def _render_statement(
         "said": message,
         "ahead": ahead,
     }
-    context |= {"may_vote": participant.can_vote(consultation), "is_invited": consultation.access != Access.PUBLIC}
+    context |= {"may_vote": participant.accepts_votes(consultation), "is_invited": consultation.access != Access.PUBLIC}
     template = "consultations/participate/vote_one.html" if is_partial else "consultations/participate/vote.html"
     return render(request, template, context, status=200 if is_partial else status)
 
@@ -80,7 +80,7 @@ def own_vote_list(request: HttpRequest, voice: Participant, code: str) -> HttpRe
         "row": consultation,
         "code": code,
         "own": queries.list_own_votes(voice),
-        "may_change": participant.can_vote(consultation),
+        "may_change": participant.accepts_votes(consultation),
     }
     return render(request, "consultations/participate/votes.html", context)
 
@@ -93,5 +93,5 @@ def stop_voting(request: HttpRequest, voice: Participant, code: str) -> HttpResp
     try:
         answers.finish_voting(participant=voice, code=code)
     except NotAllowedError as error:
-        return participant.render_ballot(request, voice, code, message=str(error), status=HTTP_CONFLICT)
+        return participant.render_overview(request, voice, code, message=str(error), status=HTTP_CONFLICT)
     return redirect("consultations:take_part", code)

@@ -46,7 +46,7 @@ def plan_round(
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    rules.check_running(locked)
+    rules.check_not_closed(locked)
     asked = validate_round(items, opens_at, closes_at)
     if locked.rounds.filter(opened_at=None).exists():
         raise NotAllowedError(_("The next round is already planned: open it, or change it."))
@@ -70,8 +70,8 @@ def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa
     Raise NotAllowedError if another round is open, it has no items, the rule says to stop, or the panel is too small.
     """
     consultation = lock_consultation(round.consultation)
-    _check_principal(consultation, by)
-    rules.check_running(consultation)
+    _check_facilitator_or_system(consultation, by)
+    rules.check_not_closed(consultation)
     if round.opened_at is not None:
         raise NotAllowedError(_("This round was opened already."))
     if lookups.find_open_round(consultation) is not None:
@@ -98,7 +98,7 @@ def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa
     return round
 
 
-def _check_principal(consultation: Consultation, by: lifecycle_rules.Principal) -> None:
+def _check_facilitator_or_system(consultation: Consultation, by: lifecycle_rules.Principal) -> None:
     if by.is_system:
         return
     if by.user is None:
@@ -124,7 +124,7 @@ def _publish_consultation(consultation: Consultation, by: lifecycle_rules.Princi
 def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa: A002  # the model's own name
     """Close the round, settle a Delphi's items and, if anonymous, delete who attended."""
     consultation = lock_consultation(round.consultation)
-    _check_principal(consultation, by)
+    _check_facilitator_or_system(consultation, by)
     if not round.is_open:
         raise NotAllowedError(_("This round is not open."))
     round.closed_at = clock.now()
@@ -132,7 +132,7 @@ def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noq
     consultation.stage = Stage.BETWEEN
     consultation.save(update_fields=["stage"])
     if consultation.method == Method.DELPHI:
-        settle_round(consultation=consultation, round=round)
+        save_round_verdicts(consultation=consultation, round=round)
     attendance.anonymize_attendance(round)
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
     return round
@@ -142,8 +142,8 @@ def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noq
 def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Principal) -> Consultation:
     """Close the consultation and its open round, which makes the results public."""
     locked = lock_consultation(consultation)
-    _check_principal(locked, by)
-    rules.check_running(locked)
+    _check_facilitator_or_system(locked, by)
+    rules.check_not_closed(locked)
     if locked.opened_at is None:
         raise NotAllowedError(_("Nothing was asked yet: there is nothing to close."))
     current_round = lookups.find_open_round(locked)
@@ -162,12 +162,12 @@ def process_due_rounds() -> int:
     due_to_open = Round.objects.filter(opened_at=None, opens_at__lte=now, consultation__closed_at=None)
     for consultation_rounds, action in ((due_to_close, close_round), (due_to_open, open_round)):
         for round_ in consultation_rounds.select_related("consultation"):
-            count += _try_transition(action, round_)
+            count += _try_as_system(action, round_)
     return count
 
 
-def _try_transition(action: Callable[..., Round], round_: Round) -> int:
-
+def _try_as_system(action: Callable[..., Round], round_: Round) -> int:
+    """Open or close a round as the system; return 1 on success and 0 if it is not allowed."""
     try:
         action(round=round_, by=lifecycle_rules.SYSTEM)
     except (NotAllowedError, lifecycle_rules.ForbiddenError):
@@ -175,7 +175,7 @@ def _try_transition(action: Callable[..., Round], round_: Round) -> int:
     return 1
 
 
-def settle_round(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
+def save_round_verdicts(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
     """Save the verdict and round of settled items, and clear them on items that are no longer settled.
 
     Settled items are not proposed for the next round. Runs in the transaction that closes the round.

@@ -61,11 +61,11 @@ def create_consultation(
             lifecycle_actions.create_link(
                 source=submission.contribution, target=about, type=LinkType.CHANGES, by=principal
             )
-        _apply_defaults(consultation, user, settings)
+        _save_initial_settings(consultation, user, settings)
     return consultation
 
 
-def _apply_defaults(consultation: Consultation, facilitator: User, settings: dict[str, Any]) -> None:
+def _save_initial_settings(consultation: Consultation, facilitator: User, settings: dict[str, Any]) -> None:
     consultation.facilitator = facilitator
     consultation.rule = dict(decision_rule.DEFAULT_RULES[Method(consultation.method)])
     consultation.step = ConsentStep.CLARIFY if consultation.method == Method.CONSENT else ""
@@ -88,7 +88,7 @@ def update_rule(*, consultation: Consultation, user: User, rule: Any) -> Consult
 @transaction.atomic
 def add_group(*, consultation: Consultation, user: User, name: str, population: int | None = None) -> Group:
     rules.check_facilitate(consultation, user)
-    rules.check_running(consultation)
+    rules.check_not_closed(consultation)
     name = core_text.clean_line(name)
     if not name:
         raise NotAllowedError(_("Give the group a name."))
@@ -115,7 +115,7 @@ def add_item(
     """Add an item; it is only asked once a round includes it."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    rules.check_running(locked)
+    rules.check_not_closed(locked)
     item = create_item(locked, ItemType(type), text, detail=core_text.clean(detail), settings=settings or {}, cost=cost)
     item.origins.set(origins)
     item.parents.set(parents)

@@ -34,7 +34,7 @@ def import_items(
     """Create one item per line, skipping existing texts, so that importing again adds nothing."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
-    rules.check_running(locked)
+    rules.check_not_closed(locked)
     folded = {core_text.fold(text) for text in locked.items.values_list("text", flat=True)}
     created, duplicates = [], []
     for line in filter(None, map(core_text.clean_line, lines)):

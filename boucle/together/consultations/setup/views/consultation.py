@@ -23,7 +23,7 @@ from boucle.together.consultations.models.consultation import MIN_CELL_SIZE
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.setup import decision_rule
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
-from boucle.together.consultations.views.facilitate import layout as facilitate_layout
+from boucle.together.consultations.views.facilitate import layout
 
 METHOD_DESCRIPTIONS = {
     Method.DELPHI: gettext_lazy(
@@ -205,10 +205,10 @@ MAX_REFERENCE_LENGTH = 20
 
 
 @require_safe
-@facilitate_layout.private_login_required
+@layout.private_login_required
 def consultation_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's draft, running and closed consultations for its coordinators."""
-    territory, _user = facilitate_layout.get_coordinated_territory(request, slug)
+    territory, _user = layout.get_coordinated_territory(request, slug)
     public = list(lookups.list_public(territory)[:MAX_LISTED])
     context = {
         "place": territory,
@@ -220,17 +220,17 @@ def consultation_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@facilitate_layout.private_login_required
+@layout.private_login_required
 def create_consultation(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a consultation. Its method, access and anonymity can never change."""
-    territory, user = facilitate_layout.get_coordinated_territory(request, slug)
+    territory, user = layout.get_coordinated_territory(request, slug)
     form = CreateConsultationForm(
         form_actions.get_post_data(request), territory=territory, initial=_get_initial_from_query(request)
     )
     created: list[Consultation] = []
     if form_actions.run_form_action(form, lambda: created.append(_create_from_form(territory, user, form))):
         messages.success(request, _("It is created. Nobody sees it before its first round opens."))
-        return facilitate_layout.redirect_to_route("facilitate", created[0])
+        return layout.redirect_to_route("facilitate", created[0])
     context = {"place": territory, "form": form}
     return render(request, "consultations/facilitate/new.html", context, status=form_actions.get_form_status(form))
 
@@ -251,16 +251,16 @@ def _create_from_form(territory: Territory, user: User, form: CreateConsultation
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@facilitate_layout.private_login_required
+@layout.private_login_required
 def edit_settings(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Edit a consultation's settings before its first round."""
-    consultation, user = facilitate_layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     settings = forms.model_to_dict(consultation, setup_consultation.EDITABLE_SETTINGS)
     initial = {"title": consultation.contribution.title, "text": consultation.contribution.text, **settings}
     form = SettingsForm(form_actions.get_post_data(request), initial=initial)
     if form_actions.run_form_action(
         form, lambda: setup_consultation.update_settings(consultation=consultation, user=user, **form.cleaned_data)
     ):
-        facilitate_layout.flash_saved(request)
+        layout.flash_saved(request)
         return redirect("consultations:facilitate", reference)
-    return facilitate_layout.render_page(request, consultation, "facilitate/settings", {"form": form})
+    return layout.render_page(request, consultation, "facilitate/settings", {"form": form})

@@ -207,7 +207,7 @@ def _needs_cost(consultation: Consultation) -> bool:
 @layout.private_login_required
 def item_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List a consultation's items and add one. `?type=scale` selects the form."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, request.POST.get("type") or request.GET.get("type", ""))
     form = _build_item_form(consultation, type_, form_actions.get_post_data(request))
     if form_actions.run_form_action(
@@ -236,7 +236,7 @@ def _render_items(
 @layout.private_login_required
 def import_items(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Add one item per line, skipping duplicates."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, request.POST.get("type", ""))
     form = ImportItemsForm(request.POST)
     results: list[items.ImportResult] = []
@@ -267,7 +267,7 @@ def _import_from_form(
 @layout.private_login_required
 def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit an item that has not been asked yet."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
     form = ItemForm(
         form_actions.get_post_data(request),
@@ -287,7 +287,7 @@ def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponse
 @layout.private_login_required
 def delete_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Delete an item that has not been asked yet."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
     form_actions.run_with_message(
         request, _("It is removed."), lambda: setup_consultation.delete_item(item=item, user=user)
@@ -299,7 +299,7 @@ def delete_item(request: HttpRequest, reference: str, number: int) -> HttpRespon
 @layout.private_login_required
 def move_item(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Move an item one position up or down."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     item = get_object_or_404(_list_items(consultation), number=number)
     is_up = request.POST.get("way") == "up"
     form_actions.run_with_message(

@@ -257,7 +257,7 @@ FORMS_BY_METHOD: dict[Method, type[RuleForm]] = {
 @layout.private_login_required
 def edit_rule(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show and edit the decision rule."""
-    consultation, user = layout.get_facilitated(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference)
     is_json = "letter" in request.POST
     data = form_actions.get_post_data(request)
     form = FORMS_BY_METHOD[Method(consultation.method)](None if is_json else data, rule=consultation.rule)

@@ -59,7 +59,7 @@ def private_login_required(view: View) -> View:
     return never_cache(login_required(view))
 
 
-def get_facilitated(
+def get_facilitated_or_404(
     request: HttpRequest, reference: str, check: Callable[[Consultation, Any], None] = rules.check_facilitate
 ) -> tuple[Consultation, User]:
     """Return the consultation and the user. Raise Http404 if it does not exist, or whatever `check` raises."""

@@ -43,7 +43,7 @@ def create_card(
             card = Card.objects.create(
                 step=step,
                 text=cleaned,
-                lane=_normalize_lane(step, lane),
+                lane=_get_valid_lane(step, lane),
                 author=author,
                 form_key=form_key,
                 written_at=clock.now(),
@@ -71,7 +71,7 @@ def clean_card_text(text: str) -> str:
     return cleaned
 
 
-def _normalize_lane(step: Step, lane: int) -> int:
+def _get_valid_lane(step: Step, lane: int) -> int:
     return lane if 0 <= lane < len(step.lanes) else 0
 
 
@@ -114,7 +114,7 @@ def move_card(*, card: Card, user: User, lane: int, seen_lane: int) -> Card:
         raise NotAllowedError(
             _("Somebody just moved this card to “%(lane)s”. Look, then move it again.") % {"lane": name}
         )
-    locked.lane = _normalize_lane(locked.step, lane)
+    locked.lane = _get_valid_lane(locked.step, lane)
     locked.save(update_fields=["lane"])
     broadcast_card(locked)
     return locked

@@ -56,13 +56,13 @@ def save_project(
         if project.lines.get(line.name, "").strip()
     }
     if project.carrier.strip():
-        card.task = _sync_task(card, step, project)
+        card.task = _create_or_update_task(card, step, project)
     card.save(update_fields=["text", "project", "task"])
     cards.broadcast_card(card)
     return card
 
 
-def _sync_task(card: Card, step: Step, project: Project) -> Task:
+def _create_or_update_task(card: Card, step: Step, project: Project) -> Task:
     """Create or update the task as the system, because the facilitator need not be a coordinator."""
     workshop = step.workshop.contribution
     draft = tasks_actions.TaskDraft(

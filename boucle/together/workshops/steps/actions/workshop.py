@@ -81,9 +81,9 @@ def generate_unique_code() -> str:
             return code
 
 
-def _create_format_steps(workshop: Workshop, chain: str) -> None:
+def _create_format_steps(workshop: Workshop, format_code: str) -> None:
     created: list[Step] = []
-    for preset in FORMATS[chain].steps:
+    for preset in FORMATS[format_code].steps:
         source = created[preset.takes - 1] if preset.takes else None
         step = _create_step(workshop, STEP_KINDS[preset.kind], len(created) + 1, source, str(preset.title))
         if preset.events:
@@ -262,6 +262,6 @@ def _broadcast_step(workshop: Workshop) -> None:
     territories_actions.bump_revision(territory_id=workshop.contribution.territory_id)
 
 
-def apply_content(contribution: Contribution, content: dict[str, Any]) -> None:
+def create_workshop_if_missing(contribution: Contribution, content: dict[str, Any]) -> None:
     if not Workshop.objects.filter(pk=contribution.pk).exists():
         Workshop.objects.create(contribution=contribution, code=generate_unique_code())
