@@ -22,6 +22,7 @@ from boucle.after.lessons.reviews import actions as reviews_actions
 from boucle.after.lessons.steps.actions import changes, decisions, lessons
 from boucle.after.lessons.testimonies import actions as testimonies_actions
 from boucle.before.plans.models import Activation, Plan
+from boucle.demo.plans.context import days_ago
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -73,13 +74,9 @@ def seed_lessons(*, plan: Plan, users: tuple[User, User]) -> None:
                 act()
 
 
-def _days_ago(days: float) -> datetime:
-    return clock.now() - timedelta(days=days)
-
-
 def _iter_review_steps(context: SeedContext, content: list[dict[str, Any]]) -> Iterator[TimedStep]:
     for review in content:
-        yield _days_ago(review["ago"]), partial(_seed_review, context, review)
+        yield days_ago(review["ago"]), partial(_seed_review, context, review)
 
 
 def _seed_review(context: SeedContext, content: dict[str, Any]) -> None:
@@ -99,9 +96,9 @@ def _seed_review(context: SeedContext, content: dict[str, Any]) -> None:
 
 def _iter_testimony_steps(context: SeedContext, content: list[dict[str, Any]]) -> Iterator[TimedStep]:
     for testimony in content:
-        yield _days_ago(testimony["ago"]), partial(_seed_testimony, context, testimony)
+        yield days_ago(testimony["ago"]), partial(_seed_testimony, context, testimony)
         if "published" in testimony:
-            yield _days_ago(testimony["published"]), partial(_publish_testimony, context, testimony["key"])
+            yield days_ago(testimony["published"]), partial(_publish_testimony, context, testimony["key"])
 
 
 def _seed_testimony(context: SeedContext, content: dict[str, Any]) -> None:
@@ -127,30 +124,30 @@ def _publish_testimony(context: SeedContext, key: str) -> None:
 def _iter_lesson_steps(context: SeedContext, content: list[dict[str, Any]]) -> Iterator[TimedStep]:
     for lesson in content:
         key = lesson["key"]
-        yield _days_ago(lesson["begun"]), partial(_seed_lesson, context, lesson)
-        yield _days_ago(lesson["analysed"]), partial(_seed_analysis, context, lesson)
-        yield _days_ago(lesson["analysed"] - 0.1), partial(_seed_recommendation, context, key, lesson["recommend"])
+        yield days_ago(lesson["begun"]), partial(_seed_lesson, context, lesson)
+        yield days_ago(lesson["analysed"]), partial(_seed_analysis, context, lesson)
+        yield days_ago(lesson["analysed"] - 0.1), partial(_seed_recommendation, context, key, lesson["recommend"])
         if "decision" in lesson:
-            yield _days_ago(lesson["decision"]["ago"]), partial(_seed_decision, context, key, lesson["decision"])
+            yield days_ago(lesson["decision"]["ago"]), partial(_seed_decision, context, key, lesson["decision"])
         yield from _iter_action_steps(context, key, lesson)
         if "error" in lesson:
             yield (
-                _days_ago(lesson["error"]["ago"]),
+                days_ago(lesson["error"]["ago"]),
                 partial(_seed_error_admission, context, key, lesson["error"]["words"]),
             )
 
 
 def _iter_action_steps(context: SeedContext, key: str, content: dict[str, Any]) -> Iterator[TimedStep]:
     for action in content.get("actions", ()):
-        yield _days_ago(action["ago"]), partial(_seed_action, context, key, action)
+        yield days_ago(action["ago"]), partial(_seed_action, context, key, action)
         if "done" in action:
-            yield _days_ago(action["done"]), partial(_finish_task, context, action)
+            yield days_ago(action["done"]), partial(_finish_task, context, action)
     for change in content.get("changes", ()):
-        yield _days_ago(change["ago"]), partial(_seed_change, context, key, change)
+        yield days_ago(change["ago"]), partial(_seed_change, context, key, change)
     if "finished" in content:
-        yield _days_ago(content["finished"]), partial(_finish_lesson_actions, context, key)
+        yield days_ago(content["finished"]), partial(_finish_lesson_actions, context, key)
     if "check" in content:
-        yield _days_ago(content["check"]["ago"]), partial(_seed_check, context, key, content["check"])
+        yield days_ago(content["check"]["ago"]), partial(_seed_check, context, key, content["check"])
 
 
 def _seed_lesson(context: SeedContext, content: dict[str, Any]) -> None:

@@ -41,7 +41,7 @@ class Licence(models.TextChoices):
     NOT_GIVEN = "NOASSERTION", _("not said: ask its authors")  # third-party work that a reference only cites
 
     @property
-    def alone(self) -> str:
+    def standalone_label(self) -> str:
         """The label to use where nothing else indicates that it is a licence."""
         return str(_("Licence not said: ask its authors") if self == Licence.NOT_GIVEN else self.label)
 

@@ -67,7 +67,7 @@ LABELS = {
     "licence": _("Licence"),
     "review_months": _("Months until its next check"),
     "item": _("Reference"),
-    "pictures": _("Pictures"),
+    "pictures": _("Images"),
     "speakers": _("Speakers"),
     "part": _("Sub-theme"),
     "position": _("Place in the session"),

@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from boucle.demo.consultations.context import SeedContext, days_ago, get_deadline_in_days, load_data
+from boucle.demo.consultations.context import SeedContext, get_deadline_in_days, load_data
+from boucle.demo.plans.context import days_ago
 from boucle.foundation.core import clock
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.consent import actions as consent_actions

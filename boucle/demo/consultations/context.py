@@ -1,7 +1,6 @@
 """Shared state, data files and random sampling for seeding the demo consultations."""
 
 import json
-from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -61,10 +60,6 @@ def load_data(name: str) -> dict[str, Any]:
     return data
 
 
-def days_ago(days: float) -> datetime:
-    return clock.now() - timedelta(days=days)
-
-
 def get_deadline_in_days(days: int) -> datetime:
     """Return 17:00 UTC, about 6 p.m. local time, `days` days from now."""
     return (clock.now() + timedelta(days=days)).replace(hour=17, minute=0, second=0, microsecond=0)
@@ -80,9 +75,3 @@ def sample_next_score(rng: Random, score: int, towards: float, pull: float) -> i
         return score
     step = min(abs(towards - score), rng.choice((1, 1, 2)))
     return round(score + step if towards > score else score - step)
-
-
-def median(scores: Sequence[int]) -> float:
-    ordered = sorted(scores)
-    half = len(ordered) // 2
-    return ordered[half] if len(ordered) % 2 else (ordered[half - 1] + ordered[half]) / 2

@@ -4,17 +4,17 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import timedelta
 from random import Random
+from statistics import median
 from typing import Any
 
 from boucle.demo.consultations.context import (
     SeedContext,
-    days_ago,
     get_deadline_in_days,
     load_data,
-    median,
     sample_next_score,
     sample_score,
 )
+from boucle.demo.plans.context import days_ago
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.together.consultations.ballots.actions import answers as ballots_answers

@@ -5,7 +5,8 @@ from datetime import timedelta
 from random import Random
 from typing import Any
 
-from boucle.demo.consultations.context import SeedContext, days_ago, get_deadline_in_days, load_data
+from boucle.demo.consultations.context import SeedContext, get_deadline_in_days, load_data
+from boucle.demo.plans.context import days_ago
 from boucle.foundation.core import clock
 from boucle.together.consultations.ballots.actions import answers, paper
 from boucle.together.consultations.decisions import actions as decisions_actions

@@ -3,7 +3,8 @@
 from random import Random
 from typing import Any
 
-from boucle.demo.consultations.context import SeedContext, days_ago, get_deadline_in_days, load_data, sample_score
+from boucle.demo.consultations.context import SeedContext, get_deadline_in_days, load_data, sample_score
+from boucle.demo.plans.context import days_ago
 from boucle.foundation.core import clock
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType, Method

@@ -37,22 +37,22 @@ def test_a_format_page_shows_roles_questions_and_a_print_link(place: Territory) 
     for words in ("Qui fait quoi", "Qu’avez-vous vu, à quelle heure ?", "45 min", "formats/debrief.pdf"):
         assert words in page
     assert "En écrire la revue" not in page
-    keeper = lesson_pages.client_for(accounts.coordinator(place))
-    assert "En écrire la revue" in lesson_pages.page(keeper, f"/t/{place.slug}/lessons/formats/debrief/")
+    coordinator = lesson_pages.client_for(accounts.coordinator(place))
+    assert "En écrire la revue" in lesson_pages.page(coordinator, f"/t/{place.slug}/lessons/formats/debrief/")
 
 
 def test_a_coordinator_can_show_event_statistics_beside_the_questions(place: Territory) -> None:
     event = contributions.situation(place)
     contributions.proposed(place, situation=event)
-    keeper = lesson_pages.client_for(accounts.coordinator(place))
+    coordinator = lesson_pages.client_for(accounts.coordinator(place))
     path = f"/t/{place.slug}/lessons/formats/intra/?event={event.slug}"
-    assert "no-store" in keeper.get(path)["Cache-Control"]
-    page = lesson_pages.page(keeper, path)
+    assert "no-store" in coordinator.get(path)["Cache-Control"]
+    page = lesson_pages.page(coordinator, path)
     for words in ("Fiches apportées", event.name, f"formats/intra.pdf?event={event.slug}"):
         assert words in page
     bare = contributions.situation(place)
     assert "Rien n’est compté de cet événement." in lesson_pages.page(
-        keeper, f"/t/{place.slug}/lessons/formats/intra/?event={bare.slug}"
+        coordinator, f"/t/{place.slug}/lessons/formats/intra/?event={bare.slug}"
     )
 
 
@@ -74,8 +74,8 @@ def test_event_statistics_are_neither_shown_to_nor_computed_for_others(place: Te
 @pytest.mark.parametrize("name", ReviewFormat.values)
 def test_a_format_is_printed(place: Territory, name: str) -> None:
     event = contributions.situation(place)
-    keeper = lesson_pages.client_for(accounts.coordinator(place))
-    for client, query in ((Client(), ""), (keeper, f"?event={event.slug}")):
+    coordinator = lesson_pages.client_for(accounts.coordinator(place))
+    for client, query in ((Client(), ""), (coordinator, f"?event={event.slug}")):
         answer = client.get(f"/t/{place.slug}/lessons/formats/{name}.pdf{query}")
         assert (answer.status_code, answer["Content-Type"]) == (200, "application/pdf")
         assert answer.content.startswith(b"%PDF-")
@@ -89,11 +89,11 @@ def test_printing_an_unknown_format_or_territory_returns_404(place: Territory) -
 def test_the_printout_contains_the_event_its_statistics_and_the_schedule(place: Territory) -> None:
     event = contributions.situation(place, nature=Nature.EXERCISE)
     facts = [Fact("Fiches", 12.0, "fiches", "/"), Fact("Délai", 1.5, "h", "/"), Fact("Neuf", None, "h", "/")]
-    told = formats.build_typst_data(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
-    assert told["facts"] == [["Fiches", "12 fiches"], ["Délai", "1,5 h"], ["Neuf", "–"]]
-    assert (told["event"], told["is_exercise"], told["address"]) == (event.name, True, "https://bron.example/t/bron/")
-    assert [row[0] for row in told["course"]] == ["0 h 00", "0 h 15", "0 h 45", "1 h 30", "1 h 45", "2 h 45", "3 h 15"]
-    assert "<svg" in told["qr"]
+    data = formats.build_typst_data(catalogue.FORMATS[0], place, event, facts, "https://bron.example/t/bron/")
+    assert data["facts"] == [["Fiches", "12 fiches"], ["Délai", "1,5 h"], ["Neuf", "–"]]
+    assert (data["event"], data["is_exercise"], data["address"]) == (event.name, True, "https://bron.example/t/bron/")
+    assert [row[0] for row in data["course"]] == ["0 h 00", "0 h 15", "0 h 45", "1 h 30", "1 h 45", "2 h 45", "3 h 15"]
+    assert "<svg" in data["qr"]
 
 
 def test_a_long_duration_is_displayed_in_hours() -> None:

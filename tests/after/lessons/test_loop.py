@@ -70,9 +70,9 @@ def test_overdue_and_assigned_actions_are_counted(place: Territory, db: None) ->
 
 
 def test_recurrences_and_affected_sections_are_counted(place: Territory, db: None) -> None:
-    keeper = accounts.coordinator(place)
-    section = lessons.changed_section(place, keeper)
-    first = lessons.lesson(Stage.VERIFIED, place, section=section, user=keeper)
+    coordinator = accounts.coordinator(place)
+    section = lessons.changed_section(place, coordinator)
+    first = lessons.lesson(Stage.VERIFIED, place, section=section, user=coordinator)
     second = lessons.lesson(Stage.ANALYSED, place)
     steps_lessons.link_source(lesson=second, user=lessons.manager(second), source=first.contribution)
     found = loop_queries.get_loop_stats(place)

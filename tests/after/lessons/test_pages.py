@@ -53,8 +53,8 @@ def stage(row: Lesson) -> str:
 
 
 def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> None:
-    keeper = accounts.coordinator(place)
-    client = lesson_pages.client_for(keeper)
+    coordinator = accounts.coordinator(place)
+    client = lesson_pages.client_for(coordinator)
     witness = lessons.published(place)
     begin = f"/t/{place.slug}/lessons/work/new/?from={witness.contribution.reference}"
     assert lessons.WORDS in lesson_pages.page(client, begin)
@@ -68,8 +68,8 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
     post(client, path(row, "decide"), verdict="amended", body="Collège", words="Un groupe mobile.", reason="0 €.")
     day = (clock.today() + timedelta(days=9)).isoformat()
     post(client, path(row, "act"), title="Poser la prise", role="Travaux", due=day)
-    tasks_actions.finish_task(task=Task.objects.get(), by=keeper, evidence="Procès-verbal")
-    section = lessons.changed_section(place, keeper).contribution
+    tasks_actions.finish_task(task=Task.objects.get(), by=coordinator, evidence="Procès-verbal")
+    section = lessons.changed_section(place, coordinator).contribution
     choice = f"{section.reference}:{section.number - 1}:{section.number}"
     assert choice in lesson_pages.page(client, path(row, "change"))
     post(client, path(row, "change"), target="section", section=choice)
@@ -78,15 +78,15 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
     post(client, path(row, "check"), **check, before="185", after="0")
     assert stage(row) == Stage.VERIFIED
     page = lesson_pages.page(Client(), path(row))
-    told = ("Le réservoir tenait une heure", "Un groupe mobile.", "0 €.", "Poser la prise", "Clos avec preuve")
-    assert [words for words in told if words not in page] == []
+    texts = ("Le réservoir tenait une heure", "Un groupe mobile.", "0 €.", "Poser la prise", "Clos avec preuve")
+    assert [words for words in texts if words not in page] == []
     assert "<del>" in page
     assert "<ins>" in page
     assert "Minutes sans eau : 0, contre 185 avant" in page
 
 
 @pytest.mark.parametrize(
-    ("at", "step", "typed", "said"),
+    ("at", "step", "form_data", "expected"),
     [
         (Stage.OBSERVED, "analyse", {"title": "x", "happened": ""}, "Dites ce qui s’est passé"),
         (Stage.ANALYSED, "recommend", {"text": ""}, "Dites ce qui est recommandé"),
@@ -115,27 +115,27 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
     ],
 )
 def test_an_incomplete_step_shows_an_error_and_changes_nothing(
-    place: Territory, at: Stage, step: str, typed: dict[str, str], said: str
+    place: Territory, at: Stage, step: str, form_data: dict[str, str], expected: str
 ) -> None:
     row = lessons.lesson(at, place)
-    html = post(lesson_pages.client_for(lessons.manager(row)), path(row, step), 422, **typed)
-    assert said in html
+    html = post(lesson_pages.client_for(lessons.manager(row)), path(row, step), 422, **form_data)
+    assert expected in html
     assert stage(row) == at
 
 
 def test_only_lesson_managers_can_perform_the_steps(place: Territory) -> None:
     row = lessons.lesson(Stage.ANALYSED, place)
     stranger = lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins")))
-    keeper = lesson_pages.client_for(lessons.manager(row))
+    coordinator = lesson_pages.client_for(lessons.manager(row))
     for step in STEPS:
         assert stranger.get(path(row, step)).status_code == 403
         assert Client().get(path(row, step)).status_code == 302
-        lesson_pages.page(keeper, path(row, step))
-        assert keeper.get(f"/l/ZZZZZZZ/{step}/").status_code == 404
-    for desk in ("work/", "work/new/"):
-        assert stranger.get(f"/t/{place.slug}/lessons/{desk}").status_code == 403
-        lesson_pages.page(keeper, f"/t/{place.slug}/lessons/{desk}")
-        assert keeper.get(f"/t/nulle-part/lessons/{desk}").status_code == 404
+        lesson_pages.page(coordinator, path(row, step))
+        assert coordinator.get(f"/l/ZZZZZZZ/{step}/").status_code == 404
+    for dashboard in ("work/", "work/new/"):
+        assert stranger.get(f"/t/{place.slug}/lessons/{dashboard}").status_code == 403
+        lesson_pages.page(coordinator, f"/t/{place.slug}/lessons/{dashboard}")
+        assert coordinator.get(f"/t/nulle-part/lessons/{dashboard}").status_code == 404
 
 
 def test_an_unavailable_action_shows_the_reason(place: Territory) -> None:
@@ -237,9 +237,9 @@ def test_event_statistics_are_displayed_beside_the_lesson(first: Any, place: Ter
 
 
 def test_a_section_shows_its_lessons(place: Territory) -> None:
-    keeper = accounts.coordinator(place)
-    section = lessons.changed_section(place, keeper)
-    row = lessons.lesson(Stage.VERIFIED, place, section=section, user=keeper)
+    coordinator = accounts.coordinator(place)
+    section = lessons.changed_section(place, coordinator)
+    row = lessons.lesson(Stage.VERIFIED, place, section=section, user=coordinator)
     page = lesson_pages.page(Client(), f"/s/{section.contribution.reference}/")
     assert "Ce qu’on en a appris" in page
     assert row.contribution.title in page
@@ -248,14 +248,14 @@ def test_a_section_shows_its_lessons(place: Territory) -> None:
 
 def test_the_next_activation_shows_what_was_learnt_and_what_is_still_open(first: Any) -> None:
     plan, place = first.scenario.plan, first.scenario.plan.territory
-    keeper = plans.manager(plan)
-    taught = lessons.lesson(Stage.ANALYSED, place, event=first.situation, user=keeper, title="Encore ouvert")
+    coordinator = plans.manager(plan)
+    taught = lessons.lesson(Stage.ANALYSED, place, event=first.situation, user=coordinator, title="Encore ouvert")
     hidden = lessons.lesson(
-        Stage.ANALYSED, place, event=first.situation, user=keeper, is_public=False, title="Brouillon"
+        Stage.ANALYSED, place, event=first.situation, user=coordinator, is_public=False, title="Brouillon"
     )
-    refused = lessons.lesson(Stage.REFUSED, place, event=first.situation, user=keeper, title="Refusé")
+    refused = lessons.lesson(Stage.REFUSED, place, event=first.situation, user=coordinator, title="Refusé")
     second = plan_active.activation(first.scenario)
-    client = lesson_pages.client_for(keeper)
+    client = lesson_pages.client_for(coordinator)
     for address in (f"/activations/{second.pk}/board/", f"/plans/{plan.slug}/scenarios/{first.scenario_id}/"):
         page = lesson_pages.page(client, address)
         assert "Ce qu’on a appris, ce qui reste ouvert" in page
@@ -265,10 +265,10 @@ def test_the_next_activation_shows_what_was_learnt_and_what_is_still_open(first:
 
 
 def test_lessons_are_listed_open_ones_first(place: Territory) -> None:
-    keeper = accounts.coordinator(place)
-    section = lessons.changed_section(place, keeper)
+    coordinator = accounts.coordinator(place)
+    section = lessons.changed_section(place, coordinator)
     for at in (Stage.VERIFIED, Stage.DONE):
-        lessons.lesson(at, place, section=section, user=keeper)
+        lessons.lesson(at, place, section=section, user=coordinator)
     found = plans_registry.list_past_lessons(plans_registry.LessonQuery([section.pk]))
     assert [one.is_open for one in found] == [True, False]
     assert plans_registry.list_past_lessons(plans_registry.LessonQuery()) == []
@@ -279,9 +279,9 @@ def test_the_register_is_exported_as_csv_and_json_with_reasons(place: Territory)
     lessons.lesson(Stage.ANALYSED, place, is_public=False, title="Brouillon")
     search.work()
     answer = Client().get(f"/t/{place.slug}/lessons/?format=csv")
-    sheet = answer.getvalue().decode()
-    assert "Deux groupes de plus coûtent 31 000 €." in sheet
-    assert "Brouillon" not in sheet
+    content = answer.getvalue().decode()
+    assert "Deux groupes de plus coûtent 31 000 €." in content
+    assert "Brouillon" not in content
     fiches = Client().get(f"/t/{place.slug}/lessons/?format=json").json()
     assert row.contribution.reference in json.dumps(fiches)
     assert Client().get(f"/t/{place.slug}/lessons/?format=xls").status_code == 400
@@ -290,8 +290,8 @@ def test_the_register_is_exported_as_csv_and_json_with_reasons(place: Territory)
 def test_similar_lessons_of_other_territories_are_found_by_text(place: Territory) -> None:
     first = lessons.lesson(Stage.VERIFIED, contributions.commune("Oullins"))
     other = lessons.begun(place, title="Deux réponses à la radio", raw="Le standard n’avait pas le message.")
-    told = {"happened": "Le standard a dit le contraire du message.", "why": "Personne n’avait le feuillet."}
-    other = steps_lessons.revise_lesson(lesson=other, user=lessons.manager(other), content=told)
+    texts = {"happened": "Le standard a dit le contraire du message.", "why": "Personne n’avait le feuillet."}
+    other = steps_lessons.revise_lesson(lesson=other, user=lessons.manager(other), content=texts)
     steps_lessons.publish_lesson(lesson=other, user=lessons.manager(other))
     row = lessons.lesson(Stage.ANALYSED, place)
     search.work()
@@ -303,9 +303,9 @@ def test_similar_lessons_of_other_territories_are_found_by_text(place: Territory
 
 def test_a_lesson_that_is_open_becomes_an_inject_of_the_next_exercise(first: Any) -> None:
     plan = first.scenario.plan
-    keeper = plans.manager(plan)
-    row = lessons.lesson(Stage.ANALYSED, plan.territory, event=first.situation, user=keeper)
-    client = lesson_pages.client_for(keeper)
+    coordinator = plans.manager(plan)
+    row = lessons.lesson(Stage.ANALYSED, plan.territory, event=first.situation, user=coordinator)
+    client = lesson_pages.client_for(coordinator)
     page = lesson_pages.page(client, f"/plans/{plan.slug}/scenarios/{first.scenario_id}/")
     found = re.search(r'href="(/plans/[^"]*injects/[^"]*\?title=[^"]*)"', page)
     assert found is not None

@@ -9,7 +9,7 @@ from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.after.lessons import catalogue
-from boucle.after.lessons.engine import validity
+from boucle.after.lessons.catalogue import validity
 from boucle.after.lessons.enums import ReviewFormat
 from boucle.after.lessons.models import Review
 from boucle.after.lessons.reviews import actions as reviews_actions
@@ -49,9 +49,9 @@ def test_a_review_is_written_while_the_crisis_lasts_and_read_by_everybody(place:
     event = contributions.situation(place)
     here = f"/t/{place.slug}/lessons/"
     lesson_pages.page(client, f"{here}work/review/")
-    typed = {"format": "intra", "held_on": clock.today().isoformat(), "people": "7", "event": event.pk}
-    assert "ce qu’il faut en apprendre" in client.post(f"{here}work/review/", typed).content.decode()
-    sent = {**typed, "changed": "Deux personnes au standard.", "answers": ["residents", "records"]}
+    form_data = {"format": "intra", "held_on": clock.today().isoformat(), "people": "7", "event": event.pk}
+    assert "ce qu’il faut en apprendre" in client.post(f"{here}work/review/", form_data).content.decode()
+    sent = {**form_data, "changed": "Deux personnes au standard.", "answers": ["residents", "records"]}
     assert client.post(f"{here}work/review/", sent).status_code == 302
     assert Review.objects.get().lines == ["Deux personnes au standard."]
     page = lesson_pages.page(Client(), f"{here}reviews/")
@@ -90,11 +90,11 @@ def test_the_database_rejects_an_empty_review(place: Territory) -> None:
 
 
 def test_a_line_of_a_review_becomes_a_lesson_and_each_shows_the_other(place: Territory) -> None:
-    keeper, event = accounts.coordinator(place), contributions.situation(place)
+    coordinator, event = accounts.coordinator(place), contributions.situation(place)
     review = create_review(
-        place, user=keeper, event=event, changed="- Deux personnes au standard.\n- Un plan de secours."
+        place, user=coordinator, event=event, changed="- Deux personnes au standard.\n- Un plan de secours."
     )
-    client, own = lesson_pages.client_for(keeper), f"/t/{place.slug}/lessons/reviews/{review.pk}/"
+    client, own = lesson_pages.client_for(coordinator), f"/t/{place.slug}/lessons/reviews/{review.pk}/"
     begin = f"/t/{place.slug}/lessons/work/new/?review={review.pk}&line=2"
     assert begin.replace("&", "&amp;") in lesson_pages.page(client, own)
     form = lesson_pages.page(client, begin)
@@ -108,7 +108,7 @@ def test_a_line_of_a_review_becomes_a_lesson_and_each_shows_the_other(place: Ter
     assert "Aucun enseignement publié n’en vient encore." in public
     assert row.contribution.reference not in public
     steps_lessons.publish_lesson(
-        lesson=steps_lessons.revise_lesson(lesson=row, user=keeper, content=lessons.ANALYSIS), user=keeper
+        lesson=steps_lessons.revise_lesson(lesson=row, user=coordinator, content=lessons.ANALYSIS), user=coordinator
     )
     assert f"/l/{row.contribution.reference}/" in lesson_pages.page(Client(), own)
     assert own in lesson_pages.page(Client(), f"/l/{row.contribution.reference}/")
@@ -151,9 +151,9 @@ def test_a_linked_draft_lesson_of_another_territory_stays_hidden(place: Territor
     row, around = lessons.lesson(territory=place), contributions.metropole()
     draft = lessons.lesson(territory=around, title="Brouillon de la métropole", is_public=False)
     steps_lessons.link_source(lesson=draft, user=lessons.manager(draft), source=row.contribution)
-    voice = lessons.published(place)
-    steps_lessons.link_source(lesson=draft, user=lessons.manager(draft), source=voice.contribution)
-    for path in (f"/l/{row.contribution.reference}/", f"/testimonies/{voice.contribution.reference}/"):
+    lesson = lessons.published(place)
+    steps_lessons.link_source(lesson=draft, user=lessons.manager(draft), source=lesson.contribution)
+    for path in (f"/l/{row.contribution.reference}/", f"/testimonies/{lesson.contribution.reference}/"):
         own, wide = (
             lesson_pages.page(lesson_pages.client_for(accounts.coordinator(at)), path) for at in (place, around)
         )

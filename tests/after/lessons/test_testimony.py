@@ -50,14 +50,14 @@ def test_anybody_testifies_without_an_account(place: Territory) -> None:
 
 
 def test_the_same_form_twice_is_one_testimony(place: Territory) -> None:
-    typed = lesson_pages.build_form_data()
+    form_data = lesson_pages.build_form_data()
     for _sent in range(2):
-        Client().post(f"/t/{place.slug}/lessons/testify/", typed)
+        Client().post(f"/t/{place.slug}/lessons/testify/", form_data)
     assert models.Testimony.objects.count() == 1
 
 
 @pytest.mark.parametrize(
-    ("field", "value", "said"),
+    ("field", "value", "expected"),
     [
         ("words", "", "Dites en quelques mots ce que vous avez vu"),
         ("consent", "", "sans votre accord"),
@@ -65,10 +65,10 @@ def test_the_same_form_twice_is_one_testimony(place: Territory) -> None:
     ],
 )
 def test_an_invalid_testimony_shows_errors_and_preserves_the_input(
-    place: Territory, field: str, value: str, said: str
+    place: Territory, field: str, value: str, expected: str
 ) -> None:
     html = send(place, 422, pseudonym="Une voisine", **{field: value})
-    assert said in html
+    assert expected in html
     assert "Une voisine" in html
     assert not models.Testimony.objects.exists()
 
@@ -110,14 +110,14 @@ def test_likely_personal_names_are_detected(text: str, found: list[str]) -> None
 def test_unquotable_text_is_stored_in_no_public_row(place: Territory) -> None:
     row = lessons.published(place, words=SECRET, may_quote=False)
     assert row.words == SECRET
-    kept = Contribution.objects.get(pk=row.pk)
-    public = json.dumps([kept.title, kept.text, *Revision.objects.values_list("content", flat=True)])
+    stored = Contribution.objects.get(pk=row.pk)
+    public = json.dumps([stored.title, stored.text, *Revision.objects.values_list("content", flat=True)])
     assert SECRET not in public
-    page = lesson_pages.page(Client(), f"/testimonies/{kept.reference}/")
+    page = lesson_pages.page(Client(), f"/testimonies/{stored.reference}/")
     assert "préfère ne pas être citée" in page
     assert SECRET not in page
-    keeper = lesson_pages.client_for(accounts.coordinator(place))
-    assert SECRET in lesson_pages.page(keeper, f"/testimonies/{kept.reference}/")
+    coordinator = lesson_pages.client_for(accounts.coordinator(place))
+    assert SECRET in lesson_pages.page(coordinator, f"/testimonies/{stored.reference}/")
     columns = [column.name for column in registry.get_kind("testimony").columns]
     assert columns == ["speaker", "channel", "may_quote"]
 
@@ -138,32 +138,32 @@ def test_whoever_refuses_to_be_quoted_shows_neither_name_nor_role_nor_event(plac
         text = shown.decode().partition("<main")[2] or shown.decode()
         assert response.status_code == 200
         assert [word for word in (SECRET, event.name, "errain", "field", "14 janvier") if word in text] == [], page
-    keeper = lesson_pages.client_for(accounts.coordinator(place))
-    assert SECRET in lesson_pages.page(keeper, f"/testimonies/{reference}/")
+    coordinator = lesson_pages.client_for(accounts.coordinator(place))
+    assert SECRET in lesson_pages.page(coordinator, f"/testimonies/{reference}/")
 
 
 def test_a_testimony_is_embargoed_during_an_inquiry(place: Territory) -> None:
     row = lessons.published(place)
-    keeper = accounts.coordinator(place)
-    testimonies_actions.set_embargo(testimony=row, user=keeper, is_inquired=True)
+    coordinator = accounts.coordinator(place)
+    testimonies_actions.set_embargo(testimony=row, user=coordinator, is_inquired=True)
     row.contribution.refresh_from_db()
     assert row.contribution.state == State.ARCHIVED
     with pytest.raises(NotAllowedError, match="enquête"):
-        lifecycle_actions.restore(contribution=row.contribution, by=rules.Principal(user=keeper))
-    testimonies_actions.set_embargo(testimony=row, user=keeper, is_inquired=False)
-    lifecycle_actions.restore(contribution=row.contribution, by=rules.Principal(user=keeper))
+        lifecycle_actions.restore(contribution=row.contribution, by=rules.Principal(user=coordinator))
+    testimonies_actions.set_embargo(testimony=row, user=coordinator, is_inquired=False)
+    lifecycle_actions.restore(contribution=row.contribution, by=rules.Principal(user=coordinator))
 
 
 def test_an_embargo_until_a_day_ends_on_that_day(place: Territory) -> None:
     row = lessons.testimony(place)
-    keeper = accounts.coordinator(place)
+    coordinator = accounts.coordinator(place)
     testimonies_actions.set_embargo(
-        testimony=row, user=keeper, is_inquired=False, until=clock.today() + timedelta(days=3)
+        testimony=row, user=coordinator, is_inquired=False, until=clock.today() + timedelta(days=3)
     )
     with pytest.raises(NotAllowedError, match="embargo"):
-        lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=keeper))
+        lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=coordinator))
     with clock.freeze(clock.now() + timedelta(days=3)):
-        lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=keeper))
+        lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=coordinator))
 
 
 def test_only_lesson_managers_can_set_an_embargo(place: Territory) -> None:
@@ -173,9 +173,9 @@ def test_only_lesson_managers_can_set_an_embargo(place: Territory) -> None:
         testimonies_actions.set_embargo(testimony=row, user=stranger, is_inquired=True)
     path = f"/testimonies/{row.contribution.reference}/embargo/"
     assert lesson_pages.client_for(stranger).get(path).status_code == 403
-    keeper = lesson_pages.client_for(accounts.coordinator(place))
-    lesson_pages.page(keeper, path)
-    assert keeper.post(path, {"is_inquired": "on"}).status_code == 302
+    coordinator = lesson_pages.client_for(accounts.coordinator(place))
+    lesson_pages.page(coordinator, path)
+    assert coordinator.post(path, {"is_inquired": "on"}).status_code == 302
     row.refresh_from_db()
     assert row.is_inquired
 
@@ -189,9 +189,9 @@ def test_an_agent_enters_a_testimony_received_by_telephone(place: Territory) -> 
     path = f"/t/{place.slug}/lessons/work/enter/"
     client = lesson_pages.client_for(accounts.coordinator(place))
     lesson_pages.page(client, path)
-    typed = {"words": lessons.WORDS, "speaker": "resident", "channel": "phone", "may_quote": "on"}
-    assert client.post(path, {**typed, "words": ""}).status_code == 422
-    assert client.post(path, typed).status_code == 302
+    form_data = {"words": lessons.WORDS, "speaker": "resident", "channel": "phone", "may_quote": "on"}
+    assert client.post(path, {**form_data, "words": ""}).status_code == 422
+    assert client.post(path, form_data).status_code == 302
     row = models.Testimony.objects.get()
     assert (row.channel, row.contribution.origin) == (Channel.PHONE, "staff")
     assert lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins"))).get(path).status_code == 403
@@ -232,12 +232,12 @@ def test_the_moderation_queue_never_shows_unquotable_text(place: Territory) -> N
 
 def test_a_referent_sees_the_event_name_only_when_there_is_an_event(place: Territory) -> None:
     event = contributions.situation(place)
-    keeper = lesson_pages.client_for(accounts.coordinator(place))
-    for given, said in ((event, event.name), (None, "")):
+    coordinator = lesson_pages.client_for(accounts.coordinator(place))
+    for given, expected in ((event, event.name), (None, "")):
         row = lessons.testimony(place, event=given).contribution
-        page = keeper.get(reverse("moderation:item", args=[row.reference]))
-        told = {field.name: field.value for field in page.context["item"].changes.fields}
-        assert told.get("event", "") == said
+        page = coordinator.get(reverse("moderation:item", args=[row.reference]))
+        values = {field.name: field.value for field in page.context["item"].changes.fields}
+        assert values.get("event", "") == expected
 
 
 def test_the_database_constrains_the_witness_fields(place: Territory) -> None:

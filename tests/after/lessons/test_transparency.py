@@ -38,7 +38,7 @@ def test_a_witness_is_notified_when_an_unpublished_lesson_is_rejected(client: Cl
     assert "Le bus ne changera pas d’horaire." in page and "Titre de travail" not in page
 
 
-def test_a_witness_who_declined_quotation_is_not_told_their_text_is_online(
+def test_a_witness_who_declined_quotation_is_not_shown_their_text_as_public(
     client: Client, mailoutbox: list[Any]
 ) -> None:
     row = lessons.published(contact=ContactDetails(email=WITNESS), may_quote=False)

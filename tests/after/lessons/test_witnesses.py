@@ -84,12 +84,12 @@ def test_an_unsigned_link_is_rejected(place: Territory) -> None:
 
 def test_each_distinct_outcome_is_notified_once(place: Territory) -> None:
     row = create_lesson(place, Stage.REFUSED, witness(place))
-    keeper = lessons.manager(row)
-    row = steps_lessons.reopen_lesson(lesson=row, user=keeper, why="Un don de la province.")
+    coordinator = lessons.manager(row)
+    row = steps_lessons.reopen_lesson(lesson=row, user=coordinator, why="Un don de la province.")
     lessons.decide(row, Verdict.REFUSED, reason="Le don n’est pas venu.")
     assert emails.notify_witnesses(lesson=lessons.fresh(row)) == 1
     assert [email.context["why"] for email in list_queued_emails()] == ["Deux groupes de plus coûtent 31 000 €."]
-    row = steps_lessons.reopen_lesson(lesson=lessons.fresh(row), user=keeper, why="Il est venu.")
+    row = steps_lessons.reopen_lesson(lesson=lessons.fresh(row), user=coordinator, why="Il est venu.")
     lessons.decide(row)
     lessons.act(row)
     lessons.done(row)
@@ -174,8 +174,8 @@ def test_a_pending_consent_that_is_revoked_is_never_published(place: Territory) 
         lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     row.refresh_from_db()
     assert (row.may_quote, row.words) == (False, OTHER)
-    kept = str(list(row.contribution.revisions.values_list("content", flat=True)))
-    assert [words in kept for words in (OTHER, lessons.WORDS)] == [False, False]
+    stored = str(list(row.contribution.revisions.values_list("content", flat=True)))
+    assert [words in stored for words in (OTHER, lessons.WORDS)] == [False, False]
 
 
 def test_a_second_edit_starts_from_the_pending_revision_and_preserves_it(place: Territory) -> None:

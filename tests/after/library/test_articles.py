@@ -58,8 +58,8 @@ def propose(place: Territory, status: int = 200, **changes: Any) -> str:
     return answer.content.decode()
 
 
-def read(sheet: Article, part: str = "", status: int = 200) -> str:
-    answer = Client().get(f"/b/{sheet.contribution.reference}/{part}")
+def read(article: Article, part: str = "", status: int = 200) -> str:
+    answer = Client().get(f"/b/{article.contribution.reference}/{part}")
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")
 

@@ -50,11 +50,11 @@ def propose(place: Territory, status: int = 200, **changes: Any) -> str:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def publish(sheet: Article) -> str:
-    sheet.contribution.refresh_from_db()
-    by = rules.Principal(user=accounts.coordinator(sheet.contribution.territory))
-    lifecycle_actions.publish(contribution=sheet.contribution, by=by)
-    return f"/b/{sheet.contribution.reference}/"
+def publish(article: Article) -> str:
+    article.contribution.refresh_from_db()
+    by = rules.Principal(user=accounts.coordinator(article.contribution.territory))
+    lifecycle_actions.publish(contribution=article.contribution, by=by)
+    return f"/b/{article.contribution.reference}/"
 
 
 def read(address: str) -> str:
@@ -76,17 +76,17 @@ def test_authors_appear_in_order_on_the_page_in_meta_tags_and_in_the_citation(pl
 
 
 @pytest.mark.parametrize(
-    ("authors", "said"),
+    ("authors", "expected"),
     [
         ("Pré, Léa\nlea@bron.example", "Seuls des noms se mettent ici"),
         ("\n".join(f"Atelier {number}" for number in range(21)), "au plus 20 auteurs"),
     ],
 )
 def test_an_invalid_author_list_shows_an_error_and_preserves_the_input(
-    place: Territory, authors: str, said: str
+    place: Territory, authors: str, expected: str
 ) -> None:
     page = propose(place, status=422, authors=authors)
-    assert said in page
+    assert expected in page
     assert authors.splitlines()[-1] in page
     assert Article.objects.count() == 0
 
@@ -109,8 +109,8 @@ def test_an_article_is_found_under_each_of_its_themes_and_their_parents(place: T
     assert "Sans rapport" not in read(f"/t/{place.slug}/library/?sujet=eau")
 
 
-def list_theme_slugs(sheet: Article) -> list[str]:
-    return sorted(sheet.subjects.values_list("theme__slug", flat=True))
+def list_theme_slugs(article: Article) -> list[str]:
+    return sorted(article.subjects.values_list("theme__slug", flat=True))
 
 
 def test_article_themes_follow_edits_and_ignore_unknown_slugs(place: Territory, offered: None) -> None:
@@ -126,9 +126,9 @@ def test_article_themes_follow_edits_and_ignore_unknown_slugs(place: Territory, 
 
 def test_a_theme_is_looked_up_once_however_many_children_it_has(place: Territory, offered: None) -> None:
     article = library.article(territory=place, theme="chaleur", themes=["eau-potable"])
-    kept = articles_queries.filter_by_subject(Contribution.objects.all(), "eau")
-    assert list(kept) == [article.contribution]
-    assert (str(kept.query).count("EXISTS"), str(kept.query).count("LIKE")) == (1, 0)
+    matching = articles_queries.filter_by_subject(Contribution.objects.all(), "eau")
+    assert list(matching) == [article.contribution]
+    assert (str(matching.query).count("EXISTS"), str(matching.query).count("LIKE")) == (1, 0)
 
 
 def test_an_article_cannot_have_the_same_theme_twice(place: Territory, offered: None) -> None:

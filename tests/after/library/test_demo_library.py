@@ -15,7 +15,7 @@ pytestmark = pytest.mark.django_db
 
 
 @scenes.scene
-def keeper() -> User:
+def coordinator() -> User:
     """The coordinator who seeded the demo library."""
     place = library.place()
     somebody = accounts.coordinator(place)
@@ -24,9 +24,9 @@ def keeper() -> User:
     return somebody
 
 
-def test_the_demo_library_is_seeded_fully_and_once(keeper: User) -> None:
+def test_the_demo_library_is_seeded_fully_and_once(coordinator: User) -> None:
     counted = Article.objects.count()
-    demo_library.seed_demo(territory=keeper.scopes.get().territory, user=keeper)
+    demo_library.seed_demo(territory=coordinator.scopes.get().territory, user=coordinator)
     assert Article.objects.count() == counted
     whole = Article.objects.get(variety="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
@@ -39,7 +39,7 @@ def test_the_demo_library_is_seeded_fully_and_once(keeper: User) -> None:
     )
 
 
-@pytest.mark.usefixtures("keeper")
+@pytest.mark.usefixtures("coordinator")
 def test_nobody_of_the_demo_is_named_without_agreement() -> None:
     second = Article.objects.get(contribution__title="Frapper aux portes")
     page = Client().get(f"/b/{second.contribution.reference}/").content.decode()
@@ -51,8 +51,8 @@ def test_nobody_of_the_demo_is_named_without_agreement() -> None:
 def test_a_demo_seeded_before_the_library_existed_gets_its_articles_once() -> None:
     plan = plans.plan()
     accounts.coordinator(plan.territory, email=preparedness.MEMBERS[0].email)
-    said: list[object] = []
+    progress: list[object] = []
     for _time in range(2):
-        preparedness.seed_library(plan, said.append)
+        preparedness.seed_library(plan, progress.append)
     count = Article.objects.filter(contribution__territory=plan.territory).count()
-    assert said == [insert_no_break_spaces(f"Bibliothèque : {count} fiches")]
+    assert progress == [insert_no_break_spaces(f"Bibliothèque : {count} fiches")]

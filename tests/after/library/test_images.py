@@ -43,12 +43,12 @@ def propose(place: Territory, status: int = 200, **changes: Any) -> str:
     return answer.content.decode()
 
 
-def read(sheet: Article, client: Client | None = None) -> str:
-    return (client or Client()).get(f"/b/{sheet.contribution.reference}/").content.decode()
+def read(article: Article, client: Client | None = None) -> str:
+    return (client or Client()).get(f"/b/{article.contribution.reference}/").content.decode()
 
 
-def publish(sheet: Article) -> None:
-    row = sheet.contribution
+def publish(article: Article) -> None:
+    row = article.contribution
     row.refresh_from_db()
     lifecycle_actions.publish(contribution=row, by=rules.Principal(user=accounts.coordinator(row.territory)))
 
@@ -121,8 +121,8 @@ def test_gps_metadata_is_stripped_from_images(place: Territory) -> None:
     file = SimpleUploadedFile("a.png", drawn.getvalue(), "image/png")
     sent = build_form_data(picture=file, picture_description="Une porte")
     assert Client().post(f"/t/{place.slug}/library/propose/", sent).status_code == 200
-    kept = Image.open(io.BytesIO(bytes(Picture.objects.get().image)))
-    assert (kept.format, len(kept.getexif())) == ("WEBP", 0)
+    stored = Image.open(io.BytesIO(bytes(Picture.objects.get().image)))
+    assert (stored.format, len(stored.getexif())) == ("WEBP", 0)
 
 
 def test_an_inline_image_without_alt_text_uses_its_description(place: Territory) -> None:
@@ -135,8 +135,8 @@ def test_an_inline_image_without_alt_text_uses_its_description(place: Territory)
 @pytest.fixture
 def gathered(place: Territory) -> Notebook:
     """Create a notebook of two articles with one image each: one inline, one below the text."""
-    keeper = accounts.coordinator(place)
-    made = notebooks_actions.create_notebook(territory=place, user=keeper, title="L’eau", introduction="")
+    coordinator = accounts.coordinator(place)
+    made = notebooks_actions.create_notebook(territory=place, user=coordinator, title="L’eau", introduction="")
     for number, text in enumerate(("Avant ![](image:1) après.", "Rien ne la montre."), 1):
         file = photo("teal" if number == 1 else "red")
         sent = build_form_data(
@@ -145,8 +145,10 @@ def gathered(place: Territory) -> Notebook:
         assert Client().post(f"/t/{place.slug}/library/propose/", sent).status_code == 200
         article = Article.objects.get(contribution__title=f"Fiche {number}")
         publish(article)
-        notebooks_actions.add_entry(notebook=made, user=keeper, reference=article.contribution.reference)
-    return notebooks_actions.update_notebook(notebook=made, user=keeper, title="L’eau", introduction="", is_open=True)
+        notebooks_actions.add_entry(notebook=made, user=coordinator, reference=article.contribution.reference)
+    return notebooks_actions.update_notebook(
+        notebook=made, user=coordinator, title="L’eau", introduction="", is_open=True
+    )
 
 
 def download(notebook: Notebook, name: str) -> bytes:
@@ -162,9 +164,9 @@ def test_html_and_epub_exports_include_images_with_their_description(gathered: N
     for number in (1, 2):
         assert f'alt="Une clé {number}"' in page
         assert f'alt="Une clé {number}"' in chapters
-    kept = [name for name in book.namelist() if name.endswith(".jpg")]
-    assert [Image.open(io.BytesIO(book.read(name))).size for name in kept] == [(40, 30), (40, 30)]
-    assert all(f'src="{name.rpartition("/")[2]}"' in chapters for name in kept)
+    stored = [name for name in book.namelist() if name.endswith(".jpg")]
+    assert [Image.open(io.BytesIO(book.read(name))).size for name in stored] == [(40, 30), (40, 30)]
+    assert all(f'src="{name.rpartition("/")[2]}"' in chapters for name in stored)
 
 
 @pytest.mark.parametrize(("name", "reads"), [("html", 0), ("pdf", 1), ("odt", 1), ("epub", 1)])

@@ -45,8 +45,8 @@ def share(page: Page, title: str) -> None:
 
 def publish(title: str) -> Article:
     article = Article.objects.select_related("contribution__territory").get(contribution__title=title)
-    keeper = accounts.coordinator(article.contribution.territory)
-    lifecycle_actions.publish(contribution=article.contribution, by=rules.Principal(user=keeper))
+    coordinator = accounts.coordinator(article.contribution.territory)
+    lifecycle_actions.publish(contribution=article.contribution, by=rules.Principal(user=coordinator))
     search.work()
     return article
 

@@ -140,6 +140,6 @@ def test_urls_are_found_with_or_without_their_scheme(text: str, addresses: list[
 
 
 def test_urls_are_linkified_once() -> None:
-    said = "Voir www.exemple.fr, et <https://a.example.org>."
-    assert links.linkify(said) == "Voir <https://www.exemple.fr>, et <https://a.example.org>."
-    assert links.linkify(links.linkify(said)) == links.linkify(said)
+    text = "Voir www.exemple.fr, et <https://a.example.org>."
+    assert links.linkify(text) == "Voir <https://www.exemple.fr>, et <https://a.example.org>."
+    assert links.linkify(links.linkify(text)) == links.linkify(text)

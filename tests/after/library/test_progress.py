@@ -30,13 +30,13 @@ def place() -> Territory:
 
 
 @scenes.scene
-def keeper(place: Territory) -> User:
+def coordinator(place: Territory) -> User:
     return accounts.coordinator(place)
 
 
 @scenes.scene
-def asked(place: Territory, keeper: User) -> Draft:
-    return publish.queue_draft(draft=library.draft(territory=place, user=keeper), user=keeper)
+def asked(place: Territory, coordinator: User) -> Draft:
+    return publish.queue_draft(draft=library.draft(territory=place, user=coordinator), user=coordinator)
 
 
 def client_of(user: User) -> Client:
@@ -45,17 +45,17 @@ def client_of(user: User) -> Client:
     return client
 
 
-def exclude_first_piece(made: Draft, keeper: User) -> Draft:
+def exclude_first_piece(made: Draft, coordinator: User) -> Draft:
     """Exclude the first piece of the first session."""
     sessions: list[dict[str, Any]] = [
         {"title": each["title"], "date": each["date"], "agreed": set(), "aside": {0} if number == 0 else set()}
         for number, each in enumerate(made.found["sessions"])
     ]
-    return drafts.correct_draft(draft=made, user=keeper, title=made.title, preface="", sessions=sessions)
+    return drafts.correct_draft(draft=made, user=coordinator, title=made.title, preface="", sessions=sessions)
 
 
-def test_report_progress_is_displayed_and_redirects_when_done(asked: Draft, keeper: User) -> None:
-    client = client_of(keeper)
+def test_report_progress_is_displayed_and_redirects_when_done(asked: Draft, coordinator: User) -> None:
+    client = client_of(coordinator)
     publish.publish_next_session(draft_id=asked.pk)
     part = client.get(f"/library/drafts/{asked.key}/progress/")
     assert 'max="12" value="8"' in part.content.decode()
@@ -68,21 +68,21 @@ def test_nobody_else_sees_the_progress_of_a_report(asked: Draft) -> None:
     assert client_of(accounts.user()).get(f"/library/drafts/{asked.key}/progress/").status_code == 404
 
 
-def test_excluded_pieces_are_no_longer_counted(place: Territory, keeper: User) -> None:
-    made = library.draft(territory=place, user=keeper)
+def test_excluded_pieces_are_no_longer_counted(place: Territory, coordinator: User) -> None:
+    made = library.draft(territory=place, user=coordinator)
     assert made.total == 12
-    assert exclude_first_piece(made, keeper).total == 11
+    assert exclude_first_piece(made, coordinator).total == 11
 
 
-def test_the_migration_counts_existing_drafts(place: Territory, keeper: User) -> None:
-    exclude_first_piece(library.draft(territory=place, user=keeper), keeper)
+def test_the_migration_counts_existing_drafts(place: Territory, coordinator: User) -> None:
+    exclude_first_piece(library.draft(territory=place, user=coordinator), coordinator)
     Draft.objects.update(total=0)
     import_module("boucle.after.library.migrations.0005_total").count(apps, None)
     assert [each.total for each in Draft.objects.all()] == [11]
 
 
-def test_a_session_planned_alone_matches_the_full_plan(place: Territory, keeper: User) -> None:
-    found = exclude_first_piece(library.draft(territory=place, user=keeper), keeper).found
+def test_a_session_planned_alone_matches_the_full_plan(place: Territory, coordinator: User) -> None:
+    found = exclude_first_piece(library.draft(territory=place, user=coordinator), coordinator).found
     whole = report_articles.build_import_plan(found, WORDS)
     assert [each.number for each in whole.articles] == list(range(1, 12))
     reader = report_articles.ArticlePlanner(found, WORDS)
@@ -90,14 +90,14 @@ def test_a_session_planned_alone_matches_the_full_plan(place: Territory, keeper:
 
 
 def test_the_progress_bar_and_draft_list_load_neither_text_nor_parsed_content(
-    asked: Draft, place: Territory, keeper: User
+    asked: Draft, place: Territory, coordinator: User
 ) -> None:
-    client = client_of(keeper)
+    client = client_of(coordinator)
     for address in (f"/library/drafts/{asked.key}/progress/", f"/t/{place.slug}/library/import/"):
         with CaptureQueriesContext(connection) as noted:
             assert client.get(address).status_code == 200
-        said = " ".join(each["sql"] for each in noted)
-        assert (asked._meta.db_table in said, TEXT in said, FOUND in said) == (True, False, False)
+        sql = " ".join(each["sql"] for each in noted)
+        assert (asked._meta.db_table in sql, TEXT in sql, FOUND in sql) == (True, False, False)
 
 
 def test_publishing_a_session_does_not_rewrite_the_report(asked: Draft) -> None:

@@ -25,7 +25,7 @@ from tests.factories import accounts, library
 
 pytestmark = pytest.mark.django_db
 
-SHEETS = 12  # of the invented report: itself, two sessions, nine pieces
+ARTICLE_COUNT = 12  # of the invented report: itself, two sessions, nine pieces
 
 
 @scenes.scene
@@ -34,13 +34,13 @@ def place() -> Territory:
 
 
 @scenes.scene
-def keeper(place: Territory) -> User:
+def coordinator(place: Territory) -> User:
     return accounts.coordinator(place)
 
 
-def request_publication(place: Territory, keeper: User, words: str = library.REPORT) -> Draft:
-    made = library.draft(words, territory=place, user=keeper)
-    return publish.queue_draft(draft=made, user=keeper)
+def request_publication(place: Territory, coordinator: User, words: str = library.REPORT) -> Draft:
+    made = library.draft(words, territory=place, user=coordinator)
+    return publish.queue_draft(draft=made, user=coordinator)
 
 
 def run_worker() -> int:
@@ -55,11 +55,11 @@ def client_of(user: User) -> Client:
 
 
 @pytest.mark.parametrize("given", ["", "CC-BY-4.0"])
-def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, keeper: User, given: str) -> None:
-    made = library.draft(territory=place, user=keeper)
+def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, coordinator: User, given: str) -> None:
+    made = library.draft(territory=place, user=coordinator)
     made.found["licence"] = given
     made.save()
-    publish.publish_draft(draft=made, user=keeper)
+    publish.publish_draft(draft=made, user=coordinator)
     found = {
         (article.variety == "reference", article.licence, article.contribution.licence)
         for article in Article.objects.all()
@@ -68,38 +68,38 @@ def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, keeper: 
     assert found == {(True, "NOASSERTION", "NOASSERTION"), (False, own, own)}
 
 
-def test_each_session_is_published_in_full_under_its_report(place: Territory, keeper: User) -> None:
-    made = request_publication(place, keeper)
+def test_each_session_is_published_in_full_under_its_report(place: Territory, coordinator: User) -> None:
+    made = request_publication(place, coordinator)
     assert publish.publish_next_session(draft_id=made.pk) == 1 + 1 + 6
     assert Article.objects.count() == 8
     made.refresh_from_db()
     assert (made.stage, made.sessions_done, made.written, made.published_at) == ("waiting", 1, 8, None)
     assert publish.publish_next_session(draft_id=made.pk) == 4
     made.refresh_from_db()
-    assert (made.stage, made.sessions_done, made.written, made.known) == ("done", 2, SHEETS, 0)
+    assert (made.stage, made.sessions_done, made.written, made.known) == ("done", 2, ARTICLE_COUNT, 0)
     assert publish.publish_next_session(draft_id=made.pk) == 0
-    assert Article.objects.count() == SHEETS
+    assert Article.objects.count() == ARTICLE_COUNT
 
 
-def test_the_worker_publishes_every_pending_report(place: Territory, keeper: User) -> None:
-    request_publication(place, keeper)
-    request_publication(place, keeper, library.REPORT.replace("Rencontres de l'eau", "Rencontres du feu"))
-    assert run_worker() == 2 * SHEETS
+def test_the_worker_publishes_every_pending_report(place: Territory, coordinator: User) -> None:
+    request_publication(place, coordinator)
+    request_publication(place, coordinator, library.REPORT.replace("Rencontres de l'eau", "Rencontres du feu"))
+    assert run_worker() == 2 * ARTICLE_COUNT
     assert list(Draft.objects.values_list("stage", flat=True)) == ["done", "done"]
 
 
-def test_the_worker_publishes_one_session_per_run_so_others_can_write(place: Territory, keeper: User) -> None:
-    made = request_publication(place, keeper)
-    for stage, sessions, articles in (("waiting", 1, 8), ("done", 2, SHEETS)):
+def test_the_worker_publishes_one_session_per_run_so_others_can_write(place: Territory, coordinator: User) -> None:
+    made = request_publication(place, coordinator)
+    for stage, sessions, articles in (("waiting", 1, 8), ("done", 2, ARTICLE_COUNT)):
         scheduler.run_task(registry.PERIODIC_TASKS["library reports"])
         made.refresh_from_db()
         assert (made.stage, made.sessions_done, Article.objects.count()) == (stage, sessions, articles)
 
 
 def test_an_interrupted_session_is_rolled_back_and_published_on_the_next_run(
-    place: Territory, keeper: User, monkeypatch: pytest.MonkeyPatch
+    place: Territory, coordinator: User, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    made = request_publication(place, keeper)
+    made = request_publication(place, coordinator)
     publish.publish_next_session(draft_id=made.pk)
 
     def broken(**_named: Any) -> None:
@@ -111,39 +111,39 @@ def test_an_interrupted_session_is_rolled_back_and_published_on_the_next_run(
             publish.publish_next_session(draft_id=made.pk)
     assert Article.objects.count() == 8
     assert run_worker() == 4
-    assert Article.objects.count() == SHEETS
+    assert Article.objects.count() == ARTICLE_COUNT
 
 
-def test_reimporting_a_report_creates_no_duplicates_and_lists_what_existed(place: Territory, keeper: User) -> None:
-    request_publication(place, keeper)
+def test_reimporting_a_report_creates_no_duplicates_and_lists_what_existed(place: Territory, coordinator: User) -> None:
+    request_publication(place, coordinator)
     run_worker()
-    again = request_publication(place, keeper)
+    again = request_publication(place, coordinator)
     run_worker()
     again.refresh_from_db()
-    assert (again.written, again.known) == (SHEETS, SHEETS)
-    assert Article.objects.count() == SHEETS
-    page = client_of(keeper).get(f"/library/drafts/{again.key}/").content.decode()
+    assert (again.written, again.known) == (ARTICLE_COUNT, ARTICLE_COUNT)
+    assert Article.objects.count() == ARTICLE_COUNT
+    page = client_of(coordinator).get(f"/library/drafts/{again.key}/").content.decode()
     assert "<dt>déjà là, laissées telles quelles</dt><dd>12</dd>" in page
 
 
-def test_an_extended_report_adds_its_new_pieces_to_the_same_session(place: Territory, keeper: User) -> None:
-    request_publication(place, keeper)
+def test_an_extended_report_adds_its_new_pieces_to_the_same_session(place: Territory, coordinator: User) -> None:
+    request_publication(place, coordinator)
     run_worker()
     completed = library.REPORT.replace("TERRAINS", "→ Une piste de plus.\n\nTERRAINS", 1)
-    again = request_publication(place, keeper, completed)
+    again = request_publication(place, coordinator, completed)
     run_worker()
     again.refresh_from_db()
-    assert (again.written, again.known) == (SHEETS + 1, SHEETS)
+    assert (again.written, again.known) == (ARTICLE_COUNT + 1, ARTICLE_COUNT)
     added = Article.objects.get(contribution__title="Une piste de plus")
     assert added.session is not None
     assert added.session.contribution.title == "Boire pendant une coupure"
 
 
-def test_a_report_with_one_more_session_gathers_it_under_the_same_report(place: Territory, keeper: User) -> None:
-    request_publication(place, keeper)
+def test_a_report_with_one_more_session_gathers_it_under_the_same_report(place: Territory, coordinator: User) -> None:
+    request_publication(place, coordinator)
     run_worker()
     third = "\nSESSION 3 – Dormir au sec\n\nOù aller quand l'eau monte.\n"
-    request_publication(place, keeper, library.REPORT + third)
+    request_publication(place, coordinator, library.REPORT + third)
     run_worker()
     whole = Article.objects.get(variety="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
@@ -153,38 +153,42 @@ def test_a_report_with_one_more_session_gathers_it_under_the_same_report(place: 
     ]
 
 
-def test_an_article_edited_since_the_import_is_left_unchanged(place: Territory, keeper: User) -> None:
-    request_publication(place, keeper)
+def test_an_article_edited_since_the_import_is_left_unchanged(place: Territory, coordinator: User) -> None:
+    request_publication(place, coordinator)
     run_worker()
     Contribution.objects.filter(title="Qui compte les bidons qui restent ?").update(title="Qui compte les bidons")
-    request_publication(place, keeper)
+    request_publication(place, coordinator)
     run_worker()
     assert Contribution.objects.filter(title__startswith="Qui compte les bidons").count() == 1
 
 
-def test_erased_articles_are_not_recreated_and_new_ones_attach_to_the_report(place: Territory, keeper: User) -> None:
-    request_publication(place, keeper)
+def test_erased_articles_are_not_recreated_and_new_ones_attach_to_the_report(
+    place: Territory, coordinator: User
+) -> None:
+    request_publication(place, coordinator)
     run_worker()
     session = Article.objects.get(contribution__title="Boire pendant une coupure")
-    lifecycle_actions.erase(contribution=session.contribution, by=rules.Principal(user=keeper))
-    request_publication(place, keeper, library.REPORT.replace("TERRAINS", "→ Une piste de plus.\n\nTERRAINS", 1))
+    lifecycle_actions.erase(contribution=session.contribution, by=rules.Principal(user=coordinator))
+    request_publication(place, coordinator, library.REPORT.replace("TERRAINS", "→ Une piste de plus.\n\nTERRAINS", 1))
     run_worker()
     assert Article.objects.filter(contribution__title="Boire pendant une coupure").count() == 0
     added = Article.objects.get(contribution__title="Une piste de plus")
     assert added.session == Article.objects.get(contribution__title="Rencontres de l'eau")
 
 
-def test_a_repeated_piece_gives_two_articles_and_no_more_on_reimport(place: Territory, keeper: User) -> None:
+def test_a_repeated_piece_gives_two_articles_and_no_more_on_reimport(place: Territory, coordinator: User) -> None:
     twice = library.REPORT.replace("TERRAINS", "→ Qui compte les bidons qui restent ?\n\nTERRAINS", 1)
     for _time in range(2):
-        request_publication(place, keeper, twice)
+        request_publication(place, coordinator, twice)
         run_worker()
     assert Contribution.objects.filter(title="Qui compte les bidons qui restent ?").count() == 2
 
 
-def test_the_draft_is_returned_with_a_message_if_its_requester_lost_the_right(place: Territory, keeper: User) -> None:
-    made = request_publication(place, keeper)
-    keeper.scopes.all().delete()
+def test_the_draft_is_returned_with_a_message_if_its_requester_lost_the_right(
+    place: Territory, coordinator: User
+) -> None:
+    made = request_publication(place, coordinator)
+    coordinator.scopes.all().delete()
     assert jobs.publish_drafts() == 0
     made.refresh_from_db()
     assert (made.stage, made.problem != "", Article.objects.count()) == ("checking", True, 0)
@@ -193,12 +197,12 @@ def test_the_draft_is_returned_with_a_message_if_its_requester_lost_the_right(pl
 
 
 def test_a_failing_report_is_returned_and_does_not_block_the_next_ones(
-    place: Territory, keeper: User, caplog: pytest.LogCaptureFixture
+    place: Territory, coordinator: User, caplog: pytest.LogCaptureFixture
 ) -> None:
-    broken = request_publication(place, keeper)
+    broken = request_publication(place, coordinator)
     broken.found["sessions"][1].pop("pieces")
     Draft.objects.filter(pk=broken.pk).update(found=broken.found)
-    behind = request_publication(place, keeper, library.REPORT.replace("Rencontres de l'eau", "Rencontres du feu"))
+    behind = request_publication(place, coordinator, library.REPORT.replace("Rencontres de l'eau", "Rencontres du feu"))
     run_worker()
     broken.refresh_from_db()
     behind.refresh_from_db()
@@ -210,27 +214,27 @@ def test_a_failing_report_is_returned_and_does_not_block_the_next_ones(
     assert [(each.message, vars(each)["error"]) for each in caplog.records] == [("report given back", "KeyError")]
 
 
-def test_a_piece_reincluded_in_a_published_session_is_published_too(place: Territory, keeper: User) -> None:
-    made = library.draft(territory=place, user=keeper)
+def test_a_piece_reincluded_in_a_published_session_is_published_too(place: Territory, coordinator: User) -> None:
+    made = library.draft(territory=place, user=coordinator)
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
-    publish.queue_draft(draft=made, user=keeper)
+    publish.queue_draft(draft=made, user=coordinator)
     assert publish.publish_next_session(draft_id=made.pk) == 7
-    scopes = list(keeper.scopes.all())
-    keeper.scopes.all().delete()
+    scopes = list(coordinator.scopes.all())
+    coordinator.scopes.all().delete()
     assert run_worker() == 0  # returned between two sessions
     Scope.objects.bulk_create(scopes)
     made.refresh_from_db()
     made.found["sessions"][0]["pieces"][0]["kept"] = True
     made.save()
-    publish.queue_draft(draft=made, user=keeper)
-    assert run_worker() == SHEETS
+    publish.queue_draft(draft=made, user=coordinator)
+    assert run_worker() == ARTICLE_COUNT
     made.refresh_from_db()
-    assert (made.stage, made.written, made.known, Article.objects.count()) == ("done", SHEETS, 7, SHEETS)
+    assert (made.stage, made.written, made.known, Article.objects.count()) == ("done", ARTICLE_COUNT, 7, ARTICLE_COUNT)
 
 
-def test_a_report_whose_requester_has_left_is_returned_with_a_message(place: Territory, keeper: User) -> None:
-    made = library.draft(territory=place, user=keeper)
+def test_a_report_whose_requester_has_left_is_returned_with_a_message(place: Territory, coordinator: User) -> None:
+    made = library.draft(territory=place, user=coordinator)
     leaving = accounts.coordinator(place)
     publish.queue_draft(draft=made, user=leaving)
     leaving.delete()
@@ -242,35 +246,37 @@ def test_a_report_whose_requester_has_left_is_returned_with_a_message(place: Ter
     )
 
 
-def test_an_expired_pending_report_is_deleted_with_its_names(place: Territory, keeper: User) -> None:
-    late, other = request_publication(place, keeper), library.draft(territory=place, user=keeper)
+def test_an_expired_pending_report_is_deleted_with_its_names(place: Territory, coordinator: User) -> None:
+    late, other = request_publication(place, coordinator), library.draft(territory=place, user=coordinator)
     Draft.objects.filter(pk=late.pk).update(keep_until=clock.today() - timedelta(days=1))
     assert drafts.purge_drafts() == 1
     assert list(Draft.objects.all()) == [other]
 
 
-def list_locked_actions(place: Territory, keeper: User) -> list[Callable[[Draft], object]]:
+def list_locked_actions(place: Territory, coordinator: User) -> list[Callable[[Draft], object]]:
     return [
-        lambda made: publish.queue_draft(draft=made, user=keeper),
-        lambda made: drafts.discard_draft(draft=made, user=keeper),
-        lambda made: drafts.correct_draft(draft=made, user=keeper, title="T", preface="", sessions=[]),
+        lambda made: publish.queue_draft(draft=made, user=coordinator),
+        lambda made: drafts.discard_draft(draft=made, user=coordinator),
+        lambda made: drafts.correct_draft(draft=made, user=coordinator, title="T", preface="", sessions=[]),
     ]
 
 
-def test_a_report_being_published_cannot_be_resubmitted_edited_or_discarded(place: Territory, keeper: User) -> None:
-    made = request_publication(place, keeper)
-    for each in list_locked_actions(place, keeper):
+def test_a_report_being_published_cannot_be_resubmitted_edited_or_discarded(
+    place: Territory, coordinator: User
+) -> None:
+    made = request_publication(place, coordinator)
+    for each in list_locked_actions(place, coordinator):
         with pytest.raises(NotAllowedError):
             each(made)
-    answer = client_of(keeper).post(f"/library/drafts/{made.key}/discard/")
+    answer = client_of(coordinator).post(f"/library/drafts/{made.key}/discard/")
     assert answer["Location"] == f"/library/drafts/{made.key}/"
     assert Draft.objects.count() == 1
 
 
 @pytest.mark.parametrize("fields", [{"stage": "lost"}, {"stage": "done"}, {"published_at": clock.now()}])
 def test_the_database_rejects_a_draft_in_an_invalid_state(
-    place: Territory, keeper: User, fields: dict[str, Any]
+    place: Territory, coordinator: User, fields: dict[str, Any]
 ) -> None:
-    made = library.draft(territory=place, user=keeper)
+    made = library.draft(territory=place, user=coordinator)
     with pytest.raises(IntegrityError), transaction.atomic():
         Draft.objects.filter(pk=made.pk).update(**fields)

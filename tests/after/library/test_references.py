@@ -97,11 +97,11 @@ def test_a_text_without_any_reference_is_reported() -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "parts"),
+    ("value", "parts"),
     [("2020-05-12", [2020, 5, 12]), ("2020/05", [2020, 5]), ("2020-13", [2020]), ("mai 2020", [2020]), ("s. d.", [])],
 )
-def test_partial_dates_are_parsed(typed: str, parts: list[int]) -> None:
-    assert items.parse_date(typed) == parts
+def test_partial_dates_are_parsed(value: str, parts: list[int]) -> None:
+    assert items.parse_date(value) == parts
 
 
 def test_a_citation_follows_iso_690_in_french() -> None:
@@ -126,9 +126,9 @@ def test_a_citation_escapes_user_markup() -> None:
 
 def test_coins_and_meta_tags_carry_what_reference_managers_read() -> None:
     article = formats.FORMATS["bibtex"].parse(BIBTEX).items[0]
-    said = citations.build_coins(article, "boucle")
-    assert said.startswith("ctx_ver=Z39.88-2004&rft_val_fmt=info%3Aofi%2Ffmt%3Akev%3Amtx%3Ajournal")
-    assert "rft.atitle=La+soif+des+Villes" in said
+    coins = citations.build_coins(article, "boucle")
+    assert coins.startswith("ctx_ver=Z39.88-2004&rft_val_fmt=info%3Aofi%2Ffmt%3Akev%3Amtx%3Ajournal")
+    assert "rft.atitle=La+soif+des+Villes" in coins
     assert citations.build_meta_tags(article)[:4] == [
         ("citation_title", "La soif des Villes"),
         ("citation_author", "Grandpré, Octave"),
@@ -145,14 +145,14 @@ def place() -> Territory:
     return library.place()
 
 
-def keeper(place: Territory) -> Client:
+def coordinator(place: Territory) -> Client:
     client = Client()
     client.force_login(accounts.coordinator(place))
     return client
 
 
 def test_a_reference_file_is_imported_and_reported_row_by_row(place: Territory) -> None:
-    page = keeper(place).post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
+    page = coordinator(place).post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
     assert "3 références prises" in page
     assert "3 ont été écartées, chacune avec sa raison." in page
     assert "il manque une virgule, une accolade ou sa fin" in page
@@ -167,7 +167,7 @@ def test_a_reference_file_is_imported_and_reported_row_by_row(place: Territory) 
 
 
 def test_reimporting_a_file_creates_no_duplicates(place: Territory) -> None:
-    client = keeper(place)
+    client = coordinator(place)
     client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX})
     page = client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
     assert "Déjà là" in page
@@ -177,7 +177,7 @@ def test_reimporting_a_file_creates_no_duplicates(place: Territory) -> None:
 def test_private_notes_on_a_reference_are_not_published(place: Territory) -> None:
     """Both in a new import and, through the migration, in earlier ones."""
     text = "TY  - BOOK\nTI  - La soif\nN1  - zzsecret : son auteur se trompe\nER  -\n"
-    keeper(place).post(f"/t/{place.slug}/library/references/", {"text": text})
+    coordinator(place).post(f"/t/{place.slug}/library/references/", {"text": text})
     article = Article.objects.select_related("contribution").get()
     answer = Client().get(f"/b/{article.contribution.reference}/cite/csl/")
     assert (answer.status_code, b"zzsecret" in answer.content) == (200, False)
@@ -191,7 +191,7 @@ def test_private_notes_on_a_reference_are_not_published(place: Territory) -> Non
 
 
 def test_an_empty_form_shows_an_error(place: Territory) -> None:
-    answer = keeper(place).post(f"/t/{place.slug}/library/references/", {"text": " "})
+    answer = coordinator(place).post(f"/t/{place.slug}/library/references/", {"text": " "})
     assert answer.status_code == 422
     assert "Choisissez un fichier, ou collez son texte." in answer.content.decode()
 

@@ -16,20 +16,22 @@ HAS_SHARED = SHARED.exists()
 
 def get_parsed_text(found: report_parser.Report) -> str:
     """Return all the parsed text, normalised."""
-    said = [found.preface]
+    texts = [found.preface]
     for session in found.sessions:
-        said += [session.title, session.introduction]
-        said += [f"{each.name} {each.role}" for each in session.speakers]
-        said += [f"{piece.part} {piece.text}" for piece in session.pieces]
-    return " ".join(core_text.tokenize(links.strip_links(" ".join(said))))
+        texts += [session.title, session.introduction]
+        texts += [f"{each.name} {each.role}" for each in session.speakers]
+        texts += [f"{piece.part} {piece.text}" for piece in session.pieces]
+    return " ".join(core_text.tokenize(links.strip_links(" ".join(texts))))
 
 
 def list_lost_lines(words: str, found: report_parser.Report) -> list[int]:
     """List the numbers of the lines missing from the parsed report."""
-    kept = get_parsed_text(found)
+    parsed = get_parsed_text(found)
     lines = [(number, links.strip_links(line)) for number, line in enumerate(words.split("\n"), 1)]
     return [
-        number for number, line in lines if core_text.tokenize(line) and " ".join(core_text.tokenize(line)) not in kept
+        number
+        for number, line in lines
+        if core_text.tokenize(line) and " ".join(core_text.tokenize(line)) not in parsed
     ]
 
 

@@ -11,8 +11,8 @@ from boucle.after.library.engine import formats, items, names
 from boucle.after.library.engine.items import Item
 
 ACCENTS = "éèêëàâçîïôœùûÿÉÀÇŒñßøžΩ—–«»’…€°²"
-SIGNS = " {}\\%&$#_~^-'\"`@=,;:.!?()[]<>/|*+"
-WORDS = some.text(string.ascii_letters + string.digits + ACCENTS + SIGNS, min_size=1, max_size=40)
+SPECIAL_CHARACTERS = " {}\\%&$#_~^-'\"`@=,;:.!?()[]<>/|*+"
+WORDS = some.text(string.ascii_letters + string.digits + ACCENTS + SPECIAL_CHARACTERS, min_size=1, max_size=40)
 LETTERS = some.text(string.ascii_letters + "éÉçœ-'’{} ", min_size=1, max_size=15)
 PEOPLE = some.lists(
     some.one_of(
@@ -45,7 +45,7 @@ ITEMS = some.fixed_dictionaries(
         "language": some.sampled_from(["fr", "en", "nl", "fr-BE"]),
     },
 ).map(items.normalize_item)
-TYPED: Item = items.normalize_item(
+SAMPLE_ITEM: Item = items.normalize_item(
     {
         "type": "article-journal",
         "title": "50 % de {l’eau} & l'\\été ~ -- #1_$",
@@ -71,7 +71,7 @@ def round_trip(name: str, given_items: list[Item]) -> list[Item]:
 
 @pytest.mark.parametrize("name", sorted(formats.FORMATS))
 @given(item=ITEMS)
-@example(item=TYPED)
+@example(item=SAMPLE_ITEM)
 @settings(max_examples=60)
 def test_a_reference_survives_a_round_trip(name: str, item: Item) -> None:
     if item.get("title"):
@@ -82,8 +82,8 @@ def test_a_reference_survives_a_round_trip(name: str, item: Item) -> None:
 @given(several=some.lists(ITEMS, max_size=5, unique_by=lambda item: items.get_fingerprint(item)[0]))
 @settings(max_examples=15)
 def test_several_references_preserve_their_order(name: str, several: list[Item]) -> None:
-    told = [each for each in several if each.get("title") and not each.get("DOI") and items.get_fingerprint(each)[0]]
-    assert round_trip(name, told) == [{**each, "id": ""} for each in told]
+    titled = [each for each in several if each.get("title") and not each.get("DOI") and items.get_fingerprint(each)[0]]
+    assert round_trip(name, titled) == [{**each, "id": ""} for each in titled]
 
 
 @given(item=ITEMS)
@@ -93,7 +93,7 @@ def test_normalisation_is_idempotent(item: Item) -> None:
 
 
 @pytest.mark.parametrize(
-    ("person", "kept"),
+    ("person", "expected"),
     [
         ({"family": "van der Berg", "given": "Jan"}, ("van der", "Berg", "Jan")),
         ({"family": "Berg", "given": "Jan", "non-dropping-particle": "van der"}, ("van der", "Berg", "Jan")),
@@ -101,9 +101,9 @@ def test_normalisation_is_idempotent(item: Item) -> None:
         ({"family": "d’ormesson", "given": "jean"}, (None, "d’ormesson", "jean")),
     ],
 )
-def test_a_name_has_one_normal_form_whatever_its_source(person: Any, kept: tuple[str | None, str, str]) -> None:
+def test_a_name_has_one_normal_form_whatever_its_source(person: Any, expected: tuple[str | None, str, str]) -> None:
     found = names.normalize_name(person)
-    assert (found.get("non-dropping-particle"), found["family"], found["given"]) == kept
+    assert (found.get("non-dropping-particle"), found["family"], found["given"]) == expected
 
 
 def test_a_percent_sign_is_not_a_comment_and_a_url_is_left_unchanged() -> None:

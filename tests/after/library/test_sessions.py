@@ -41,8 +41,8 @@ def test_parsing_a_report_publishes_nothing() -> None:
 
 
 def test_the_same_form_sent_twice_makes_one_draft(place: Territory) -> None:
-    keeper, key = accounts.coordinator(place), uuid.uuid4()
-    common: dict[str, Any] = {"territory": place, "user": keeper, "words": library.REPORT, "form_key": key}
+    coordinator, key = accounts.coordinator(place), uuid.uuid4()
+    common: dict[str, Any] = {"territory": place, "user": coordinator, "words": library.REPORT, "form_key": key}
     assert drafts.create_draft(**common).pk == drafts.create_draft(**common).pk
     assert Draft.objects.count() == 1
 
@@ -76,45 +76,45 @@ def test_a_report_becomes_linked_articles(whole: Article) -> None:
 
 
 def test_a_report_is_published_once(place: Territory) -> None:
-    keeper = accounts.coordinator(place)
-    made = library.draft(territory=place, user=keeper)
-    publish.publish_draft(draft=made, user=keeper)
+    coordinator = accounts.coordinator(place)
+    made = library.draft(territory=place, user=coordinator)
+    publish.publish_draft(draft=made, user=coordinator)
     with pytest.raises(NotAllowedError, match="déjà"):
-        publish.publish_draft(draft=made, user=keeper)
+        publish.publish_draft(draft=made, user=coordinator)
     assert Article.objects.filter(variety="session", session=None).count() == 1
 
 
 def test_a_report_with_an_undated_session_publishes_nothing(place: Territory) -> None:
-    keeper = accounts.coordinator(place)
+    coordinator = accounts.coordinator(place)
     made = library.draft(
-        library.REPORT.replace("5 FÉVRIER 2031", "").replace("5 Février 2031", ""), territory=place, user=keeper
+        library.REPORT.replace("5 FÉVRIER 2031", "").replace("5 Février 2031", ""), territory=place, user=coordinator
     )
     made.found["sessions"][1]["date"] = ""
     made.save()
     with pytest.raises(NotAllowedError, match="Qui prévient qui"):
-        publish.publish_draft(draft=made, user=keeper)
+        publish.publish_draft(draft=made, user=coordinator)
     assert Contribution.objects.count() == 0
 
 
 def test_a_piece_too_long_for_an_article_is_reported_and_not_truncated(place: Territory) -> None:
-    keeper = accounts.coordinator(place)
-    made = library.draft(territory=place, user=keeper)
+    coordinator = accounts.coordinator(place)
+    made = library.draft(territory=place, user=coordinator)
     made.found["sessions"][0]["pieces"][0] |= {"title": "Une piste sans fin", "text": "eau " * 2001}
     made.save()
     with pytest.raises(NotAllowedError, match="Une piste sans fin"):
-        publish.publish_draft(draft=made, user=keeper)
+        publish.publish_draft(draft=made, user=coordinator)
     assert Contribution.objects.count() == 0
 
 
 def test_nobody_is_named_without_their_agreement() -> None:
     library.session(agreed=False)
-    said = str(list(Contribution.objects.values_list("title", "text"))) + str(
+    texts = str(list(Contribution.objects.values_list("title", "text"))) + str(
         list(Article.objects.values_list("speakers"))
     )
-    assert "Tournebride" not in said
-    assert "Loriot" not in said
-    assert "fontainière" in said
-    assert "Ce que une personne présente propose" in said
+    assert "Tournebride" not in texts
+    assert "Loriot" not in texts
+    assert "fontainière" in texts
+    assert "Ce que une personne présente propose" in texts
 
 
 def test_those_who_agreed_are_named() -> None:
@@ -130,11 +130,11 @@ def test_an_email_address_in_the_preface_is_not_published() -> None:
 
 
 def test_excluded_pieces_are_not_published(place: Territory) -> None:
-    keeper = accounts.coordinator(place)
-    made = library.draft(territory=place, user=keeper)
+    coordinator = accounts.coordinator(place)
+    made = library.draft(territory=place, user=coordinator)
     made.found["sessions"][0]["pieces"][0]["kept"] = False
     made.save()
-    publish.publish_draft(draft=made, user=keeper)
+    publish.publish_draft(draft=made, user=coordinator)
     assert Article.objects.count() == 1 + 2 + 5 + 3
 
 
@@ -171,8 +171,8 @@ def test_a_report_is_imported_reviewed_and_published_through_its_pages(place: Te
         "s1-title": "Qui prévient qui",
         "s1-date": "2031-02-05",
     }
-    kept = client.post(answer["Location"], sent)
-    assert (kept.status_code, kept["Location"]) == (302, answer["Location"])
+    saved = client.post(answer["Location"], sent)
+    assert (saved.status_code, saved["Location"]) == (302, answer["Location"])
     assert Contribution.objects.count() == 0
     done = client.post(answer["Location"], {**sent, "publish": "1"})
     assert done["Location"] == answer["Location"]
@@ -221,8 +221,8 @@ def test_a_draft_is_discarded(place: Territory) -> None:
 def test_the_page_of_a_session_shows_its_parts() -> None:
     first = library.session().parts.order_by("position")[0]
     page = Client().get(f"/b/{first.contribution.reference}/").content.decode()
-    for said in ("Garder de l&#x27;eau chez soi", "Zélie Tournebride", "La soif des villes", "revue.example.org"):
-        assert said in page
+    for texts in ("Garder de l&#x27;eau chez soi", "Zélie Tournebride", "La soif des villes", "revue.example.org"):
+        assert texts in page
 
 
 @pytest.mark.parametrize(
@@ -246,8 +246,8 @@ def test_the_documents_hold_every_piece(whole: Article) -> None:
     epub = zipfile.ZipFile(io.BytesIO(Client().get(address + "epub/").content))
     book = "".join(epub.read(name).decode() for name in epub.namelist() if name.endswith(".xhtml"))
     html = Client().get(address + "html/").content.decode()
-    for said in ("Compter ensemble", "une clé chez deux voisins", "La soif des villes", "Barnabé Loriot"):
-        assert [said in each for each in (odt, book, html)] == [True, True, True]
+    for texts in ("Compter ensemble", "une clé chez deux voisins", "La soif des villes", "Barnabé Loriot"):
+        assert [texts in each for each in (odt, book, html)] == [True, True, True]
 
 
 def test_only_a_session_can_be_downloaded_as_a_document() -> None:

@@ -61,7 +61,7 @@ def build_form_data(draft: Draft) -> dict[str, Any]:
 
 
 @pytest.fixture(params=sorted(TEXTS))
-def brought(request: pytest.FixtureRequest) -> ImportedReport:
+def imported_report(request: pytest.FixtureRequest) -> ImportedReport:
     place = library.place()
     client = Client()
     client.force_login(accounts.coordinator(place))
@@ -69,58 +69,58 @@ def brought(request: pytest.FixtureRequest) -> ImportedReport:
     return ImportedReport(words, import_report(client, place, words), client, place)
 
 
-def test_a_full_report_becomes_linked_articles_and_is_imported_once(brought: ImportedReport) -> None:
-    assert (brought.draft.stage, brought.draft.known) == ("done", 0)
-    check_sessions(brought)
-    check_speakers(brought)
-    check_links(brought)
-    check_joined(brought)
-    check_pages(brought)
-    check_references(brought)
+def test_a_full_report_becomes_linked_articles_and_is_imported_once(imported_report: ImportedReport) -> None:
+    assert (imported_report.draft.stage, imported_report.draft.known) == ("done", 0)
+    check_sessions(imported_report)
+    check_speakers(imported_report)
+    check_links(imported_report)
+    check_joined(imported_report)
+    check_pages(imported_report)
+    check_references(imported_report)
     written = Article.objects.count()
-    again = import_report(brought.client, brought.place, brought.words)
+    again = import_report(imported_report.client, imported_report.place, imported_report.words)
     assert (again.written, again.known, Article.objects.count()) == (written, written, written)
 
 
-def check_sessions(brought: ImportedReport) -> None:
+def check_sessions(imported_report: ImportedReport) -> None:
     """Each heading of the text is one session, in its order, with a day."""
     top = Article.objects.get(variety="session", session=None)
     sessions = top.parts.order_by("position")
-    headings = re.findall(r"(?m)^SESSION \d+ – (.+?)\s*$", brought.words)
+    headings = re.findall(r"(?m)^SESSION \d+ – (.+?)\s*$", imported_report.words)
     assert [each.contribution.title for each in sessions] == headings
     assert all(each.held_on for each in sessions)
 
 
-def check_speakers(brought: ImportedReport) -> None:
+def check_speakers(imported_report: ImportedReport) -> None:
     """Each speaker appears in their session with their role, by name only if they agreed.
 
     Those who did not are named in no other article, except as the authors of works.
     """
-    parts = re.findall(r"(?ms)^Intervenant\.e\.s :$(.*?)^PISTES", brought.words)
+    parts = re.findall(r"(?ms)^Intervenant\.e\.s :$(.*?)^PISTES", imported_report.words)
     shown = [
         each.speakers for each in Article.objects.filter(variety="session").exclude(session=None).order_by("position")
     ]
     assert [len(each) for each in shown] == [len(re.findall(r"(?m)^- ", part)) for part in parts]
-    read = [speaker for session in brought.draft.found["sessions"] for speaker in session["speakers"]]
+    read = [speaker for session in imported_report.draft.found["sessions"] for speaker in session["speakers"]]
     assert [each["name"] for session in shown for each in session] == [
         each["name"] if each["agreed"] else "" for each in read
     ]
     assert all(each["role"] for session in shown for each in session)
-    said = " ".join(Contribution.objects.exclude(sheet__variety="reference").values_list("text", flat=True))
+    texts = " ".join(Contribution.objects.exclude(sheet__variety="reference").values_list("text", flat=True))
     silent = [each["name"] for each in read if not each["agreed"]]
-    assert [name for name in silent if re.search(rf"(?<!\w){re.escape(name)}(?!\w)", said)] == []
+    assert [name for name in silent if re.search(rf"(?<!\w){re.escape(name)}(?!\w)", texts)] == []
 
 
-def check_links(brought: ImportedReport) -> None:
+def check_links(imported_report: ImportedReport) -> None:
     """Each URL is in one article, as often as in the text, and each reference links to its own."""
-    said = " ".join(Contribution.objects.order_by("pk").values_list("text", flat=True))
-    expected = sorted(each.url for each in links.find_links(brought.words))
-    assert sorted(each.url for each in links.find_links(said)) == expected
+    texts = " ".join(Contribution.objects.order_by("pk").values_list("text", flat=True))
+    expected = sorted(each.url for each in links.find_links(imported_report.words))
+    assert sorted(each.url for each in links.find_links(texts)) == expected
     for article in Article.objects.exclude(link="").select_related("contribution"):
         assert article.link in {each.url for each in links.find_links(article.contribution.text)}
 
 
-def check_joined(brought: ImportedReport) -> None:
+def check_joined(imported_report: ImportedReport) -> None:
     """Each piece is attached to its session twice: as a part, and by a `Link`."""
     pieces = Article.objects.exclude(variety="session")
     assert pieces.filter(session=None).count() == 0
@@ -129,7 +129,7 @@ def check_joined(brought: ImportedReport) -> None:
     assert set(Contribution.objects.values_list("state", flat=True)) == {"published"}
 
 
-def check_pages(brought: ImportedReport) -> None:
+def check_pages(imported_report: ImportedReport) -> None:
     """Each session page shows all its parts to anybody."""
     for article in Article.objects.filter(variety="session").select_related("contribution"):
         page = Client().get(f"/b/{article.contribution.reference}/").content.decode()
@@ -137,13 +137,13 @@ def check_pages(brought: ImportedReport) -> None:
         assert text.tokenize(article.contribution.title)[0] in text.fold(page)
 
 
-def check_references(brought: ImportedReport) -> None:
+def check_references(imported_report: ImportedReport) -> None:
     """The report's references are exported in each format and parse back unchanged."""
     search.work()
-    pieces = [piece for session in brought.draft.found["sessions"] for piece in session["pieces"]]
+    pieces = [piece for session in imported_report.draft.found["sessions"] for piece in session["pieces"]]
     expected = [strip_id(piece["item"]) for piece in pieces if piece["variety"] == "reference"]
     for name, form in formats.FORMATS.items():
-        written = Client().get(f"/t/{brought.place.slug}/library/references/{name}/?type=reference")
+        written = Client().get(f"/t/{imported_report.place.slug}/library/references/{name}/?type=reference")
         found = form.parse(written.content.decode())
         assert found.rejected == []
         assert sorted(map(strip_id, found.items), key=str) == sorted(expected, key=str)

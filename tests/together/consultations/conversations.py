@@ -22,10 +22,10 @@ def opened(statements: int = STATEMENTS, **settings: Any) -> tuple[Consultation,
     return row, items
 
 
-def person(row: Consultation, items: list[Item], says: list[int | None], group: Group | None = None) -> Participant:
+def person(row: Consultation, items: list[Item], votes: list[int | None], group: Group | None = None) -> Participant:
     """Somebody who votes on each statement; None: not seen."""
     participant, _code = consultations.participant(row, group=group)
-    for item, value in zip(items, says, strict=True):
+    for item, value in zip(items, votes, strict=True):
         if value is not None:
             opinions_actions.cast_vote(participant=participant, item=item, value=value)
     return participant
@@ -42,4 +42,4 @@ def camp(number: int, side: int, statements: int = STATEMENTS) -> list[list[int 
 
 
 def two_camps(row: Consultation, items: list[Item], each: int = 8) -> list[Participant]:
-    return [person(row, items, says) for side in (1, -1) for says in camp(each, side, len(items))]
+    return [person(row, items, votes) for side in (1, -1) for votes in camp(each, side, len(items))]

@@ -86,15 +86,15 @@ class Person:
         assert found, f"no letter came to {self.address}"
         return str(found[-1].body)
 
-    def answer(self, **says: Any) -> str:
+    def answer(self, **values: Any) -> str:
         """Opens the first link of the last letter, and does what the pages ask; returns where they end."""
-        return self.visit(link(self.letter()), **says)
+        return self.visit(link(self.letter()), **values)
 
     def ask_again(self) -> None:
         """Every mail is lost: a new link, by the address alone."""
         assert self.client.post("/take-part/lost/", {"email": self.address}).status_code == 200
 
-    def visit(self, path: str, **says: Any) -> str:
+    def visit(self, path: str, **values: Any) -> str:
         if not self.keeps_device:
             self.client = Client()
         self.seen = ""
@@ -105,7 +105,7 @@ class Person:
             text = page.content.decode()
             self.seen += text
             path = page.request["PATH_INFO"]
-            chosen = next_click(Page(text), path, says, done)
+            chosen = next_click(Page(text), path, values, done)
             if chosen is None:
                 return path
             done.add(chosen[0])
@@ -123,12 +123,12 @@ def link(letter: str) -> str:
     return urlsplit(found.group()).path
 
 
-def next_click(page: Page, path: str, says: dict[str, Any], done: set[Any]) -> tuple[Any, ...] | None:
+def next_click(page: Page, path: str, values: dict[str, Any], done: set[Any]) -> tuple[Any, ...] | None:
     """A form that can be filled, then a link, then a button alone; nothing twice."""
     plain = None
     for place, form in enumerate(page.forms):
         key = (path, place)
-        answers = {name: says[name] for name in form.asked if name in says}
+        answers = {name: values[name] for name in form.asked if name in values}
         if key in done or (form.asked and not answers):
             continue
         button = dict([form.buttons[0]] if form.buttons and form.buttons[0][0] else [])

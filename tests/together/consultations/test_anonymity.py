@@ -60,8 +60,8 @@ def test_a_closed_round_has_counts_by_family_and_nobody_in_them() -> None:
     assert Attendance.objects.count() == 6  # of the open round: its reminders need them
     consultations_factories.close(row)
     assert Attendance.objects.count() == 0
-    told = Turnout.objects.values_list("round__number", "group__name", "sent").order_by("round__number", "-sent")
-    assert list(told) == [(1, "Soins", 6), (1, None, 1), (2, "Soins", 6)]
+    turnouts = Turnout.objects.values_list("round__number", "group__name", "sent").order_by("round__number", "-sent")
+    assert list(turnouts) == [(1, "Soins", 6), (1, None, 1), (2, "Soins", 6)]
 
 
 def test_after_the_close_the_leaver_is_like_the_others_but_for_having_stopped() -> None:
@@ -116,7 +116,7 @@ def test_a_family_of_one_is_never_revealed_nor_found_by_subtraction() -> None:
 
 
 @pytest.mark.parametrize(
-    ("count", "whole", "told"),
+    ("count", "whole", "turnouts"),
     [
         (0, 40, "moins de 5"),
         (4, 40, "moins de 5"),
@@ -126,8 +126,8 @@ def test_a_family_of_one_is_never_revealed_nor_found_by_subtraction() -> None:
         (40, 40, "36 ou plus"),
     ],
 )
-def test_neither_a_few_nor_all_but_a_few_are_revealed(count: int, whole: int, told: object) -> None:
-    assert turnout.mask_extreme_count(count, whole, 5) == told
+def test_neither_a_few_nor_all_but_a_few_are_revealed(count: int, whole: int, turnouts: object) -> None:
+    assert turnout.mask_extreme_count(count, whole, 5) == turnouts
 
 
 @pytest.mark.parametrize("route", ["panel", "facilitate", "rounds", "letters", "close"])
@@ -240,7 +240,7 @@ def test_what_was_anonymous_before_is_reduced_by_the_migration() -> None:
     migration = importlib.import_module("boucle.together.consultations.migrations.0004_forget_who_sent")
     migration.forget(FormerApps(), connection.schema_editor())
     assert Attendance.objects.count() == 0
-    told = Turnout.objects.values_list("group__name", "sent").order_by("-sent")
-    assert list(told) == [("Soins", 6), (None, 1)]
+    turnouts = Turnout.objects.values_list("group__name", "sent").order_by("-sent")
+    assert list(turnouts) == [("Soins", 6), (None, 1)]
     days = Panellist.objects.values_list("came_on", "reminded_on", "has_said").distinct().order_by()
     assert list(days) == [(clock.today(), None, True)]

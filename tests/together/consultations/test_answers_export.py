@@ -71,9 +71,9 @@ def test_the_command_prints_the_same_results_as_the_page(client: Client, tmp_pat
         response = client.get(consultation_url(row, name))
         content = b"".join(response) if response.streaming else response.content
         (tmp_path / name).write_bytes(content)
-    told = recompute_delphi.run({"answers": tmp_path / "answers_csv", "rule": tmp_path / "rule_json"})
+    result = recompute_delphi.run({"answers": tmp_path / "answers_csv", "rule": tmp_path / "rule_json"})
 
-    printed = orjson.loads(orjson.dumps(told))["rounds"]["2"]["items"]
+    printed = orjson.loads(orjson.dumps(result))["rounds"]["2"]["items"]
     shown = {str(one.item.number): one for one in verdicts.compute_item_verdicts(delphi_queries.load_answers(row))}
     assert set(printed) == set(shown) == {str(item.number) for item in items}
     for number, judged in shown.items():

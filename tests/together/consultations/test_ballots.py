@@ -106,16 +106,19 @@ def test_a_receipt_is_the_hash_of_the_salt_and_the_answers_and_follows_each_chan
     row, _round, items = asked(ItemType.SCALE, ItemType.OPEN)
     participant, code = consultations_factories.participant(row)
     answers.save_answer(participant=participant, item=items[0], value=7)
-    sheet = answers.submit_ballot(participant=participant, code=code)
-    before = sheet.receipt
-    said = orjson.dumps({str(items[0].number): 7})
-    assert before == hashlib.sha256(sheet.salt.encode() + said).hexdigest()
-    assert before == receipts.compute_receipt(sheet.salt, {items[0].number: 7})
+    ballot_value = answers.submit_ballot(participant=participant, code=code)
+    before = ballot_value.receipt
+    canonical = orjson.dumps({str(items[0].number): 7})
+    assert before == hashlib.sha256(ballot_value.salt.encode() + canonical).hexdigest()
+    assert before == receipts.compute_receipt(ballot_value.salt, {items[0].number: 7})
     answers.save_answer(participant=participant, item=items[1], value="Des lampes.")
-    sheet.refresh_from_db()
-    assert sheet.is_sent
-    assert sheet.receipt != before
-    assert sheet.receipt == hashlib.sha256((sheet.salt + receipts.get_canonical_answers(sheet)).encode()).hexdigest()
+    ballot_value.refresh_from_db()
+    assert ballot_value.is_sent
+    assert ballot_value.receipt != before
+    assert (
+        ballot_value.receipt
+        == hashlib.sha256((ballot_value.salt + receipts.get_canonical_answers(ballot_value)).encode()).hexdigest()
+    )
 
 
 def test_two_people_who_say_the_same_have_different_receipts() -> None:
@@ -143,7 +146,7 @@ def test_what_was_shown_first_stays() -> None:
 
 
 @pytest.mark.parametrize(
-    ("settings", "kind", "value", "kept"),
+    ("settings", "kind", "value", "expected"),
     [
         ({}, ItemType.SCALE, "9", 9),
         ({"scale": [1, 5]}, ItemType.SCALE, 5, 5),
@@ -157,10 +160,10 @@ def test_what_was_shown_first_stays() -> None:
         ({}, ItemType.SCALE, "", None),
     ],
 )
-def test_each_type_stores_its_value(settings: dict[str, Any], kind: ItemType, value: Any, kept: Any) -> None:
+def test_each_type_stores_its_value(settings: dict[str, Any], kind: ItemType, value: Any, expected: Any) -> None:
     row, _round, [item] = asked(kind, settings=settings)
     participant, _code = consultations_factories.participant(row)
-    assert answers.save_answer(participant=participant, item=item, value=value).value == kept
+    assert answers.save_answer(participant=participant, item=item, value=value).value == expected
 
 
 @pytest.mark.parametrize(
@@ -217,8 +220,8 @@ def test_a_ballot_adds_up_or_none_of_it_is_stored(
     else:
         with pytest.raises(NotAllowedError):
             answers.save_option_answers(participant=participant, values=given)
-    kept = {answer.item: answer.value for answer in Answer.objects.select_related("item")}
-    assert kept == ({item: value for item, value in given.items() if value} if is_right else {})
+    expected = {answer.item: answer.value for answer in Answer.objects.select_related("item")}
+    assert expected == ({item: value for item, value in given.items() if value} if is_right else {})
 
 
 def test_a_ballot_that_was_sent_cannot_grow_beyond_its_dots_one_line_at_a_time() -> None:

@@ -165,9 +165,9 @@ def test_options_that_are_tied_choose_nothing() -> None:
         answers.submit_ballot(participant=participant, code=code)
     consultations_factories.close(row)
     [found] = vote_results.compute_results(row, vote_results.list_cast_votes(row))
-    told = charts.summarize_vote(row, found)
-    assert told.verdict == "Tied: nothing is chosen"
-    assert "“Lundi” and “Mardi” are tied, with 2 each" in told.why
+    summary = charts.summarize_vote(row, found)
+    assert summary.verdict == "Tied: nothing is chosen"
+    assert "“Lundi” and “Mardi” are tied, with 2 each" in summary.why
 
 
 def test_lines_tied_for_the_last_place_are_reported_as_tied() -> None:

@@ -128,9 +128,9 @@ def test_rules_are_compared_side_by_side_on_the_same_ballots() -> None:
         ballot(row, dict.fromkeys(taken, 1))
     consultations.close(row)
     found = results.compute_budget(row)
-    kept = {rule: list(found.allocations[rule].winners) for rule in found.rules}
-    assert kept["greedy"] == ["1", "3"]
-    assert kept["greedy-no-skip"] == ["1"]
+    winners = {rule: list(found.allocations[rule].winners) for rule in found.rules}
+    assert winners["greedy"] == ["1", "3"]
+    assert winners["greedy-no-skip"] == ["1"]
     page = content(row, "results")
     assert "elle coûte 50, et il restait 40" in page
     assert "Parts égales" in page
@@ -146,7 +146,7 @@ def test_a_budget_smaller_than_every_project_funds_nothing_and_shows_why() -> No
     assert "plus que tout le budget de 5" in page
 
 
-def test_paper_and_online_are_one_count_and_told_apart_where_there_are_enough() -> None:
+def test_paper_and_online_are_one_count_and_reported_separately_where_there_are_enough() -> None:
     row, (one, two) = opened(DOTS | {"winners": 1}, [None, None])
     for is_paper in (True, True, True, False, False, False, False):
         ballot(row, {one: 1} if is_paper else {two: 1}, is_paper=is_paper)
@@ -157,7 +157,7 @@ def test_paper_and_online_are_one_count_and_told_apart_where_there_are_enough() 
     assert "voting_method" in content(row, "ballots_pb")
 
 
-def test_two_ballots_on_paper_are_not_told_apart() -> None:
+def test_two_ballots_on_paper_are_not_reported_separately() -> None:
     row, (one, two) = opened(DOTS | {"winners": 1}, [None, None])
     for is_paper in (True, True, False, False, False):
         ballot(row, {one: 1} if is_paper else {two: 1}, is_paper=is_paper)

@@ -261,8 +261,8 @@ def test_an_answer_is_changed_until_the_close() -> None:
     row = consent_factory.advance_to(ConsentStep.DECIDE)
     participant, code = consultations_factories.participant(row)
     for value in (-1, 1):
-        sheet = consent_actions.cast_final_vote(participant=participant, code=code, value=value)
-    assert [answer.value for answer in sheet.answers.all()] == [1]
+        ballot = consent_actions.cast_final_vote(participant=participant, code=code, value=value)
+    assert [answer.value for answer in ballot.answers.all()] == [1]
     assert process.count_final_votes(row) == 1
 
 
@@ -274,10 +274,10 @@ def test_a_participant_keeps_their_number_when_others_speak() -> None:
     for number in range(20):
         participant, _code = consultations_factories.participant(row)
         consent_actions.ask_question(participant=participant, text=f"Question {number} ?")
-    told = process.load_proposal_history(row, first)
-    mine = [said for said in told.questions if said.is_mine]
-    assert [said.number for said in mine] == [before]
-    assert len({said.number for said in told.questions}) == 21
+    history = process.load_proposal_history(row, first)
+    mine = [remark for remark in history.questions if remark.is_mine]
+    assert [remark.number for remark in mine] == [before]
+    assert len({remark.number for remark in history.questions}) == 21
 
 
 names = st.lists(st.uuids().map(str), unique=True, max_size=40)
@@ -306,8 +306,8 @@ texts = st.text(alphabet="ab ,.é\n", max_size=60)
 def test_a_comparison_holds_both_texts(before: str, after: str) -> None:
     pieces = [piece for line in word_diff.diff_lines(before, after) for piece in line]
     for text, gone in ((before, word_diff.ADDED), (after, word_diff.REMOVED)):
-        kept = "".join(piece.text for piece in pieces if piece.kind != gone)
-        assert "".join(kept.split()) == "".join(text.split())
+        remaining = "".join(piece.text for piece in pieces if piece.kind != gone)
+        assert "".join(remaining.split()) == "".join(text.split())
 
 
 def test_a_rewritten_sentence_is_one_change() -> None:

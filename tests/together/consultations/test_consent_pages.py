@@ -168,7 +168,7 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "said"),
+    ("form_data", "expected"),
     [
         ({"do": "dance"}, "does not know that act"),
         ({"do": "answer", "key": "x", "text": "Oui."}, "not one of this proposal"),
@@ -179,11 +179,11 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
         ({"do": "again"}, "now at this step"),
     ],
 )
-def test_an_invalid_facilitator_action_gets_a_message(typed: dict[str, str], said: str) -> None:
+def test_an_invalid_facilitator_action_gets_a_message(form_data: dict[str, str], expected: str) -> None:
     row = consent_factory.begun()
-    page = client_for(consultations_factories.facilitator(row)).post(dashboard_url(row), typed)
+    page = client_for(consultations_factories.facilitator(row)).post(dashboard_url(row), form_data)
     assert page.status_code == 422
-    assert said in page.content.decode()
+    assert expected in page.content.decode()
 
 
 def test_a_stranger_does_not_see_the_facilitator_s_page() -> None:
@@ -206,13 +206,13 @@ def test_after_the_close_everybody_reads_the_full_history_and_three_verdicts() -
     consent_actions.lift_objection(objection=objection, participant=participant, resolution="On m’a montré la liste.")
     row = consent_factory.decided_by(row, 1, 1, 1, 1, 0)
     html = client_for().get(history_url(row)).content.decode()
-    for said in (
+    for expected in (
         objection.reason,
         "On m’a montré la liste.",
         "Nobody says no: the proposal passes",
         "not everybody says yes",
     ):
-        assert said in html
+        assert expected in html
     assert html.count("It passes") == 2
     assert str(participant.pk) not in html
 

@@ -51,8 +51,8 @@ def test_a_decision_states_what_is_retained_what_is_not_and_why() -> None:
     made_decision = decided(row, choices(items))
     assert Consultation.objects.get().stage == Stage.DECIDED
     assert made_decision.decided_by == consultations_factories.facilitator(row)
-    said = [(one.item, one.is_kept, one.reason) for one in decisions_queries.list_outcomes(row)]
-    assert said == [(items[0], True, "Parce que 0."), (items[1], False, "Parce que 1.")]
+    outcomes = [(one.item, one.is_kept, one.reason) for one in decisions_queries.list_outcomes(row)]
+    assert outcomes == [(items[0], True, "Parce que 0."), (items[1], False, "Parce que 1.")]
 
 
 def test_every_participant_is_notified_once() -> None:
@@ -70,8 +70,8 @@ def test_every_participant_is_notified_once() -> None:
     panel_actions.opt_out(panellist=invited[2].panellist)
     row = consultations_factories.close(row)
     decided(row, {item: ItemOutcome(True, "Oui.")})
-    letters = OutgoingEmail.objects.filter(template=Template.PANEL_DECISION)
-    assert sorted(letter.contact.email for letter in letters if letter.contact) == sorted(
+    emails = OutgoingEmail.objects.filter(template=Template.PANEL_DECISION)
+    assert sorted(email.contact.email for email in emails if email.contact) == sorted(
         ["autrice@exemple.fr", *addresses]
     )
 

@@ -22,8 +22,10 @@ def second_round(item: Item, marks: list[Any], groups: list[Any] | None = None) 
     """Everybody answers the first round with these marks; the second one, on the same item, is open."""
     row = item.consultation
     first = consultations.open_round(row, [item])
-    kept = groups or [None] * len(marks)
-    participants = [consultations.answered(first, mark, group=group) for mark, group in zip(marks, kept, strict=True)]
+    group_names = groups or [None] * len(marks)
+    participants = [
+        consultations.answered(first, mark, group=group) for mark, group in zip(marks, group_names, strict=True)
+    ]
     consultations.close_round(first)
     return consultations.open_round(row, [item]), participants
 
@@ -86,8 +88,8 @@ def test_an_unsent_ballot_is_not_in_the_figures() -> None:
     item = scale()
     first = consultations.open_round(item.consultation, [item])
     participants = [consultations.answered(first, 7) for _ in range(5)]
-    kept, _code = consultations.participant(item.consultation)
-    ballots_answers.save_answer(participant=kept, item=item, value=1)
+    group_names, _code = consultations.participant(item.consultation)
+    ballots_answers.save_answer(participant=group_names, item=item, value=1)
     consultations.close_round(first)
     second = consultations.open_round(item.consultation, [item])
 
@@ -136,7 +138,7 @@ def test_fewer_people_than_the_smallest_group_give_no_figure_at_all() -> None:
 def test_answers_are_quoted_only_with_consent() -> None:
     item = scale()
     second, participants = second_round(item, [7, 7, 8, 8, 9])
-    answers = [sheet.answers.get() for participant in participants for sheet in participant.sheets.all()]
+    answers = [ballot.answers.get() for participant in participants for ballot in participant.sheets.all()]
     answers[0].may_quote = True
     answers[0].save()
     for answer, words in zip(answers[:2], ("On voit la bouteille presque vide.", "Ne me citez pas."), strict=True):
@@ -184,8 +186,8 @@ def test_the_feedback_shown_is_stored_unchanged() -> None:
         participant=participants[0], round=second, item=item, feedback=found.as_json()
     )
 
-    kept = participants[0].sheets.get(round=second).shown.get().feedback
-    assert (kept["own"], kept["median"], kept["n"], kept["round"]) == (5, 7, 6, 1)
+    group_names = participants[0].sheets.get(round=second).shown.get().feedback
+    assert (group_names["own"], group_names["median"], group_names["n"], group_names["round"]) == (5, 7, 6, 1)
 
 
 def test_the_marks_of_a_wide_scale_are_drawn_inside_the_chart() -> None:

@@ -92,7 +92,7 @@ def test_three_answers_are_given_apart(client: Client) -> None:
 
     assert found.verdict == Verdict.AGREED
     assert found.is_stable is True
-    assert found.departures is None
+    assert found.dropout_impact is None
     names = [part.name for part in labels.explain_verdict(found, delphi_queries.load_answers(_row).rule)]
     assert len(names) == 3
     for name in names:
@@ -107,8 +107,8 @@ def test_an_agreement_that_departures_could_undo_is_fragile() -> None:
     found = judged(row)[0]
 
     assert found.verdict == Verdict.AGREED
-    assert found.departures is not None
-    assert (found.departures.left, found.departures.is_worst, found.departures.holds) == (3, True, False)
+    assert found.dropout_impact is not None
+    assert (found.dropout_impact.left, found.dropout_impact.is_worst, found.dropout_impact.holds) == (3, True, False)
     assert found.is_fragile
 
 
@@ -119,8 +119,8 @@ def test_dropouts_of_a_large_enough_group_are_reported_by_their_earlier_answers(
 
     found = judged(row)[0]
 
-    assert found.departures is not None
-    assert (found.departures.is_worst, found.departures.agreeing, found.departures.total) == (False, 8, 13)
+    assert found.dropout_impact is not None
+    assert (found.dropout_impact.is_worst, found.dropout_impact.share) == (False, 8 / 13)
     assert found.last.dropout is not None
     assert (found.last.dropout.leavers.median, found.last.dropout.stayers.median) == (2, 8)
 

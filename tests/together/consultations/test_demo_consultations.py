@@ -40,11 +40,11 @@ def check_delphi() -> None:
     born = row.items.exclude(origins=None).distinct()
     assert {item.asked.get().round.number for item in born} == {2}
     assert ShownFeedback.objects.filter(sheet__round__consultation=row).exists()
-    kept = dict(Outcome.objects.filter(decision__consultation=row).values_list("item", "is_kept"))
+    outcomes = dict(Outcome.objects.filter(decision__consultation=row).values_list("item", "is_kept"))
     verdicts = dict(row.items.exclude(type=ItemType.OPEN).values_list("pk", "verdict"))
-    assert set(kept.values()) == {True, False}
-    assert {verdicts[item] for item, is_kept in kept.items() if is_kept} == {"agreed"}
-    assert "agreed" not in {verdicts[item] for item, is_kept in kept.items() if not is_kept}
+    assert set(outcomes.values()) == {True, False}
+    assert {verdicts[item] for item, is_kept in outcomes.items() if is_kept} == {"agreed"}
+    assert "agreed" not in {verdicts[item] for item, is_kept in outcomes.items() if not is_kept}
     assert "" in verdicts.values()
 
 
@@ -68,8 +68,8 @@ def check_dots() -> None:
     dots: Counter[str] = Counter()
     for text, value in Answer.objects.filter(sheet__voice__consultation=row).values_list("item__text", "value"):
         dots[text] += int(value or 0)
-    kept = Outcome.objects.filter(decision__consultation=row, is_kept=True).values_list("item__text", flat=True)
-    assert {text for text, _count in dots.most_common(4)} == set(kept)
+    outcomes = Outcome.objects.filter(decision__consultation=row, is_kept=True).values_list("item__text", flat=True)
+    assert {text for text, _count in dots.most_common(4)} == set(outcomes)
     powerful = Item.objects.filter(consultation=row, settings__kind="powerful")
     assert [len({far.pk for near in item.parents.all() for far in near.parents.all()}) for item in powerful] == [3] * 4
     assert titled("Trois jours à quarante degrés : par quoi commencer ?").stage == Stage.OPEN

@@ -54,16 +54,16 @@ class Group:
         page = client_for(self.user).post(consultation_url(self.row, "letters"), {"who": [somebody.pk]})
         return str(page.context["made"][0]["code"])
 
-    def everybody(self, *said: Mapping[str, object]) -> None:
+    def everybody(self, *values: Mapping[str, object]) -> None:
         """Each does what their letter says: the same, or each their own."""
         for place, person in enumerate(self.people):
-            says = said[place % len(said)]
+            value = values[place % len(values)]
             if not person.address:
-                person.visit(f"/take-part/{self.code}/", **says)
+                person.visit(f"/take-part/{self.code}/", **value)
                 continue
             if place == FORGETFUL:
                 person.ask_again()
-            person.answer(**says)
+            person.answer(**value)
 
     def sent(self) -> int:
         self.row.refresh_from_db()

@@ -22,8 +22,8 @@ PHONE: ViewportSize = {"width": 375, "height": 800}
 def opened(page: Page, address: str) -> None:
     """The link of the last mail to somebody."""
     jobs.send_due()
-    letters = [one for one in mail.outbox if one.to == [address]]
-    page.goto(link(str(letters[-1].body)))
+    emails = [one for one in mail.outbox if one.to == [address]]
+    page.goto(link(str(emails[-1].body)))
 
 
 def press_on_first_screen(found: Locator) -> None:

@@ -19,7 +19,7 @@ from tests.together.consultations.test_facilitate import client_for, consultatio
 
 pytestmark = pytest.mark.django_db
 
-TYPED = {
+FORM_DATA = {
     "method": "delphi",
     "title": "Que faire avant une coupure ?",
     "text": "Le conseil décide en mars.",
@@ -39,7 +39,7 @@ def test_a_coordinator_creates_a_consultation_that_nobody_else_sees(place: Terri
     client = client_for(accounts.coordinator(place))
     page = client.get(reverse("consultations:new", args=[place.slug]), {"method": "delphi"})
     assert "There is no way back" in page.content.decode()
-    answer = client.post(page.request["PATH_INFO"], TYPED | {"form_key": str(uuid4())})
+    answer = client.post(page.request["PATH_INFO"], FORM_DATA | {"form_key": str(uuid4())})
     row = Consultation.objects.get()
     assert answer["Location"] == consultation_url(row, "facilitate")
     assert (row.stage, row.access, row.is_anonymous, row.is_hidden) == (Stage.DRAFT, Access.PANEL, True, True)
@@ -48,7 +48,7 @@ def test_a_coordinator_creates_a_consultation_that_nobody_else_sees(place: Terri
 
 def test_the_same_form_sent_twice_makes_one(place: Territory) -> None:
     client = client_for(accounts.coordinator(place))
-    sent = TYPED | {"form_key": str(uuid4())}
+    sent = FORM_DATA | {"form_key": str(uuid4())}
     first, again = (client.post(reverse("consultations:new", args=[place.slug]), sent) for _ in range(2))
     assert first["Location"] == again["Location"]
     assert Consultation.objects.count() == 1
@@ -66,7 +66,7 @@ def test_every_form_field_is_stored(place: Territory) -> None:
         "population": "400",
         "minimum_cell": "4",
     }
-    sent = {name: value for name, value in TYPED.items() if name != "is_hidden"} | extra
+    sent = {name: value for name, value in FORM_DATA.items() if name != "is_hidden"} | extra
     client_for(accounts.coordinator(place)).post(reverse("consultations:new", args=[place.slug]), sent)
     row = Consultation.objects.get()
     assert (row.is_anonymous, row.is_hidden, row.is_fast) == (False, False, True)
@@ -100,7 +100,7 @@ def test_an_invalid_field_is_reported_and_all_input_preserved(
     place: Territory, changes: dict[str, Any], field: str, sentence: str
 ) -> None:
     url = reverse("consultations:new", args=[place.slug])
-    answer = client_for(accounts.coordinator(place)).post(url, TYPED | {"population": "777"} | changes)
+    answer = client_for(accounts.coordinator(place)).post(url, FORM_DATA | {"population": "777"} | changes)
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
     assert 'value="777"' in answer.content.decode()
@@ -168,6 +168,6 @@ def test_a_link_from_a_section_fills_in_what_the_answers_may_change(place: Terri
     address_ = reverse("consultations:new", args=[place.slug])
     page = client.get(address_, {"about": section.reference})
     assert page.context["form"]["about"].value() == section.reference
-    client.post(address_, TYPED | {"form_key": str(uuid4()), "about": section.reference})
+    client.post(address_, FORM_DATA | {"form_key": str(uuid4()), "about": section.reference})
     link = Link.objects.get()
     assert (link.source, link.target, link.type) == (Consultation.objects.get().contribution, section, "changes")

@@ -24,12 +24,12 @@ def row() -> Consultation:
     return consultations_factories.consultation()
 
 
-def add(row: Consultation, **typed: Any) -> Any:
-    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "items"), typed)
+def add(row: Consultation, **form_data: Any) -> Any:
+    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "items"), form_data)
 
 
 @pytest.mark.parametrize(
-    ("method", "typed", "settings"),
+    ("method", "form_data", "settings"),
     [
         (Method.DELPHI, SCALE, {"scale": [1, 9]}),
         (
@@ -62,20 +62,20 @@ def add(row: Consultation, **typed: Any) -> Any:
         (Method.VOTE, {"type": "proposal", "text": "Nous adoptons le plan."}, {}),
     ],
 )
-def test_each_type_has_its_own_settings(method: Method, typed: dict[str, Any], settings: dict[str, Any]) -> None:
+def test_each_type_has_its_own_settings(method: Method, form_data: dict[str, Any], settings: dict[str, Any]) -> None:
     row = consultations_factories.consultation(method)
-    answer = add(row, **typed)
+    answer = add(row, **form_data)
     assert answer.status_code == 302, answer.context["form"].errors
     item = row.items.get()
-    assert (item.text, item.settings) == (typed["text"], settings)
-    assert item.type == typed.get("type", item.type)
-    assert item.cost == (int(typed["cost"]) if "cost" in typed else None)
+    assert (item.text, item.settings) == (form_data["text"], settings)
+    assert item.type == form_data.get("type", item.type)
+    assert item.cost == (int(form_data["cost"]) if "cost" in form_data else None)
     page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "item", item.number))
-    assert page.context["form"]["text"].value() == typed["text"]
+    assert page.context["form"]["text"].value() == form_data["text"]
 
 
 @pytest.mark.parametrize(
-    ("typed", "field", "sentence"),
+    ("form_data", "field", "sentence"),
     [
         (SCALE | {"text": " "}, "text", "Write what is asked."),
         (SCALE | {"high": "1"}, "high", "The scale goes up, over 21 marks at most."),
@@ -86,9 +86,9 @@ def test_each_type_has_its_own_settings(method: Method, typed: dict[str, Any], s
     ],
 )
 def test_an_invalid_item_is_rejected_and_the_input_preserved(
-    row: Consultation, typed: dict[str, Any], field: str, sentence: str
+    row: Consultation, form_data: dict[str, Any], field: str, sentence: str
 ) -> None:
-    answer = add(row, **typed, detail="Ce qu’il faut savoir")
+    answer = add(row, **form_data, detail="Ce qu’il faut savoir")
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
     assert "Ce qu’il faut savoir" in answer.content.decode()

@@ -105,8 +105,8 @@ def answer_on_paper(page: Page, row: Consultation) -> None:
     code = paper_letters.issue_letter_codes(panellists=[cleo], user=consultations_factories.facilitator(row))[0].code
     part(page, "Feuilles papier")
     page.get_by_label("Code de la lettre").focus()
-    for typed in (code, "8", "7"):
-        page.keyboard.type(typed)
+    for value in (code, "8", "7"):
+        page.keyboard.type(value)
         page.keyboard.press("Tab")
     page.keyboard.press("Enter")  # in a field or on a box: it submits the ballot
     expect(page.get_by_role("status")).to_contain_text("1 feuille papier")

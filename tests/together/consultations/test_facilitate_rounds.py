@@ -107,7 +107,7 @@ def test_a_round_is_planned_changed_opened_and_extended(public_consultation: Con
 
 
 @pytest.mark.parametrize(
-    ("typed", "field", "sentence"),
+    ("form_data", "field", "sentence"),
     [
         ({"items": []}, "items", "A round asks at least one thing."),
         ({"closes_at": "2020-01-01T10:00"}, "closes_at", "This end is already past: choose a later one."),
@@ -120,10 +120,10 @@ def test_a_round_is_planned_changed_opened_and_extended(public_consultation: Con
     ],
 )
 def test_an_invalid_schedule_is_reported_and_the_input_preserved(
-    public_consultation: Consultation, typed: dict[str, Any], field: str, sentence: str
+    public_consultation: Consultation, form_data: dict[str, Any], field: str, sentence: str
 ) -> None:
     row = public_consultation
-    sent = {"items": [consultations_factories.item(row).pk], "introduction": "Mes mots à moi"} | typed
+    sent = {"items": [consultations_factories.item(row).pk], "introduction": "Mes mots à moi"} | form_data
     answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "rounds"), sent)
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]

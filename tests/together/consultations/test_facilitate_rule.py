@@ -33,8 +33,8 @@ def row() -> Consultation:
     return consultations_factories.consultation()
 
 
-def write(row: Consultation, **typed: Any) -> Any:
-    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "rule"), typed)
+def write(row: Consultation, **form_data: Any) -> Any:
+    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "rule"), form_data)
 
 
 def filled(row: Consultation) -> dict[str, Any]:
@@ -67,16 +67,16 @@ def test_a_rule_saved_without_edits_is_unchanged(method: Method) -> None:
 
 
 def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
-    letter = DEFAULT_RULES[Method.DELPHI] | {"ipras": True, "consensus": {"iqr_at_most": 3, "share_at_least": 0.5}}
-    assert write(row, letter=orjson.dumps(letter).decode()).status_code == 302
-    assert Consultation.objects.get().rule == letter
+    raw_rule = DEFAULT_RULES[Method.DELPHI] | {"ipras": True, "consensus": {"iqr_at_most": 3, "share_at_least": 0.5}}
+    assert write(row, letter=orjson.dumps(raw_rule).decode()).status_code == 302
+    assert Consultation.objects.get().rule == raw_rule
     assert write(row, **filled(row) | {"iqr": "2"}).status_code == 302
-    kept = Consultation.objects.get().rule
-    assert (kept["ipras"], kept["consensus"]) == (True, {"iqr_at_most": 2, "share_at_least": 0.5})
+    stored = Consultation.objects.get().rule
+    assert (stored["ipras"], stored["consensus"]) == (True, {"iqr_at_most": 2, "share_at_least": 0.5})
 
 
 @pytest.mark.parametrize(
-    ("method", "typed", "field", "sentence"),
+    ("method", "form_data", "field", "sentence"),
     [
         (Method.DELPHI, DELPHI | {"high": "1"}, "high", "The scale goes up: its end is more than its beginning."),
         (Method.DELPHI, DELPHI | {"agreement": "7"}, "agreement", "This mark is outside the scale."),
@@ -104,17 +104,17 @@ def test_what_has_no_field_is_not_lost(row: Consultation) -> None:
     ],
 )
 def test_an_invalid_rule_is_reported_and_the_input_preserved(
-    method: Method, typed: dict[str, Any], field: str, sentence: str
+    method: Method, form_data: dict[str, Any], field: str, sentence: str
 ) -> None:
     row = consultations_factories.consultation(method)
-    answer = write(row, **typed)
+    answer = write(row, **form_data)
     assert answer.status_code == 422
     assert answer.context["form"].errors[field] == [sentence]
     assert Consultation.objects.get().rule == DEFAULT_RULES[method]
 
 
 @pytest.mark.parametrize(
-    ("letter", "sentence"),
+    ("raw_rule", "sentence"),
     [
         ("{", "This is not JSON: check its braces, commas and quotation marks."),
         ("[1]", "The rule is a list of names and values."),
@@ -123,12 +123,12 @@ def test_an_invalid_rule_is_reported_and_the_input_preserved(
     ],
 )
 def test_an_unparsable_raw_rule_is_rejected_and_the_input_preserved(
-    row: Consultation, letter: str, sentence: str
+    row: Consultation, raw_rule: str, sentence: str
 ) -> None:
-    answer = write(row, letter=letter)
+    answer = write(row, letter=raw_rule)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
-    assert "".join(answer.context["letter"]["letter"].value().split()) == "".join(letter.split())
+    assert "".join(answer.context["letter"]["letter"].value().split()) == "".join(raw_rule.split())
     assert Consultation.objects.get().rule == DEFAULT_RULES[Method.DELPHI]
 
 

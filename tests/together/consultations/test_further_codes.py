@@ -139,8 +139,8 @@ def test_an_open_vote_takes_one_answer_per_device_and_shows_what_was_checked() -
     client_for().post(join)
     assert Participant.objects.count() == 2
     consultations_factories.close(row)
-    for page, said in (("", "one answer for each device"), ("report/", "One answer for each device")):
-        assert said in client.get(f"/c/{row.contribution.reference}/results/{page}").content.decode()
+    for page, expected in (("", "one answer for each device"), ("report/", "One answer for each device")):
+        assert expected in client.get(f"/c/{row.contribution.reference}/results/{page}").content.decode()
 
 
 def test_where_a_code_comes_by_mail_an_address_answers_once() -> None:

@@ -27,7 +27,7 @@ NAME, SENTENCE = "Les abris d’abord", "Des lieux frais dans chaque quartier, a
 
 
 @pytest.fixture(autouse=True)
-def no_map_kept() -> None:
+def clear_map_cache() -> None:
     cache.clear()
 
 
@@ -94,20 +94,20 @@ def test_the_holder_of_a_code_reads_the_name_of_their_group() -> None:
 
 def test_a_name_is_stored_with_the_opinions_of_its_group_but_no_members() -> None:
     row, items = two_groups()
-    kept = give(row).leans
-    assert set(kept) == {str(item.number) for item in items}
-    assert all(-2 <= value <= 2 for value in kept.values())
+    stored = give(row).leans
+    assert set(stored) == {str(item.number) for item in items}
+    assert all(-2 <= value <= 2 for value in stored.values())
 
 
 def test_a_name_follows_its_group_when_its_letter_changes() -> None:
     row, items = conversations.opened()
-    for says in conversations.camp(8, 1) + conversations.camp(6, -1):
-        conversations.person(row, items, says)
+    for votes in conversations.camp(8, 1) + conversations.camp(6, -1):
+        conversations.person(row, items, votes)
     maps.refresh_map(row)
     give(row, 1)
     assert names(row) == {1: NAME}
-    for says in conversations.camp(6, -1):
-        conversations.person(row, items, says)
+    for votes in conversations.camp(6, -1):
+        conversations.person(row, items, votes)
     maps.refresh_map(row)
     assert names(row) == {0: NAME}
 
@@ -162,18 +162,18 @@ def test_names_are_given_after_the_close_until_it_is_decided() -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence"),
+    ("form_data", "sentence"),
     [
         ({"name": ""}, "This field is required."),
         ({"name": "x" * 61}, "at most 60 characters"),
         ({"seen": "faux"}, "Open this page again: it no longer says which group you saw."),
     ],
 )
-def test_an_invalid_group_name_is_rejected_and_the_input_preserved(typed: dict[str, str], sentence: str) -> None:
+def test_an_invalid_group_name_is_rejected_and_the_input_preserved(form_data: dict[str, str], sentence: str) -> None:
     row, _items = two_groups()
     client = client_for(consultations_factories.facilitator(row))
     form = client.get(consultation_url(row, "groups")).context["groups"][0].form
-    sent = {"letter": "A", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE, **typed}
+    sent = {"letter": "A", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE, **form_data}
     answer = client.post(consultation_url(row, "groups"), sent)
     assert answer.status_code == 422
     assert sentence in answer.content.decode() and SENTENCE in answer.content.decode()

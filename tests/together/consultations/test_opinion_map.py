@@ -25,7 +25,7 @@ pytestmark = pytest.mark.django_db
 
 
 @pytest.fixture(autouse=True)
-def no_map_kept() -> None:
+def clear_map_cache() -> None:
     cache.clear()
 
 
@@ -42,7 +42,9 @@ def test_two_camps_are_two_groups_and_what_joins_them_is_found() -> None:
     found = maps.compute_map(row)
     assert found.found.count == 2
     assert found.sizes == [8, 8]
-    assert {found.statements[one.statement] for one in found.ties} == {items[at].number for at in conversations.JOINING}
+    assert {found.statements[one.statement] for one in found.bridging} == {
+        items[at].number for at in conversations.JOINING
+    }
 
 
 def test_a_page_its_export_and_the_command_give_the_same_groups(
@@ -94,8 +96,8 @@ def test_too_few_people_give_a_page_without_any_answer_figures(client: Client) -
 
 def test_a_group_under_the_minimum_is_not_shown() -> None:
     row, items = conversations.opened(minimum_cell=5)
-    for says in conversations.camp(10, 1) + conversations.camp(3, -1):
-        conversations.person(row, items, says)
+    for votes in conversations.camp(10, 1) + conversations.camp(3, -1):
+        conversations.person(row, items, votes)
     found = maps.compute_map(row)
     assert found.found.count == 0
     assert found.found.why == Why.SMALL_GROUPS
@@ -214,9 +216,9 @@ def test_families_of_participants_are_compared_with_the_population() -> None:
     groups = [
         consultation.add_group(consultation=row, user=user, name=name, population=100) for name in ("Nord", "Sud")
     ]
-    said = conversations.camp(12, 1) + conversations.camp(6, -1)
-    for at, says in enumerate(said):
-        conversations.person(row, items, says, group=groups[at >= 12])
+    opinions = conversations.camp(12, 1) + conversations.camp(6, -1)
+    for at, votes in enumerate(opinions):
+        conversations.person(row, items, votes, group=groups[at >= 12])
     page = content(row, "results")
     assert "Nord : 67 % de celles et ceux qui ont participé, 50 %" in page.replace("\u00a0", " ")
     assert Group.objects.count() == 2

@@ -46,8 +46,8 @@ def get(client: Client, path: str, status: int = 200, **headers: str) -> str:
     return answer.content.decode()
 
 
-def post(client: Client, path: str, typed: dict[str, Any] | None = None, status: int = 302, **headers: str) -> str:
-    answer = client.post(path, typed or {}, headers={"accept-language": "en", **headers})
+def post(client: Client, path: str, form_data: dict[str, Any] | None = None, status: int = 302, **headers: str) -> str:
+    answer = client.post(path, form_data or {}, headers={"accept-language": "en", **headers})
     assert answer.status_code == status, answer.content.decode()[:2000]
     return answer["Location"] if status == 302 else answer.content.decode()
 
@@ -99,7 +99,7 @@ def test_the_same_vote_sent_twice_is_one_line(client: Client) -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence"),
+    ("form_data", "sentence"),
     [
         ({"item": "999", "value": "1"}, "does not ask that"),
         ({"item": "x", "value": "1"}, "does not ask that"),
@@ -107,9 +107,9 @@ def test_the_same_vote_sent_twice_is_one_line(client: Client) -> None:
         ({"item": "1"}, "is not a number"),
     ],
 )
-def test_an_invalid_vote_is_rejected_with_a_message(client: Client, typed: dict[str, str], sentence: str) -> None:
+def test_an_invalid_vote_is_rejected_with_a_message(client: Client, form_data: dict[str, str], sentence: str) -> None:
     _row, _items, _participant, page = opinions()
-    assert sentence in post(client, f"{page}vote/", typed, 422)
+    assert sentence in post(client, f"{page}vote/", form_data, 422)
     assert Vote.objects.count() == 0
 
 
@@ -118,8 +118,8 @@ def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(cli
     opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
     other, code = consultations_factories.participant(row)
-    typed = {"item": items[0].number, "value": "1"}
-    assert "no longer asked" in post(client, f"/take-part/{code}/vote/", typed, 422)
+    form_data = {"item": items[0].number, "value": "1"}
+    assert "no longer asked" in post(client, f"/take-part/{code}/vote/", form_data, 422)
     assert [vote.voice for vote in Vote.objects.all()] == [participant]
     assert items[0] not in opinions_queries.build_voting_queue(other).ahead
     assert items[0].text not in get(client, f"{page}votes/")
@@ -227,8 +227,8 @@ def test_a_statement_is_read_by_referents_before_anybody_votes_on_it(client: Cli
     decide("publish")
     assert "everybody votes on it" in get(client, follow)
     assert Item.objects.count() == 2
-    typed = {"item": Item.objects.get(source__isnull=False).number, "value": "1"}
-    post(client, f"{page}vote/", typed)
+    form_data = {"item": Item.objects.get(source__isnull=False).number, "value": "1"}
+    post(client, f"{page}vote/", form_data)
 
 
 def test_a_rejection_is_returned_with_its_reason(client: Client) -> None:
@@ -293,5 +293,5 @@ def test_nothing_links_a_statement_to_the_votes_of_its_author(client: Client) ->
     _row, _items, participant, page = opinions(1, is_open_to_statements=True)
     submit_statement(client, page)
     statement = Statement.objects.get()
-    said = {str(value) for value in Contribution.objects.filter(pk=statement.pk).values()[0].values()}
-    assert not said & {str(participant.pk), participant.pk.hex, participant.code_hash}
+    values = {str(value) for value in Contribution.objects.filter(pk=statement.pk).values()[0].values()}
+    assert not values & {str(participant.pk), participant.pk.hex, participant.code_hash}

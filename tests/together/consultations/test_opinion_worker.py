@@ -12,7 +12,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture(autouse=True)
-def no_map_kept() -> None:
+def clear_map_cache() -> None:
     cache.clear()
 
 
@@ -22,8 +22,8 @@ def test_the_worker_recomputes_stale_maps_on_a_thread_and_skips_fresh_ones() -> 
     turn = registry.PERIODIC_TASKS["opinion maps"]
     assert turn.run() == 1
     background.join_all()
-    kept = maps.get_cached_map(row.pk)
-    assert kept is not None and kept.people == 16
+    cached = maps.get_cached_map(row.pk)
+    assert cached is not None and cached.people == 16
     assert turn.run() == 0
 
 

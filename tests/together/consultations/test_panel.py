@@ -1,5 +1,6 @@
 """The panel: invited once, reminded when late, codes renewed without a second participant."""
 
+import io
 from datetime import timedelta
 
 import pytest
@@ -44,26 +45,26 @@ def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round() -> No
     consultations_factories.open_round(row)
     page = client.post(consultation_url(row, "panel"), {"email": "deux@exemple.fr"}, follow=True)
     assert "the email is queued" in page.content.decode()
-    letters = OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION)
-    assert [codes.normalize_code(code_in(letter)) != "" for letter in letters] == [True, True, True]
-    letters.update(trouble="post")
+    emails = OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION)
+    assert [codes.normalize_code(code_in(email)) != "" for email in emails] == [True, True, True]
+    emails.update(trouble="post")
     assert client.get(consultation_url(row, "panel")).text.count("message not sent") == 3
 
 
-def code_in(letter: OutgoingEmail) -> str:
-    return str(letter.once["private_path"].strip("/").split("/")[-1])
+def code_in(email: OutgoingEmail) -> str:
+    return str(email.once["private_path"].strip("/").split("/")[-1])
 
 
 @pytest.mark.parametrize(
-    ("typed", "sentence"),
+    ("form_data", "sentence"),
     [({}, "Give a name, or an email address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
 )
-def test_an_empty_invitation_is_rejected_and_the_input_preserved(typed: dict[str, str], sentence: str) -> None:
+def test_an_empty_invitation_is_rejected_and_the_input_preserved(form_data: dict[str, str], sentence: str) -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
-    answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel"), typed)
+    answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel"), form_data)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
-    assert all(value in answer.content.decode() for value in typed.values())
+    assert all(value in answer.content.decode() for value in form_data.values())
 
 
 def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens() -> None:
@@ -93,8 +94,8 @@ def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> Non
     text = "Nom;Courriel;Groupe\nAnne;anne@exemple.fr;Soins\nBob;;Soins\nRien;pas-une-adresse;Secours\n;;Secours\n"
     page = client.post(consultation_url(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (2, 0, 2)
-    said = page.content.decode()
-    assert "“pas-une-adresse” is not an email address." in said and "Neither a name nor an email" in said
+    html = page.content.decode()
+    assert "“pas-une-adresse” is not an email address." in html and "Neither a name nor an email" in html
     assert [group.name for group in row.groups.all()] == ["Soins"]
     page = client.post(consultation_url(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (0, 2, 2)
@@ -132,7 +133,7 @@ def test_an_invalid_list_is_rejected_and_the_input_preserved(text: str, sentence
 def test_rows_that_are_broken_are_set_aside_alone(in_english: None) -> None:
     long = "x" * 81
     people = imports.parse_people(
-        imports.text_to_file(f"name;email\nAnne;a@exemple.fr;trop\n{long};b@exemple.fr\nBob;bob@exemple.fr\n")
+        io.BytesIO(f"name;email\nAnne;a@exemple.fr;trop\n{long};b@exemple.fr\nBob;bob@exemple.fr\n".encode())
     )
     assert [person.problem for person in people] == [
         "This row has more cells than the first line has columns.",
@@ -152,8 +153,8 @@ def test_only_the_late_are_reminded_and_once_a_day() -> None:
     client = client_for(consultations_factories.facilitator(row))
     assert "1 reminder is queued." in client.post(consultation_url(row, "panel_remind"), follow=True).content.decode()
     assert "reminded today already" in client.post(consultation_url(row, "panel_remind"), follow=True).content.decode()
-    letters = OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER)
-    assert [letter.contact_id for letter in letters] == [second.panellist.contact_id]
+    emails = OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER)
+    assert [email.contact_id for email in emails] == [second.panellist.contact_id]
     with clock.freeze(clock.now() + timedelta(days=1)):
         assert panel_actions.remind_nonrespondents(round=round_, user=consultations_factories.facilitator(row)) == 1
 
@@ -322,8 +323,8 @@ def test_the_questions_follow_each_letter_and_a_blank_ballot_can_be_copied() -> 
     client.post(consultation_url(row, "panel"), {"name": "Voisine du 4e"})
     rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items)
     blank = client.get(consultation_url(row, "blank_sheet")).content.decode()
-    letters = client.post(consultation_url(row, "letters"), {"who": [Panellist.objects.get().pk]}).content.decode()
-    for page in (blank, letters):
+    emails = client.post(consultation_url(row, "letters"), {"who": [Panellist.objects.get().pk]}).content.decode()
+    for page in (blank, emails):
         assert all(item.text in page for item in items)
         assert "<span>0</span><span>1</span><span>2</span><span>3</span><span>4</span>" in page
         assert "la préfecture" in page and "Tick 2 boxes at most." in page and "4000 euros" in page

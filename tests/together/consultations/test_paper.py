@@ -26,8 +26,10 @@ def asked(access: Access = Access.PUBLIC, method: Method = Method.DELPHI) -> tup
     return row, consultations_factories.open_round(row, [item]), item
 
 
-def enter_ballot(row: Consultation, **typed: Any) -> Any:
-    return client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), typed, follow=True)
+def enter_ballot(row: Consultation, **form_data: Any) -> Any:
+    return client_for(consultations_factories.facilitator(row)).post(
+        consultation_url(row, "paper"), form_data, follow=True
+    )
 
 
 def test_a_nameless_ballot_counts_with_the_others_and_records_who_entered_it() -> None:
@@ -64,13 +66,13 @@ def test_a_second_ballot_for_a_code_is_rejected_unless_it_replaces() -> None:
     for one in (item, other):
         answers.save_answer(participant=participant, item=one, value=2)
     answers.submit_ballot(participant=participant, code=invited.code)
-    typed = {"code": invited.code, f"item_{item.number}": "9"}
-    refused = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), typed)
+    form_data = {"code": invited.code, f"item_{item.number}": "9"}
+    refused = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), form_data)
     assert refused.status_code == 422
     assert "This code already answered." in refused.content.decode()
     assert 'value="9"' in refused.content.decode()
     assert list(Answer.objects.values_list("value", flat=True)) == [2, 2]
-    enter_ballot(row, replaces="on", **typed)
+    enter_ballot(row, replaces="on", **form_data)
     assert [(a.item, a.value) for a in Answer.objects.all()] == [(item, 9)]
     assert (Ballot.objects.count(), Attendance.objects.filter(round=round_).count()) == (1, 1)
 
@@ -92,7 +94,7 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
 
 
 @pytest.mark.parametrize(
-    ("access", "typed", "sentence"),
+    ("access", "form_data", "sentence"),
     [
         (Access.PUBLIC, {}, "This sheet is empty: type one answer at least."),
         (Access.PUBLIC, {"item": "12"}, "Choose a whole number from 1 to 9."),
@@ -103,14 +105,14 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
     ],
 )
 def test_an_invalid_ballot_is_rejected_and_the_input_preserved(
-    access: Access, typed: dict[str, str], sentence: str
+    access: Access, form_data: dict[str, str], sentence: str
 ) -> None:
     row, _round, item = asked(access)
-    sent = {name.replace("item", f"item_{item.number}"): value for name, value in typed.items()}
+    sent = {name.replace("item", f"item_{item.number}"): value for name, value in form_data.items()}
     answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "paper"), sent)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
-    assert all(f'value="{value}"' in answer.content.decode() for value in typed.values())
+    assert all(f'value="{value}"' in answer.content.decode() for value in form_data.values())
     assert not Ballot.objects.exists()
 
 
@@ -142,7 +144,7 @@ def test_nothing_is_entered_after_the_close_nor_by_a_stranger() -> None:
 
 
 @pytest.mark.parametrize(
-    ("type_", "settings", "typed", "value"),
+    ("type_", "settings", "form_data", "value"),
     [
         (ItemType.OPEN, {}, "Une idée", "Une idée"),
         (ItemType.SCALE, {}, "7", 7),
@@ -157,12 +159,12 @@ def test_nothing_is_entered_after_the_close_nor_by_a_stranger() -> None:
         (ItemType.SCALE, {}, "  ", None),
     ],
 )
-def test_each_type_is_entered_in_one_short_field(type_: ItemType, settings: Any, typed: str, value: Any) -> None:
-    assert ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), typed) == value
+def test_each_type_is_entered_in_one_short_field(type_: ItemType, settings: Any, form_data: str, value: Any) -> None:
+    assert ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), form_data) == value
 
 
 @pytest.mark.parametrize(
-    ("type_", "settings", "typed"),
+    ("type_", "settings", "form_data"),
     [
         (ItemType.ESTIMATE, {}, "2 3"),
         (ItemType.CHOICE, {"options": ["a", "b"]}, "3"),
@@ -174,6 +176,6 @@ def test_each_type_is_entered_in_one_short_field(type_: ItemType, settings: Any,
         (ItemType.OPTION, {}, "-2"),
     ],
 )
-def test_invalid_paper_values_are_rejected(type_: ItemType, settings: Any, typed: str) -> None:
+def test_invalid_paper_values_are_rejected(type_: ItemType, settings: Any, form_data: str) -> None:
     with pytest.raises(NotAllowedError):
-        ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), typed)
+        ballots_paper.parse_paper_answer(Item(type=type_, settings=settings), form_data)

@@ -34,8 +34,8 @@ def read(path: str, status: int = 200) -> str:
 
 def newest(row: Consultation) -> str:
     """Return the code in the last email to the first panellist."""
-    letter = OutgoingEmail.objects.filter(contact=row.panel.earliest("pk").contact).latest("pk")
-    return str(letter.once["private_path"].split("/")[2])
+    email = OutgoingEmail.objects.filter(contact=row.panel.earliest("pk").contact).latest("pk")
+    return str(email.once["private_path"].split("/")[2])
 
 
 def test_before_the_opening_a_code_leads_to_no_missing_page() -> None:
@@ -55,13 +55,13 @@ def test_before_the_opening_a_code_leads_to_no_missing_page() -> None:
 def test_without_invitees_the_dashboard_offers_no_reminder_and_promises_none() -> None:
     row = consultations_factories.consultation(Method.VOTE)
     consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
-    desk = client_for(consultations_factories.facilitator(row))
-    page = desk.get(consultation_url(row, "facilitate")).content.decode()
+    dashboard = client_for(consultations_factories.facilitator(row))
+    page = dashboard.get(consultation_url(row, "facilitate")).content.decode()
     assert "have not answered yet" not in page and "Remind" not in page
     consultations_factories.close(row)
-    assert "Each contributor is told" not in desk.get(consultation_url(row, "facilitate")).content.decode()
+    assert "Each contributor is told" not in dashboard.get(consultation_url(row, "facilitate")).content.decode()
     consultations_factories.invited(row)
-    assert "Each contributor is told" in desk.get(consultation_url(row, "facilitate")).content.decode()
+    assert "Each contributor is told" in dashboard.get(consultation_url(row, "facilitate")).content.decode()
 
 
 def test_an_expired_vote_is_shown_as_ended_before_the_worker_closes_it() -> None:
@@ -119,7 +119,7 @@ def test_one_person_is_heard_once_of_a_proposal_by_whichever_code() -> None:
     consent_actions.raise_objection(
         participant=participant, reason="Il y a trois marches.", code=first
     )  # they see a harm after all
-    assert (quorum.count_responses(row).spoke, public.count_respondents(row)) == (1, 1)
+    assert (quorum.count_responses(row).responded, public.count_respondents(row)) == (1, 1)
     with clock.freeze(clock.now() + timedelta(days=1)):
         assert panel_actions.remind_nonrespondents(round=row.rounds.get(), user=user) == 2  # of three
     row = consent_actions.go_to_next_step(consultation=row, user=user, despite_silence=True)

@@ -43,8 +43,8 @@ def get(client: Client, path: str, status: int = 200) -> str:
     return answer.content.decode()
 
 
-def post(client: Client, path: str, typed: dict[str, Any] | None = None, status: int = 302) -> str:
-    answer = client.post(path, typed or {}, headers={"accept-language": "en"})
+def post(client: Client, path: str, form_data: dict[str, Any] | None = None, status: int = 302) -> str:
+    answer = client.post(path, form_data or {}, headers={"accept-language": "en"})
     assert answer.status_code == status, answer.content.decode()[:3000]
     return answer["Location"] if status == 302 else answer.content.decode()
 
@@ -186,8 +186,8 @@ def test_saving_twice_changes_nothing(client: Client) -> None:
 
 def test_an_invalid_value_is_reported_at_its_field_and_the_input_preserved(client: Client) -> None:
     _row, items, page = delphi(ItemType.ESTIMATE)
-    typed = {"low": "5", "best": "trois", "high": "9", "reason": "Je compte sur mes doigts.", "may_quote": "on"}
-    html = post(client, f"{page}{items[0].number}/", typed, 422)
+    form_data = {"low": "5", "best": "trois", "high": "9", "reason": "Je compte sur mes doigts.", "may_quote": "on"}
+    html = post(client, f"{page}{items[0].number}/", form_data, 422)
     assert "“trois” is not a number." in html
     assert 'value="trois"' in html
     assert "Je compte sur mes doigts." in html
@@ -195,7 +195,7 @@ def test_an_invalid_value_is_reported_at_its_field_and_the_input_preserved(clien
     assert Answer.objects.count() == 0
 
 
-TYPED: list[tuple[ItemType, dict[str, Any], dict[str, Any], Any]] = [
+FORM_DATA: list[tuple[ItemType, dict[str, Any], dict[str, Any], Any]] = [
     (ItemType.OPEN, {}, {"value": "Des lampes."}, "Des lampes."),
     (ItemType.OPEN, {}, {"no_opinion": "on"}, None),
     (ItemType.SCALE, {"scale": [1, 5]}, {"value": "5"}, 5),
@@ -209,16 +209,16 @@ TYPED: list[tuple[ItemType, dict[str, Any], dict[str, Any], Any]] = [
 ]
 
 
-@pytest.mark.parametrize(("kind", "settings", "typed", "kept"), TYPED)
+@pytest.mark.parametrize(("kind", "settings", "form_data", "expected"), FORM_DATA)
 def test_each_type_has_its_form(
-    client: Client, kind: ItemType, settings: dict[str, Any], typed: dict[str, Any], kept: Any
+    client: Client, kind: ItemType, settings: dict[str, Any], form_data: dict[str, Any], expected: Any
 ) -> None:
     _row, items, page = delphi(kind, settings=settings)
     address = f"{page}{items[0].number}/"
     get(client, address)
-    post(client, address, typed)
-    assert Answer.objects.get().value == kept
-    for name, value in typed.items():
+    post(client, address, form_data)
+    assert Answer.objects.get().value == expected
+    for name, value in form_data.items():
         for one in value if isinstance(value, list) else [value]:
             assert re.search(rf'name="{name}"[^>]*', get(client, address)), one
 
@@ -239,12 +239,12 @@ WRONG: list[tuple[ItemType, dict[str, Any], dict[str, Any], str]] = [
 ]
 
 
-@pytest.mark.parametrize(("kind", "settings", "typed", "sentence"), WRONG)
+@pytest.mark.parametrize(("kind", "settings", "form_data", "sentence"), WRONG)
 def test_each_type_reports_its_errors(
-    client: Client, kind: ItemType, settings: dict[str, Any], typed: dict[str, Any], sentence: str
+    client: Client, kind: ItemType, settings: dict[str, Any], form_data: dict[str, Any], sentence: str
 ) -> None:
     _row, items, page = delphi(kind, settings=settings)
-    assert sentence in post(client, f"{page}{items[0].number}/", typed, 422)
+    assert sentence in post(client, f"{page}{items[0].number}/", form_data, 422)
     assert Answer.objects.count() == 0
 
 
@@ -322,16 +322,16 @@ def test_sending_counts_gives_a_receipt_and_explains_how_to_check_it(client: Cli
     post(client, f"{page}{items[0].number}/", {"value": "7"})
     assert "One question is still without an answer" in get(client, page)
     post(client, f"{page}send/")
-    sheet = Ballot.objects.get()
+    ballot = Ballot.objects.get()
     html = get(client, page)
-    assert sheet.is_sent
-    assert sheet.receipt[:8] in html
-    assert sheet.salt in html
+    assert ballot.is_sent
+    assert ballot.receipt[:8] in html
+    assert ballot.salt in html
     text = get(client, f"{page}receipt/1/")
-    assert sheet.receipt in text
+    assert ballot.receipt in text
     command = re.search(r"^printf '%s' '(.*)' \| sha256sum$", text, re.M)
     assert command
-    assert hashlib.sha256(command[1].encode()).hexdigest() == sheet.receipt
+    assert hashlib.sha256(command[1].encode()).hexdigest() == ballot.receipt
 
 
 def test_an_empty_ballot_is_rejected_with_a_message(client: Client) -> None:

@@ -35,8 +35,8 @@ def get(client: Client, path: str, status: int = 200) -> str:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def post(client: Client, path: str, typed: dict[str, Any] | None = None, status: int = 302) -> str:
-    answer = client.post(path, typed or {}, headers={"accept-language": "en"})
+def post(client: Client, path: str, form_data: dict[str, Any] | None = None, status: int = 302) -> str:
+    answer = client.post(path, form_data or {}, headers={"accept-language": "en"})
     assert answer.status_code == status, answer.content.decode()[:2000]
     return answer["Location"] if status == 302 else answer.content.decode().replace("\xa0", " ")
 

@@ -216,9 +216,9 @@ def test_a_ranking_is_moved_by_keyboard(page: Page) -> None:
 def test_a_click_on_the_chart_places_the_point(page: Page) -> None:
     row, [item] = delphi((ItemType.PLACEMENT, {"axes": [["cher", "gratuit"], ["lent", "vite"]]}))
     page.goto(f"/take-part/{consultations_factories.participant(row)[1]}/{item.number}/")
-    frame = page.locator(".plane rect").bounding_box()
-    assert frame
-    page.mouse.click(frame["x"] + frame["width"] * 0.75, frame["y"] + frame["height"] * 0.25)
+    box = page.locator(".plane rect").bounding_box()
+    assert box
+    page.mouse.click(box["x"] + box["width"] * 0.75, box["y"] + box["height"] * 0.25)
     across, up = page.locator("#id_across"), page.locator("#id_up")
     assert abs(int(across.input_value()) - 50) <= 2
     assert abs(int(up.input_value()) - 50) <= 2

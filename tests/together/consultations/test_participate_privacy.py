@@ -25,7 +25,7 @@ from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
 PANEL: tuple[type[models.Model], ...] = (Panellist, Attendance, Contact)
-SAID: tuple[type[models.Model], ...] = (Participant, Ballot, Answer, ShownFeedback, Vote)
+ANSWER_MODELS: tuple[type[models.Model], ...] = (Participant, Ballot, Answer, ShownFeedback, Vote)
 SHARED = {"consultation_id", "group_id", "round_id"}  # thousands have the same: they tell nobody apart
 
 
@@ -73,26 +73,26 @@ def test_where_anonymity_is_set_no_value_is_on_both_sides(client: Client) -> Non
         2,
         2,
     )
-    assert collect_identifying_values(PANEL) & collect_identifying_values(SAID) == set()
+    assert collect_identifying_values(PANEL) & collect_identifying_values(ANSWER_MODELS) == set()
     assert set(Panellist.objects.values_list("key", flat=True)) == {None}
 
 
 def test_the_same_search_finds_the_linking_key_when_one_is_stored(client: Client) -> None:
     taken_part(client, is_anonymous=False)
-    shared = collect_identifying_values(PANEL) & collect_identifying_values(SAID)
+    shared = collect_identifying_values(PANEL) & collect_identifying_values(ANSWER_MODELS)
     assert {participant.pk.hex for participant in Participant.objects.all()} <= shared
 
 
 def test_no_code_is_stored_on_either_side(client: Client) -> None:
     _row, drawn = taken_part(client)
-    everything = collect_identifying_values(PANEL) | collect_identifying_values(SAID)
+    everything = collect_identifying_values(PANEL) | collect_identifying_values(ANSWER_MODELS)
     for code in drawn:
         assert not {code, codes.normalize_code(code)} & everything
 
 
 def test_no_answer_column_holds_a_timestamp() -> None:
     moments = (models.DateField, models.TimeField)
-    found = [field for kind in SAID for field in kind._meta.get_fields() if isinstance(field, moments)]
+    found = [field for kind in ANSWER_MODELS for field in kind._meta.get_fields() if isinstance(field, moments)]
     assert found == []
 
 
@@ -112,16 +112,18 @@ def test_an_opinion_map_stores_votes_without_a_name(client: Client) -> None:
         client.post(f"{page}vote/", {"item": item.number, "value": "1"})
         client.post(f"{page}finish/")
     assert (Vote.objects.count(), Attendance.objects.count()) == (2, 2)
-    assert collect_identifying_values(PANEL) & collect_identifying_values(SAID) == set()
+    assert collect_identifying_values(PANEL) & collect_identifying_values(ANSWER_MODELS) == set()
 
 
 def test_each_receipt_is_opened_by_its_owner_and_by_nobody_else(client: Client) -> None:
     taken_part(client)
     sent = list(Ballot.objects.filter(is_sent=True))
-    said = [{answer.item.number: answer.value for answer in sheet.answers.select_related("item")} for sheet in sent]
+    ballots = [
+        {answer.item.number: answer.value for answer in ballot.answers.select_related("item")} for ballot in sent
+    ]
     opened = [
-        [receipts.compute_receipt(sheet.salt, answers) == other.receipt for other in sent]
-        for sheet, answers in zip(sent, said, strict=True)
+        [receipts.compute_receipt(ballot.salt, answers) == other.receipt for other in sent]
+        for ballot, answers in zip(sent, ballots, strict=True)
     ]
     assert opened == [[True, False], [False, True]]
 

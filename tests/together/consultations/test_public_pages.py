@@ -113,14 +113,14 @@ def test_a_draft_or_an_unknown_reference_has_no_page() -> None:
 def test_the_page_shows_the_subject_the_rule_and_its_hash() -> None:
     row = opened()
     html = shown(row)
-    for said in (
+    for expected in (
         text.apply_french_spacing(row.contribution.title),
         row.rule_hash,
         "locked on",
         "from 1 to 9",
         "Nobody can find out who said what",
     ):
-        assert said in html
+        assert expected in html
 
 
 def test_somebody_enters_by_joining_or_with_a_code() -> None:
@@ -154,10 +154,10 @@ def test_a_closed_one_leads_to_its_results() -> None:
 
 
 def test_hidden_results_are_not_linked_while_it_runs_and_shown_ones_are() -> None:
-    hidden, told = opened(Method.OPINIONS, is_hidden=True), opened(Method.OPINIONS, is_hidden=False)
-    results = [reverse("consultations:results", args=[row.contribution.reference]) for row in (hidden, told)]
+    hidden, visible = opened(Method.OPINIONS, is_hidden=True), opened(Method.OPINIONS, is_hidden=False)
+    results = [reverse("consultations:results", args=[row.contribution.reference]) for row in (hidden, visible)]
     assert results[0] not in shown(hidden)
-    assert results[1] in shown(told)
+    assert results[1] in shown(visible)
 
 
 def test_participation_is_counted_against_the_panel_and_small_families_are_hidden() -> None:
@@ -169,11 +169,11 @@ def test_participation_is_counted_against_the_panel_and_small_families_are_hidde
         for _ in range(people):
             consultations_factories.answered(round_, 7, group=group)
     part = public.get_public_turnout(row)
-    assert (part.taking, part.population) == (14, 4200)
-    assert {family.group.name: family.answered for family in part.families} == {"Soins": None, "Secours": None}
+    assert (part.respondents, part.population) == (14, 4200)
+    assert {family.group.name: family.answered for family in part.groups} == {"Soins": None, "Secours": None}
     for _ in range(3):
         consultations_factories.answered(round_, 7, group=small)
-    families = public.get_public_turnout(row).families
+    families = public.get_public_turnout(row).groups
     assert {family.group.name: family.answered for family in families} == {"Soins": 12, "Secours": 5}
 
 
@@ -189,7 +189,7 @@ def test_a_panel_counts_those_who_stopped_but_never_one_alone_where_anonymity_is
     answers.submit_ballot(participant=participant, code=people[0].code)
     panel_actions.opt_out(panellist=people[1].panellist)
     part = public.get_public_turnout(row)
-    assert (part.taking, part.invited, part.stopped, part.share) == (1, 3, stopped, 1 / 3)
+    assert (part.respondents, part.invited, part.stopped, part.share) == (1, 3, stopped, 1 / 3)
     assert [turn.sent for turn in part.rounds] == [1]
 
 
@@ -246,7 +246,7 @@ def test_each_usual_rule_is_described_in_sentences(method: Method) -> None:
 
 
 @pytest.mark.parametrize(
-    ("method", "rule", "said"),
+    ("method", "rule", "expected"),
     [
         (Method.DELPHI, {"scale": [1, 5], "ipras": True, "consensus": {"share_at_least": 0.75}}, "75"),
         (Method.DELPHI, {"scale": [1, 9], "seventy_fifteen": {}, "consensus": {"sd_at_most": 1.5}}, "70"),
@@ -259,10 +259,10 @@ def test_each_usual_rule_is_described_in_sentences(method: Method) -> None:
         (Method.VOTE, {"majority": "absolute"}, "plus de la moitié"),
     ],
 )
-def test_other_rules_are_described_too(method: Method, rule: dict[str, object], said: str) -> None:
+def test_other_rules_are_described_too(method: Method, rule: dict[str, object], expected: str) -> None:
     translations.compile_all()
     row = Consultation(method=method, rule=rule)
-    assert said in " ".join(rule_text.describe_rule(row))
+    assert expected in " ".join(rule_text.describe_rule(row))
 
 
 def test_an_invalid_code_is_rejected_and_the_input_preserved() -> None:

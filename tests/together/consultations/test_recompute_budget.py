@@ -78,7 +78,7 @@ def test_cents_are_converted_back_to_money_in_the_output(tmp_path: Path) -> None
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "said"),
+    ("old", "new", "expected"),
     [
         ("rule;greedy", "rule;unknown", "The file declares the rule “unknown”: say which one to use with --rule."),
         ("approval", "guess", "META, “vote_type”: “guess” is not a known way to vote. Known: approval, choose-1, "
@@ -86,13 +86,13 @@ def test_cents_are_converted_back_to_money_in_the_output(tmp_path: Path) -> None
         ("VOTES\n", "", "The section VOTES is missing: a line that holds this word alone."),
     ],
 )  # fmt: skip
-def test_an_uncountable_file_is_reported_in_one_message(tmp_path: Path, old: str, new: str, said: str) -> None:
+def test_an_uncountable_file_is_reported_in_one_message(tmp_path: Path, old: str, new: str, expected: str) -> None:
     if old == "VOTES\n":
         path = example(tmp_path)
         path.write_text(path.read_text(encoding="utf-8").partition(old)[0], encoding="utf-8")
     else:
         path = example(tmp_path, old, new)
-    assert get_error(path) == said
+    assert get_error(path) == expected
 
 
 def test_a_missing_file_is_reported_and_a_windows_one_is_read(tmp_path: Path) -> None:

@@ -69,7 +69,7 @@ def test_the_size_may_be_given(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "said"),
+    ("old", "new", "expected"),
     [
         ("id,", "name,", "“{pool}”: the column “id” is missing from the first line."),
         ("category,", "kind,", "“{quotas}”: the column “category” is missing from the first line."),
@@ -78,16 +78,16 @@ def test_the_size_may_be_given(tmp_path: Path) -> None:
         ("woman,2,2", "woman,two,2", "Quotas, line 2, “min”: “two” is not a whole number, 0 or more."),
     ],
 )
-def test_unparsable_input_is_reported_in_one_message(tmp_path: Path, old: str, new: str, said: str) -> None:
+def test_unparsable_input_is_reported_in_one_message(tmp_path: Path, old: str, new: str, expected: str) -> None:
     pool, quotas = example(tmp_path, old, new)
-    assert get_error(pool, quotas, "--seed", "1") == said.format(pool=pool, quotas=quotas)
+    assert get_error(pool, quotas, "--seed", "1") == expected.format(pool=pool, quotas=quotas)
 
 
 def test_infeasible_quotas_report_what_to_change(tmp_path: Path) -> None:
     pool, quotas = example(tmp_path, "woman,2,2\ngender,man,1,2", "woman,0,0\ngender,man,4,4")
-    said = get_error(pool, quotas, "--seed", "1")
-    assert said.startswith("No panel holds all these quotas. The smallest change after which one does: ")
-    assert "gender / man, min 4 → 3" in said
+    expected = get_error(pool, quotas, "--seed", "1")
+    assert expected.startswith("No panel holds all these quotas. The smallest change after which one does: ")
+    assert "gender / man, min 4 → 3" in expected
 
 
 @pytest.mark.usefixtures("usual_cells")
@@ -110,7 +110,7 @@ def test_a_pool_in_french_draws_the_same_from_a_workbook(tmp_path: Path) -> None
     (tmp_path / "pool.xlsx").write_bytes(
         write_xlsx({"Réponses": [[cell.capitalize() for cell in row] for row in rows]})
     )
-    said = quotas.read_text(encoding="utf-8").replace("category,value", "critère,valeur").replace(",", ";")
-    quotas.write_text(said, encoding="cp1252")
+    expected = quotas.read_text(encoding="utf-8").replace("category,value", "critère,valeur").replace(",", ";")
+    quotas.write_text(expected, encoding="cp1252")
     again = recompute(tmp_path / "pool.xlsx", quotas, "--seed", "1")
     assert (again["quotas"], again["size"], len(again["panel"])) == (drawn["quotas"], drawn["size"], drawn["size"])

@@ -129,8 +129,8 @@ def test_the_exported_rule_matches_the_hash_in_the_report(client: Client, method
     found = client.get(consultation_url(row, "report_json")).json()
     rule = client.get(consultation_url(row, "rule_json")).content
 
-    said = " ".join(next(section["paragraphs"] for section in found["sections"] if section["title"] == "La règle"))
-    assert hashlib.sha256(rule).hexdigest() in said
+    text = " ".join(next(section["paragraphs"] for section in found["sections"] if section["title"] == "La règle"))
+    assert hashlib.sha256(rule).hexdigest() in text
 
 
 def test_a_checklist_names_what_it_was_made_after_and_no_other_standard(client: Client) -> None:

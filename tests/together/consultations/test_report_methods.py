@@ -29,7 +29,7 @@ Content = dict[str, Any]
 
 
 @pytest.fixture(autouse=True)
-def no_map_kept() -> None:
+def clear_map_cache() -> None:
     cache.clear()
 
 
@@ -79,9 +79,11 @@ def check_whole(row: Consultation, found: Content) -> None:
     )
     for each in found["sections"]:
         cells = [cell for cells in (each["table"] or {"rows": []})["rows"] for cell in cells]
-        assert all(said in page for said in (each["title"], *each["paragraphs"], each["command"], *cells)), each
+        assert all(row_cells in page for row_cells in (each["title"], *each["paragraphs"], each["command"], *cells)), (
+            each
+        )
         assert all(client.get(file["path"]).status_code == 200 for file in each["files"])
-    assert all(said["topic"] in page and said["said"] in page for said in found["checklist"])
+    assert all(row_cells["topic"] in page and row_cells["said"] in page for row_cells in found["checklist"])
     printed = client.get(consultation_url(row, "report_pdf"))
     assert (printed["Content-Type"], printed.content[:5]) == ("application/pdf", b"%PDF-")
 
@@ -140,7 +142,7 @@ def test_a_map_report_gives_groups_common_ground_and_stability() -> None:
     check_whole(row, found)
     groups = rows(found, "Ce qui en est sorti")
     assert [(name, people) for name, people, *_rest in groups] == [("Groupe A", "8"), ("Groupe B", "8")]
-    joining = {said[0] for said in rows(found, "Ce qui relie les groupes")}
+    joining = {row_cells[0] for row_cells in rows(found, "Ce qui relie les groupes")}
     assert joining == {f"« {items[at].text} »" for at in conversations.JOINING}
     assert len(rows(found, "Toutes les phrases")) == len(items)
     assert "16 personnes, 8 phrases, 128 votes." in section(found, "Ce qui en est sorti")["paragraphs"]
@@ -210,8 +212,8 @@ def test_the_report_of_dots_gives_the_reason_of_each_line_and_other_rules() -> N
     row = dotted([{0: 2}, {0: 1, 1: 1}, {1: 1}, {0: 1}])
     found = get_report_json(row)
     check_whole(row, found)
-    kept = [["1. Idée 1", "4 points de 3 personnes", "Retenue : n° 1, avec 4 points de 3 personnes."]]
-    assert rows(found, "Ce qui est retenu") == kept
+    winners = [["1. Idée 1", "4 points de 3 personnes", "Retenue : n° 1, avec 4 points de 3 personnes."]]
+    assert rows(found, "Ce qui est retenu") == winners
     assert rows(found, "Le compte, et pourquoi")[2] == [
         "3. Idée 3",
         "0 personne",
@@ -251,8 +253,12 @@ def test_the_report_of_a_vote_gives_counts_quorum_and_verdict() -> None:
         "Adopté. 3 oui, 1 non, 1 ni l’un ni l’autre ; il fallait 2 oui.",
         "Quorum atteint : 5 ont voté, il en fallait 4.",
     ]
-    assert [said[:2] for said in asked["table"]["rows"]] == [["oui", "3"], ["non", "1"], ["ni oui ni non", "1"]]
-    assert [said[1] for said in rows(found, "1. Les mêmes votes, trois règles")] == [
+    assert [row_cells[:2] for row_cells in asked["table"]["rows"]] == [
+        ["oui", "3"],
+        ["non", "1"],
+        ["ni oui ni non", "1"],
+    ]
+    assert [row_cells[1] for row_cells in rows(found, "1. Les mêmes votes, trois règles")] == [
         "Ça ne passe pas",
         "Ça ne passe pas",
         "Ça passe",
@@ -264,12 +270,12 @@ def test_the_report_of_a_vote_gives_counts_quorum_and_verdict() -> None:
 def test_the_file_of_a_vote_adds_up_to_its_report() -> None:
     row = voted([1, 1, 1, -1, 0])
     lines = b"".join(Client().get(consultation_url(row, "ballots_csv"))).decode().splitlines()[1:]
-    counted = {value: sum(said.endswith(f",{value}") for said in lines) for value in ("1", "-1", "0")}
-    told = {
+    counted = {value: sum(row_cells.endswith(f",{value}") for row_cells in lines) for value in ("1", "-1", "0")}
+    texts = {
         name: int(count)
         for name, count, _share in section(get_report_json(row), "1. Ouvrir la salle ?")["table"]["rows"]
     }
-    assert counted == {"1": told["oui"], "-1": told["non"], "0": told["ni oui ni non"]}
+    assert counted == {"1": texts["oui"], "-1": texts["non"], "0": texts["ni oui ni non"]}
 
 
 def test_a_vote_of_too_few_people_has_no_count() -> None:
@@ -303,8 +309,10 @@ def test_the_consent_report_gives_the_history_of_the_proposal() -> None:
     ((_who, reason, amendment, fate),) = rows(found, "Objections")
     assert (reason, amendment) == ("Personne ne surveille les appareils.", "Un agent de soin est présent.")
     assert fate == "Intégrée à la proposition. Un agent est là. Dans la version 2."
-    assert [said[1:] for said in rows(found, "Questions et réponses")] == [["Qui a la clé ?", "La gardienne."]]
-    assert [said[1:] for said in rows(found, "Réactions")] == [["Cela me rassure."]]
+    assert [row_cells[1:] for row_cells in rows(found, "Questions et réponses")] == [
+        ["Qui a la clé ?", "La gardienne."]
+    ]
+    assert [row_cells[1:] for row_cells in rows(found, "Réactions")] == [["Cela me rassure."]]
     texts = [each["paragraphs"][-1] for each in found["sections"] if each["title"].startswith("Version ")]
     assert texts == [consent_factory.MENDED, consent_factory.TEXT]
     assert files(found) == ["ballots.csv", "results/rule.json", "receipts.json"]
@@ -313,7 +321,7 @@ def test_the_consent_report_gives_the_history_of_the_proposal() -> None:
 def test_the_file_of_consent_holds_one_answer_by_line_and_nobody() -> None:
     row = consented(1, 0, -1)
     lines = b"".join(Client().get(consultation_url(row, "ballots_csv"))).decode().splitlines()[1:]
-    assert [said.split(",")[1] for said in lines] == ["-1", "0", "1"]
+    assert [row_cells.split(",")[1] for row_cells in lines] == ["-1", "0", "1"]
 
 
 def test_two_answers_are_in_no_report_and_no_file_of_consent() -> None:

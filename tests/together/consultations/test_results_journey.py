@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture(autouse=True)
-def no_map_kept() -> None:
+def clear_map_cache() -> None:
     cache.clear()
 
 

@@ -82,8 +82,8 @@ def test_each_round_emails_remaining_panellists_and_reinvites_absent_ones() -> N
     consultations_factories.close_round(first)
     before = list(OutgoingEmail.objects.values_list("pk", flat=True))
     opened(row, planned(row))
-    letters = OutgoingEmail.objects.exclude(pk__in=before).values_list("template", "contact")
-    assert set(letters) == {
+    emails = OutgoingEmail.objects.exclude(pk__in=before).values_list("template", "contact")
+    assert set(emails) == {
         (Template.PANEL_ROUND, stays.panellist.contact_id),
         (Template.PANEL_INVITATION, other.panellist.contact_id),
     }
@@ -238,7 +238,7 @@ def no_lines(row: Consultation) -> None:
     )
 
 
-REFUSALS: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = (
+ERROR_CASES: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = (
     (lambda row: planned(row, items=[]), Access.PUBLIC, "A round asks at least one thing."),
     (
         lambda row: planned(row, opens_at=clock.now() + HOUR, closes_at=clock.now()),
@@ -288,7 +288,7 @@ REFUSALS: tuple[tuple[Callable[[Consultation], object], Access, str], ...] = (
 )
 
 
-@pytest.mark.parametrize(("wrong", "access", "sentence"), REFUSALS)
+@pytest.mark.parametrize(("wrong", "access", "sentence"), ERROR_CASES)
 def test_each_disallowed_action_raises_an_error_with_a_message(
     wrong: Callable[[Consultation], object], access: Access, sentence: str, in_english: None
 ) -> None:

@@ -135,7 +135,7 @@ def test_nothing_is_exposed_before_the_close_even_to_signed_in_users() -> None:
     reference = row.contribution.reference
     assert client.get(reverse("consultations:ballots_csv", args=[reference])).status_code == 403
     assert client.get(reverse("consultations:receipts_json", args=[reference])).status_code == 404
-    receipts = [sheet.receipt for sheet in Ballot.objects.all()]
+    receipts = [ballot.receipt for ballot in Ballot.objects.all()]
     page = client.get(reverse("consultations:receipts", args=[reference])).content.decode()
     assert len(receipts) == 3 and all(receipt not in page for receipt in receipts)
     assert "Adopté" not in content(row)
@@ -143,7 +143,7 @@ def test_nothing_is_exposed_before_the_close_even_to_signed_in_users() -> None:
 
 def test_every_receipt_is_listed_at_the_close_by_its_hash_and_is_searchable() -> None:
     row = closed([1, -1, 0, 1])
-    receipts = sorted(sheet.receipt for sheet in Ballot.objects.all())
+    receipts = sorted(ballot.receipt for ballot in Ballot.objects.all())
     page = content(row, "receipts")
     assert sorted(receipts, key=page.index) == receipts
     address = reverse("consultations:receipts_json", args=[row.contribution.reference])

@@ -26,7 +26,7 @@ Row = dict[str, str]
 
 
 @pytest.fixture(autouse=True)
-def no_map_kept() -> None:
+def clear_map_cache() -> None:
     cache.clear()
 
 
@@ -101,10 +101,10 @@ def test_the_last_votes_are_those_that_came_last(cast: list[tuple[int, int, int]
     who, what, values = list(zip(*cast, strict=True)) or [(), (), ()]
     lines = VoteLog(np.array(who, np.int64), np.array(what, np.int64), np.array(values, np.int8), len(cast))
     text = "".join(results.render_last_votes(lines))
-    kept = {
+    latest = {
         (int(one["voter-id"]), int(one["comment-id"])): int(one["vote"]) for one in csv.DictReader(io.StringIO(text))
     }
-    assert kept == {(person, statement): value for person, statement, value in cast}
+    assert latest == {(person, statement): value for person, statement, value in cast}
     assert "".join(results.render_all_votes(lines)).count("\n") == len(cast) + 1
 
 

@@ -102,7 +102,7 @@ def test_an_address_stays_apart_from_what_is_shown(place: Territory) -> None:
 
 
 @pytest.mark.parametrize(
-    ("changes", "said"),
+    ("changes", "expected"),
     [
         ({"agrees": ""}, "cochez cette case"),
         ({"who": ""}, "Dites si vous présentez une organisation ou vous-même"),
@@ -115,10 +115,10 @@ def test_an_address_stays_apart_from_what_is_shown(place: Territory) -> None:
     ],
 )
 def test_an_invalid_form_shows_errors_and_preserves_the_input(
-    place: Territory, changes: dict[str, Any], said: str
+    place: Territory, changes: dict[str, Any], expected: str
 ) -> None:
     html = present(place, status=422, **changes)
-    assert said in html
+    assert expected in html
     assert 'value="Léa Pré"' in html and "Je tiens la liste des voisins." in html
     assert Actor.objects.count() == 0
 
@@ -278,10 +278,10 @@ def test_a_page_shows_mutually_confirmed_ties(place: Territory) -> None:
     actors.tied(one, other[0], actors.theme("eau"))
     for actor, partner in ((one[0], "Régie des eaux"), (other[0], "Équipe Eaux et sociétés")):
         assert partner in read(f"/a/{actor.contribution.reference}/")
-    picture = read(f"/t/{place.slug}/actors/ties/")
-    assert "1 lien entre 2 acteurs, dont 1 entre recherche et terrain." in picture
-    assert len(re.findall(r'<path d="[^"]+" class="l-ink"', picture)) == 1
-    assert '<th scope="row">Équipe Eaux et sociétés</th><td>Régie des eaux</td><td>Trouver de l’eau</td>' in picture
+    chart = read(f"/t/{place.slug}/actors/ties/")
+    assert "1 lien entre 2 acteurs, dont 1 entre recherche et terrain." in chart
+    assert len(re.findall(r'<path d="[^"]+" class="l-ink"', chart)) == 1
+    assert '<th scope="row">Équipe Eaux et sociétés</th><td>Régie des eaux</td><td>Trouver de l’eau</td>' in chart
 
 
 def test_a_private_page_opens_to_nobody_else(place: Territory) -> None:

@@ -74,9 +74,9 @@ def test_two_who_did_not_know_each_other_are_introduced(page_without_scripts: Pa
     expect(page.get_by_role("heading", level=1)).to_have_text("Vous voilà en relation")
     mail.outbox.clear()
     messages_jobs.send_due()
-    told = {email.to[0]: str(email.body) for email in mail.outbox}
-    assert "regie@acteurs.example" in told["lea@acteurs.example"]
-    assert "lea@acteurs.example" in told["regie@acteurs.example"]
+    bodies = {email.to[0]: str(email.body) for email in mail.outbox}
+    assert "regie@acteurs.example" in bodies["lea@acteurs.example"]
+    assert "lea@acteurs.example" in bodies["regie@acteurs.example"]
 
 
 @pytest.mark.look

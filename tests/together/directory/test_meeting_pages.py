@@ -29,8 +29,8 @@ def other() -> Made:
     return actors.practitioner(email="regie@acteurs.example")
 
 
-def stamped(**typed: Any) -> dict[str, Any]:
-    return {"stamp": guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60)), **typed}
+def stamped(**form_data: Any) -> dict[str, Any]:
+    return {"stamp": guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60)), **form_data}
 
 
 def path_in_mail(word: str) -> str:
@@ -73,7 +73,7 @@ def test_the_other_one_accepts_by_one_button(one: Made, other: Made) -> None:
     assert "vous avez dit oui tous les deux" in read(f"/actor/{one[1]}/")
 
 
-def test_a_refusal_is_indistinguishable_from_silence(one: Made, other: Made) -> None:
+def test_a_declined_request_is_indistinguishable_from_silence(one: Made, other: Made) -> None:
     ask(one, other)
     path = path_in_mail("meeting")
     assert "n’a pas votre adresse" in plain(Client().post(path, {"answer": "no"}).content.decode())

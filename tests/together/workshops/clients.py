@@ -19,9 +19,9 @@ def press(client: Client, made: Workshop, button: str, **data: object) -> str:
     return response.content.decode().replace("\xa0", " ").replace("\u202f", " ")
 
 
-def join(made: Workshop, nickname: str, **typed: object) -> Client:
+def join(made: Workshop, nickname: str, **form_data: object) -> Client:
     """The device of a participant."""
     device = Client()
-    response = device.post(f"/w/{made.code}/", {"nickname": nickname, **typed}, follow=True)
+    response = device.post(f"/w/{made.code}/", {"nickname": nickname, **form_data}, follow=True)
     assert response.status_code == 200 and nickname in response.content.decode()
     return device

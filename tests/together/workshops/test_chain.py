@@ -30,10 +30,10 @@ def test_a_project_leads_back_to_the_first_questions() -> None:
     rewrite = workshops.step_under_way(workshop, user, 4)
     assert board.load_board(workshop).list_inputs(rewrite) == [group]
     powerful = cards.create_card(step=rewrite, text="Comment garder de l’eau trois heures ?", origins=[group])
-    sheets = workshops.step_under_way(workshop, user, 6)
+    project_step = workshops.step_under_way(workshop, user, 6)
     due = clock.now() + timedelta(days=90)
-    sheet = projects.Project("Une réserve par immeuble", {"specific": "Vingt litres"}, "Syndics", due)
-    project = projects.save_project(step=sheets, user=user, project=sheet, origin=powerful)
+    project_value = projects.Project("Une réserve par immeuble", {"specific": "Vingt litres"}, "Syndics", due)
+    project = projects.save_project(step=project_step, user=user, project=project_value, origin=powerful)
     whole = board.load_board(workshop)
     lineage = whole.list_lineage(whole.cards[project.pk])
     assert [{card.pk for card in line} for line in lineage] == [
@@ -115,7 +115,7 @@ def test_a_facilitator_goes_back_and_no_card_is_lost() -> None:
     workshops.step_under_way(workshop, user, 2)
     workshops.written(first, "après coup")
     back = workshops.step_under_way(workshop, user, 1)
-    assert [card.text for card in board.load_board(workshop).list_own(back)] == ["avant", "après coup"]
+    assert [card.text for card in board.load_board(workshop).list_created(back)] == ["avant", "après coup"]
 
 
 def test_an_ended_workshop_accepts_no_card_until_it_is_reopened() -> None:

@@ -31,22 +31,22 @@ def join(page: Page, code: str, nickname: str) -> None:
 def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_server: LiveServer) -> None:
     made, user = workshops.workshop()
     with (
-        open_page(browser, live_server) as desk,
+        open_page(browser, live_server) as dashboard,
         open_page(browser, live_server, viewport=PHONE) as heron,
         open_page(browser, live_server, viewport=PHONE) as gingko,
         open_page(browser, live_server, viewport=PHONE, java_script_enabled=False) as tilleul,
     ):
-        sign_in(desk, user.email)
-        desk.goto(f"/workshops/{made.contribution.reference}/lead/")
+        sign_in(dashboard, user.email)
+        dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
         join(heron, made.code, "Héron")
         expect(heron.get_by_role("heading", level=1)).to_have_text("Vous y êtes")
-        desk.get_by_role("button", name="Ouvrir la première étape").click()
+        dashboard.get_by_role("button", name="Ouvrir la première étape").click()
         expect(heron.get_by_role("heading", level=1)).to_have_text("Récolter les questions")  # by itself
         join(gingko, made.code, "Gingko")
         join(tilleul, made.code, "Tilleul")
         heron.get_by_label("Une idée par carte").fill("Qui prévient les sourds ?")
         heron.get_by_role("button", name="Mettre au tableau").click()
-        for window in (heron, gingko, desk):
+        for window in (heron, gingko, dashboard):
             expect(window.locator(".board")).to_contain_text("Qui prévient les sourds ?")
         expect(heron.get_by_label("Une idée par carte")).to_have_value("")
         tilleul.get_by_label("Une idée par carte").fill("Et l’eau ?")
@@ -55,7 +55,7 @@ def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_s
         expect(gingko.locator(".board")).to_contain_text("Et l’eau ?")
         # What somebody is writing stays when the step changes.
         gingko.get_by_label("Une idée par carte").fill("Je n’ai pas fini")
-        desk.get_by_role("button", name="Passer à l’étape 2").click()
+        dashboard.get_by_role("button", name="Passer à l’étape 2").click()
         expect(gingko.get_by_role("heading", level=1)).to_have_text("Regrouper ce qui se ressemble")
         gingko.goto(f"/w/{made.code}/?step=1")
         expect(gingko.get_by_label("Une idée par carte")).to_have_value("Je n’ai pas fini")
@@ -65,16 +65,16 @@ def test_cards_are_dragged_onto_one_another_and_into_columns(browser: Browser, l
     made, user = workshops.workshop()
     workshops.written(workshops.step_under_way(made, user, 1), "Plus d’eau", "Qui prévient les sourds ?")
     workshops.step_under_way(made, user, 2)
-    with open_page(browser, live_server) as desk:
-        sign_in(desk, user.email)
-        desk.goto(f"/workshops/{made.contribution.reference}/lead/")
-        first, second = (desk.locator("[data-card]").nth(place) for place in (0, 1))
+    with open_page(browser, live_server) as dashboard:
+        sign_in(dashboard, user.email)
+        dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
+        first, second = (dashboard.locator("[data-card]").nth(place) for place in (0, 1))
         second.drag_to(first)
-        expect(desk.get_by_role("button", name="retirer")).to_have_count(2)
+        expect(dashboard.get_by_role("button", name="retirer")).to_have_count(2)
         [card] = workshops.written(workshops.step_under_way(made, user, 5), "Le froid")
-        desk.goto(f"/workshops/{made.contribution.reference}/lead/")
-        desk.locator(f"#card-{card.pk}").drag_to(desk.locator(".lane").nth(2))
-        expect(desk.locator("[data-lane='2']")).to_contain_text("Le froid")
+        dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
+        dashboard.locator(f"#card-{card.pk}").drag_to(dashboard.locator(".lane").nth(2))
+        expect(dashboard.locator("[data-lane='2']")).to_contain_text("Le froid")
 
 
 def test_a_card_written_offline_is_sent_when_the_network_is_back(browser: Browser, live_server: LiveServer) -> None:

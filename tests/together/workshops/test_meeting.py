@@ -64,15 +64,15 @@ def test_people_vote_on_dates_and_are_notified_of_the_chosen_one(led: tuple[Work
 
 
 @pytest.mark.parametrize(
-    ("typed", "roles"),
+    ("value", "roles"),
     [
         ("8 habitants\npompiers : 2\nmaire", [("habitants", 8), ("pompiers", 2), ("maire", 1)]),
         ("\n  \n3\n", []),
         ("infirmières 99999", [("infirmières", 600)]),
     ],
 )
-def test_roles_are_read_as_people_list_them(typed: str, roles: list[tuple[str, int]]) -> None:
-    assert attendance.parse_roles(typed) == roles
+def test_roles_are_read_as_people_list_them(value: str, roles: list[tuple[str, int]]) -> None:
+    assert attendance.parse_roles(value) == roles
 
 
 def test_events_of_a_scenario_are_revealed_one_after_the_other(led: tuple[Workshop, User], client: Client) -> None:
@@ -101,8 +101,8 @@ def test_contributors_are_notified_of_the_results(led: tuple[Workshop, User], cl
     heron.post(f"/w/{made.code}/dots/", {"step": 6, f"dots_{card.pk}": 2})
     assert client.get(f"/workshops/{reference}/ballots-6.pdf").content.startswith(b"%PDF")
     press(client, made, "go", step=7)
-    sheet = {"title": "Une boîte à clés", "carrier": "Service des sports", "due_on": "2027-03-31"}
-    client.post(f"/workshops/{reference}/lead/project/{card.pk}/", sheet)
+    project = {"title": "Une boîte à clés", "carrier": "Service des sports", "due_on": "2027-03-31"}
+    client.post(f"/workshops/{reference}/lead/project/{card.pk}/", project)
     assert Client().get(f"/workshops/{reference}/report.pdf").status_code == 403
     press(client, made, "end")
     press(client, made, "report", publish="on")
@@ -152,14 +152,14 @@ def test_whoever_it_is_handed_to_runs_it_without_coordinating(led: tuple[Worksho
     card = Card.objects.get()
     press(device, made, "hands", on=6, **{f"hands_{card.pk}": 3})
     press(device, made, "go", step=7)
-    sheet = {"title": "Une boîte", "carrier": "Sports", "due_on": "2027-03-31", "owner": other.email}
+    project_value = {"title": "Une boîte", "carrier": "Sports", "due_on": "2027-03-31", "owner": other.email}
     address = f"/workshops/{made.contribution.reference}/lead/project/{card.pk}/"
-    assert device.post(address, {**sheet, "owner": "inconnu@exemple.fr"}).status_code == 422
-    device.post(address, sheet)
+    assert device.post(address, {**project_value, "owner": "inconnu@exemple.fr"}).status_code == 422
+    device.post(address, project_value)
     task = Task.objects.get()
     assert (task.owner, task.role) == (other, "Sports")
     project = Card.objects.get(task=task)
-    device.post(address.replace(f"/{card.pk}/", f"/{project.pk}/"), {**sheet, "carrier": "Écoles"})
+    device.post(address.replace(f"/{card.pk}/", f"/{project.pk}/"), {**project_value, "carrier": "Écoles"})
     task.refresh_from_db()
     assert task.role == "Écoles"
 

@@ -32,9 +32,9 @@ def test_a_coordinator_prepares_a_workshop_from_a_format(client: Client) -> None
     assert "Des questions aux projets" in client.get(address).content.decode()
     refused = client.post(address, {"chain": "innovation", "title": "", "text": "Tout le monde"})
     assert refused.status_code == 422 and "Donnez un titre à l’atelier" in refused.content.decode()
-    typed = {"chain": "models", "title": "Quatre modèles", "text": "Tout le monde", "held_at": "2026-11-28T09:00"}
-    desk = client.post(address, typed, follow=True).content.decode()
-    assert "Quatre modèles" in desk and "Enjeux" not in desk  # its first step has no columns
+    form_data = {"chain": "models", "title": "Quatre modèles", "text": "Tout le monde", "held_at": "2026-11-28T09:00"}
+    dashboard = client.post(address, form_data, follow=True).content.decode()
+    assert "Quatre modèles" in dashboard and "Enjeux" not in dashboard  # its first step has no columns
     assert [step.way for step in Workshop.objects.get().steps.all()] == [
         StepType.TALK,
         StepType.CARDS,
@@ -81,8 +81,8 @@ def test_a_workshop_runs_from_questions_to_its_public_report(led: tuple[Workshop
     for text in ("Plus d’eau au 4e étage", "Plus d’eau au 4e étage à 18 h", "Qui prévient les sourds ?"):
         heron.post(f"/w/{made.code}/write/", {"step": 1, "text": text})
     press(client, made, "paper", on=1, text="=1+1\n\nUne carte en papier")
-    desk = press(client, made, "go", step=2)
-    assert "Ces cartes semblent dire la même chose" in desk
+    dashboard = press(client, made, "go", step=2)
+    assert "Ces cartes semblent dire la même chose" in dashboard
     alike = [card.pk for card in Card.objects.filter(text__startswith="Plus d’eau")]
     assert "joined" not in press(client, made, "group", on=2, cards=alike, name="Eau")
     press(client, made, "go", step=3)
@@ -93,10 +93,10 @@ def test_a_workshop_runs_from_questions_to_its_public_report(led: tuple[Workshop
     heron.post(f"/w/{made.code}/write/", {"step": 4, "text": "Comment garder de l’eau ?", "origin": group.pk})
     press(client, made, "go", step=6)
     powerful = Card.objects.get(text="Comment garder de l’eau ?")
-    sheet = {"title": "Une réserve par immeuble", "carrier": "Syndics", "due_on": "2027-03-31"}
-    wrong = client.post(f"/workshops/{reference}/lead/project/{powerful.pk}/", sheet | {"carrier": ""})
+    project = {"title": "Une réserve par immeuble", "carrier": "Syndics", "due_on": "2027-03-31"}
+    wrong = client.post(f"/workshops/{reference}/lead/project/{powerful.pk}/", project | {"carrier": ""})
     assert wrong.status_code == 422 and "Dites qui le porte" in wrong.content.decode()
-    client.post(f"/workshops/{reference}/lead/project/{powerful.pk}/", sheet)
+    client.post(f"/workshops/{reference}/lead/project/{powerful.pk}/", project)
     press(client, made, "end")
     press(client, made, "report", publish="on")
     report = Client().get(f"/workshops/{reference}/").content.decode()
@@ -150,8 +150,8 @@ def test_each_step_of_each_format_has_its_pages(chain: str, client: Client) -> N
 def test_a_step_is_changed_and_taken_out_before_it_begins(led: tuple[Workshop, User], client: Client) -> None:
     made, _user = led
     address = f"/workshops/{made.contribution.reference}/lead/steps/5/"
-    typed = {"title": "Forces", "instruction": "", "help": "", "minutes": 10, "lanes": "Pour\nContre\n"}
-    client.post(address, typed)
+    form_data = {"title": "Forces", "instruction": "", "help": "", "minutes": 10, "lanes": "Pour\nContre\n"}
+    client.post(address, form_data)
     assert Step.objects.get(workshop=made, number=5).lanes == ["Pour", "Contre"]
     client.post(address, {"remove": ""})
     assert [step.number for step in made.steps.all()] == [1, 2, 3, 4, 5, 6]

@@ -24,8 +24,8 @@ def test_the_report_is_private_until_it_is_published(db: None, client: Client) -
     assert stranger.post(f"{url}lead/report/", {"publish": "on"}).status_code == 403
     assert (count_public_pages(), stranger.get(f"{url}report.pdf").status_code) == (0, 403)
     assert CARD in client.get(f"{url}lead/report/").text
-    desk = client.post(f"{url}lead/report/", {"publish": "on"}, follow=True)
-    assert (count_public_pages(), desk.context["unsent_emails"][0][0]) == (4, author)
+    dashboard = client.post(f"{url}lead/report/", {"publish": "on"}, follow=True)
+    assert (count_public_pages(), dashboard.context["unsent_emails"][0][0]) == (4, author)
     client.post(f"{url}lead/report/")
     assert count_public_pages() == 0
     client.post(f"{url}lead/report/", {"publish": "on"})

@@ -1,4 +1,10 @@
-"""Labels of the eleven validity questions; see engine.validity."""
+"""Score a review's validity from eleven yes/no questions.
+
+Inspired by the short validity summary in R. Davies et al., review of after action reviews for the European Centre for
+Disease Prevention and Control, 2019. The questions and their wording are ours.
+"""
+
+from collections.abc import Collection
 
 from django.utils.translation import gettext_lazy as _
 
@@ -15,3 +21,16 @@ VALIDITY_QUESTIONS = (
     ("read_back", _("those who took part have read it again")),
     ("followed", _("each lesson has somebody and a date")),
 )
+
+
+QUESTIONS = tuple(dict(VALIDITY_QUESTIONS))
+SOLID_THRESHOLD, FAIR_THRESHOLD = 9, 6
+
+
+def compute_score(answers: Collection[str]) -> int:
+    return len(set(answers) & set(QUESTIONS))
+
+
+def compute_grade(answers: Collection[str]) -> str:
+    number = compute_score(answers)
+    return "solid" if number >= SOLID_THRESHOLD else "fair" if number >= FAIR_THRESHOLD else "thin"

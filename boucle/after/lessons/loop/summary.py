@@ -18,7 +18,7 @@ STATION_COUNT = 6
 @dataclass(frozen=True)
 class Bottleneck:
     style: str
-    words: str
+    label: str
     meaning: str
     show: str = ""  # `?show=` filter of the register
 

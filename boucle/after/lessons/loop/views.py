@@ -35,10 +35,10 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
         "loop": counts,
         "lede": summary.format_loop_summary(counts),
         "figure": summary.build_loop_chart(counts) if counts.lessons or counts.witnesses else None,
-        "stops": summary.list_bottlenecks(counts),
+        "bottlenecks": summary.list_bottlenecks(counts),
         "health": summary.list_health_indicators(counts),
         **_build_example_context(place),
-        "may_keep": rules.can_manage(place.pk, request.user),
+        "can_manage": rules.can_manage(place.pk, request.user),
     }
 
 
@@ -51,9 +51,10 @@ def _build_example_context(place: Territory) -> dict[str, Any]:
 def error_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's published errors, and what went well."""
     place = layout.enter_territory(request, slug)
+    lessons = lookups.list_public_lessons(place)
     context = {
         "place": place,
-        "errors": Paginator(lookups.list_published_errors(place), PAGE_SIZE).get_page(request.GET.get("page")),
-        "good": Paginator(lookups.list_positive_lessons(place), PAGE_SIZE).get_page(request.GET.get("good")),
+        "errors": Paginator(lessons.filter(is_error=True), PAGE_SIZE).get_page(request.GET.get("page")),
+        "good": Paginator(lessons.filter(is_positive=True), PAGE_SIZE).get_page(request.GET.get("good")),
     }
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "errors", context), place)

@@ -12,7 +12,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Review(models.Model):
-    """`answers` lists the engine.validity questions answered yes. Participants are counted, not named."""
+    """`answers` lists the catalogue.validity questions answered yes. Participants are counted, not named."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="reviews")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="reviews")

@@ -107,14 +107,6 @@ def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
     return list({move.lesson_id: move for move in reversed(moves)}.values())
 
 
-def list_published_errors(place: Territory) -> QuerySet[Lesson]:
-    return list_public_lessons(place).filter(is_error=True)
-
-
-def list_positive_lessons(place: Territory) -> QuerySet[Lesson]:
-    return list_public_lessons(place).filter(is_positive=True)
-
-
 def list_possible_owners(place: Territory) -> QuerySet[User]:
     scopes = Scope.objects.filter(
         accounts_queries.match_covering(place.pk, None), accounts_queries.match_right(Right.SEE)

@@ -48,7 +48,7 @@ def lesson_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "counts": {name: sum(stages.get(stage, 0) for stage in group) for name, group in STAGE_FILTERS.items()},
         "total": sum(stages.values()),
         "lessons": Paginator(shown, PAGE_SIZE).get_page(request.GET.get("page")),
-        "may_keep": rules.can_manage(place.pk, request.user),
+        "can_manage": rules.can_manage(place.pk, request.user),
     }
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "list", context), place)
 
@@ -60,7 +60,7 @@ def lesson_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     place = lesson.contribution.territory
     can_manage = rules.can_manage(place.pk, request.user)
     context = build_lesson_context(lesson, request.user)
-    context |= {"may_keep": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
+    context |= {"can_manage": can_manage, "next": _get_next_step_route(lesson) if can_manage else ""}
     context["rehearsals"] = list_rehearsals([lesson.pk], request.user)
     context["may_open"] = can_manage and rules.can_open_event(lesson, request.user)
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "lesson", context), place)
@@ -72,12 +72,12 @@ def build_lesson_context(lesson: Lesson, user: accounts_queries.AnyUser) -> dict
     return {
         "lesson": lesson,
         "row": lesson.contribution,
-        "way": lesson_timeline,
+        "timeline": lesson_timeline,
         "level": levels.get_debrief_level(lesson.novelty, lesson.severity),
         "facts": facts.get_event_facts(lesson.event),
         "proofs": [(check, timeline.build_check_chart(check)) for check in lesson_timeline.checks],
         "days_open": (clock.today() - lesson.observed_on).days,
-        "alike": similarity.list_similar_lessons(lesson),
+        "similar": similarity.list_similar_lessons(lesson),
         "quoted": quoted,
         "silent": len(lesson_timeline.testimonies) - len(quoted),
         "others": len(lesson_timeline.testimonies) - 1,
@@ -105,7 +105,7 @@ def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context = {
         "testimony": testimony,
         "row": testimony.contribution,
-        "may_keep": can_manage,
+        "can_manage": can_manage,
         "is_embargoed": testimonies_rules.is_embargoed(testimony),
         "lessons": [
             lesson for lesson in lookups.list_lessons_from_testimony(testimony) if rules.can_see(lesson, request.user)

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.after.lessons import rules
-from boucle.after.lessons.engine import validity
+from boucle.after.lessons.catalogue import validity
 from boucle.after.lessons.enums import ReviewFormat
 from boucle.after.lessons.models import Review
 from boucle.foundation.accounts.models import User

@@ -88,7 +88,7 @@ class TestimonyForm(EventChoiceForm):
 class SubmitTestimonyForm(TestimonyForm, GuardedForm):
     email = EmailField(
         label=gettext_lazy("Email, kept private"),
-        help_text=gettext_lazy("To keep your private link, and to be told what comes of it. Never shown."),
+        help_text=gettext_lazy("To keep your private link, and to be notified of the outcome. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )

@@ -82,7 +82,7 @@ def _build_follow_context(testimony: Testimony) -> dict[str, Any]:
     return {
         "testimony": testimony,
         "lessons": public_lessons,
-        "refusals": lookups.list_unpublished_rejections(testimony),
+        "rejections": lookups.list_unpublished_rejections(testimony),
     }
 
 
@@ -95,7 +95,7 @@ def testimony_outcome(request: HttpRequest, token: str) -> HttpResponseBase:
         return PAGES.render_invalid_link(request)
     layout.set_nearest_page_context(request, testimony.contribution.territory)
     context = {**_build_follow_context(testimony), "row": testimony.contribution}
-    return page_cache.mark_private(base.render_lessons_page(request, "contribution/became", context))
+    return page_cache.mark_private(base.render_lessons_page(request, "contribution/outcome", context))
 
 
 @never_cache

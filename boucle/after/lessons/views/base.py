@@ -72,5 +72,5 @@ def render_form(
 ) -> HttpResponse:
     status = form_actions.get_form_status(form)
     return render_lessons_page(
-        request, f"work/{template}", {"form": form, "sheet": form_page, **context}, status=status
+        request, f"work/{template}", {"form": form, "form_page": form_page, **context}, status=status
     )

@@ -87,6 +87,6 @@ def revise_article(
 def _save_image(contribution: Contribution, upload: ImageUpload | None) -> None:
     if upload is None:
         return
-    picture, description = upload
-    values = {"image": picture.image, "width": picture.width, "height": picture.height, "description": description}
-    Picture.objects.update_or_create(contribution=contribution, key=picture.key, defaults=values)
+    image, description = upload
+    values = {"image": image.image, "width": image.width, "height": image.height, "description": description}
+    Picture.objects.update_or_create(contribution=contribution, key=image.key, defaults=values)

@@ -82,7 +82,7 @@ class ArticleDetail:
 def build_article_detail(article: Article) -> ArticleDetail:
     stored = articles_images.list_named_images(article.contribution, article.pictures)
     images = articles_images.index_images_by_name(stored)
-    descriptions = {picture.name: picture.picture.description for picture in stored}
+    descriptions = {image.name: image.image.description for image in stored}
     item = build_item(article)
     return ArticleDetail(
         text=_render_text(_fill_alt_text(article.contribution.text, descriptions), images, "texte"),

@@ -72,7 +72,7 @@ class ThemesField(forms.MultipleChoiceField):
 
 class ImageForm(forms.Form):
     picture = ImageField(
-        label=gettext_lazy("A picture"),
+        label=gettext_lazy("An image"),
         help_text=gettext_lazy(
             "Nobody who could be recognised without agreeing. Its hidden data (place, date) is removed."
             " Write ![](image:1) where the text should show the first one; otherwise it stands below."
@@ -80,7 +80,7 @@ class ImageForm(forms.Form):
         required=False,
     )
     picture_description = LineField(
-        label=gettext_lazy("What the picture shows"),
+        label=gettext_lazy("What the image shows"),
         help_text=gettext_lazy("For those who do not see it: a tap, a key on a hook."),
         required=False,
         max_length=200,
@@ -93,26 +93,11 @@ class ImageForm(forms.Form):
         return data
 
     @property
-    def drawn(self) -> tuple[images.EncodedImage, str] | None:
+    def upload(self) -> tuple[images.EncodedImage, str] | None:
         picture = self.cleaned_data.get("picture")
         return (picture, self.cleaned_data["picture_description"]) if picture else None
 
 
-PLAIN_FIELDS = (
-    "title",
-    "text",
-    "theme",
-    "variety",
-    "phase",
-    "hazard",
-    "keywords",
-    "authors",
-    "redo",
-    "sources",
-    "link",
-    "archived_link",
-    "licence",
-)
 # Session reports can only be imported.
 MANUAL_TYPE_CHOICES = [choice for choice in ArticleType.choices if choice[0] != ArticleType.SESSION]
 
@@ -227,7 +212,7 @@ class ArticleForm(forms.Form):
     def content(self) -> dict[str, Any]:
         data = self.cleaned_data
         return {
-            **{name: data[name] for name in PLAIN_FIELDS},
+            **{name: data[name] for name in ArticleForm.base_fields},
             "themes": [slug for slug in data["themes"] if slug != data["theme"]],
             "licence": data["licence"] or Licence.ETALAB.value,
             "review_months": data["review_months"] or DEFAULT_REVIEW_MONTHS,

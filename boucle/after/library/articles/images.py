@@ -19,12 +19,13 @@ from boucle.foundation.lifecycle.registry import Panel
 @dataclass(frozen=True)
 class NamedImage:
     name: str  # as in the Markdown: `image:1`
-    picture: Picture
+    image: Picture
+
     address: str
 
 
 def list_named_images(contribution: Contribution, keys: Sequence[str]) -> list[NamedImage]:
-    stored = {picture.key: picture for picture in contribution.pictures.defer("image")} if keys else {}
+    stored = {image.key: image for image in contribution.pictures.defer("image")} if keys else {}
     return [
         NamedImage(f"image:{number}", stored[key], _get_image_url(contribution, key))
         for number, key in enumerate(keys, 1)
@@ -37,12 +38,12 @@ def _get_image_url(contribution: Contribution, key: str) -> str:
 
 
 def index_images_by_name(shown: Sequence[NamedImage]) -> dict[str, Image]:
-    return {picture.name: Image(picture.address, picture.picture.width, picture.picture.height) for picture in shown}
+    return {image.name: Image(image.address, image.image.width, image.image.height) for image in shown}
 
 
 def list_unreferenced_images(article: Article, shown: Sequence[NamedImage]) -> list[NamedImage]:
     text = " ".join((article.contribution.text, article.redo, article.sources))
-    return [picture for picture in shown if f"({picture.name})" not in text]
+    return [image for image in shown if f"({image.name})" not in text]
 
 
 def build_image_panel(contribution: Contribution) -> Panel | None:
@@ -50,13 +51,13 @@ def build_image_panel(contribution: Contribution) -> Panel | None:
     article = fields.get_article(contribution)
     keys: Any = waiting.content.get("pictures", []) if waiting else article.pictures if article else []
     shown = list_named_images(contribution, keys)
-    return Panel("library/deciding.html", {"pictures": shown}) if shown else None
+    return Panel("library/moderation_panel.html", {"pictures": shown}) if shown else None
 
 
 def get_figures_by_article(articles: Iterable[Article]) -> dict[int, list[Figure]]:
     shown = {article.pk: article for article in articles if article.pictures}
     rows = Picture.objects.filter(contribution__in=shown).defer("image") if shown else ()
-    stored = {(picture.contribution_id, picture.key): picture for picture in rows}
+    stored = {(image.contribution_id, image.key): image for image in rows}
     return {
         pk: [
             _build_figure(article, number, stored[pk, key])
@@ -67,15 +68,15 @@ def get_figures_by_article(articles: Iterable[Article]) -> dict[int, list[Figure
     }
 
 
-def _build_figure(article: Article, number: int, picture: Picture) -> Figure:
+def _build_figure(article: Article, number: int, image: Picture) -> Figure:
     contribution = article.contribution
     return Figure(
-        image_id=picture.pk,
+        image_id=image.pk,
         name=f"image:{contribution.reference}-{number}",
-        description=picture.description,
-        address=_get_image_url(contribution, picture.key),
-        width=picture.width,
-        height=picture.height,
+        description=image.description,
+        address=_get_image_url(contribution, image.key),
+        width=image.width,
+        height=image.height,
     )
 
 

@@ -38,12 +38,12 @@ class PlannedArticle:
 
 @dataclass(frozen=True)
 class PlannedSession:
-    sheet: PlannedArticle
+    article: PlannedArticle
     pieces: list[PlannedArticle]
 
     @property
     def articles(self) -> list[PlannedArticle]:
-        return [self.sheet, *self.pieces]
+        return [self.article, *self.pieces]
 
 
 @dataclass(frozen=True)
@@ -98,18 +98,18 @@ class ArticlePlanner:
     """
 
     def __init__(self, found: ReportData, words: Placeholders) -> None:
-        self.found, self.words = found, words
-        self.silent = [each["name"] for each in _iter_speakers(found) if not each["agreed"]]
+        self.report, self.placeholders = found, words
+        self.masked_names = [each["name"] for each in _iter_speakers(found) if not each["agreed"]]
 
     def plan_report(self) -> PlannedArticle:
-        value = self.found["preface"].removeprefix(self.found["title"]).strip()
-        preface = links.linkify(links.redact_emails(value, self.words.removed))
-        first = min((session["date"] for session in self.found["sessions"]), default="")
-        title = self.found["title"]
-        return self.plan_article(1, self.found["key"], SESSION, title, preface or title, held_on=first or None)
+        value = self.report["preface"].removeprefix(self.report["title"]).strip()
+        preface = links.linkify(links.redact_emails(value, self.placeholders.removed))
+        first = min((session["date"] for session in self.report["sessions"]), default="")
+        title = self.report["title"]
+        return self.plan_article(1, self.report["key"], SESSION, title, preface or title, held_on=first or None)
 
     def plan_session(self, place: int) -> PlannedSession:
-        before, session = self.found["sessions"][:place], self.found["sessions"][place]
+        before, session = self.report["sessions"][:place], self.report["sessions"][place]
         number = 2 + sum(_count_session_articles(each) for each in before)
         article = self.plan_article(
             number,
@@ -128,7 +128,7 @@ class ArticlePlanner:
     def plan_speaker(self, speaker: ReportData) -> dict[str, str]:
         return {
             "name": speaker["name"] if speaker["agreed"] else "",
-            "role": speaker["role"] or self.words.speaker,
+            "role": speaker["role"] or self.placeholders.speaker,
         }
 
     def plan_piece(self, number: int, piece: ReportData, day: str) -> PlannedArticle:
@@ -147,7 +147,9 @@ class ArticlePlanner:
 
     def plan_article(self, number: int, key: str, variety: str, title: str, text: str, **own: Any) -> PlannedArticle:
         if variety != REFERENCE:  # cited works were published under these names
-            title, text = (report_people.mask_names(each, self.silent, self.words.somebody) for each in (title, text))
+            title, text = (
+                report_people.mask_names(each, self.masked_names, self.placeholders.somebody) for each in (title, text)
+            )
         return PlannedArticle(key, number, variety, title, text, own)
 
 

@@ -119,7 +119,7 @@ class ReportParser:
         elif report_dates.is_date_heading(line):
             self.handle_date_heading(line)
         else:
-            self.content(number, line)
+            self.handle_body_line(number, line)
 
     def handle_date_heading(self, line: str) -> None:
         """Apply a date to the following sessions, or to the session whose heading it directly follows.
@@ -169,7 +169,7 @@ class ReportParser:
                 return day
         return ""
 
-    def content(self, number: int, line: str) -> None:
+    def handle_body_line(self, number: int, line: str) -> None:
         section = _detect_section(line) if self.report.sessions else ""
         label, introduced = report_people.parse_introduction(line) if self.report.sessions else ("", [])
         if introduced:  # inline speakers need the same consent check as the others

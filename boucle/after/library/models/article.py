@@ -78,7 +78,7 @@ class Article(models.Model):
         return self.contribution.title
 
     @property
-    def words(self) -> list[str]:
+    def keyword_list(self) -> list[str]:
         return [word.strip() for word in self.keywords.split(",") if word.strip()]
 
     @property

@@ -106,14 +106,14 @@ def build_notebook_booklet(notebook: Notebook) -> Booklet:
         )
     }
     pieces = _group_pieces_by_session(articles.values())
-    pictures = images.get_figures_by_article(
+    figures = images.get_figures_by_article(
         [*articles.values(), *(article for group in pieces.values() for article in group)]
     )
     licences = {_format_licence(entry.entry.contribution) for part in gathered for entry in part.entries}
     is_mixed = len(licences) > 1
     chapters = [Chapter(_("Introduction"), notebook.introduction)]
     chapters += [
-        Chapter(part.name or _("Gathered"), _render_chapter(part, articles, pieces, pictures, is_mixed=is_mixed))
+        Chapter(part.name or _("Gathered"), _render_chapter(part, articles, pieces, figures, is_mixed=is_mixed))
         for part in gathered
     ]
     return Booklet(
@@ -123,12 +123,16 @@ def build_notebook_booklet(notebook: Notebook) -> Booklet:
         licence=_("Each text has its own licence, said below it") if is_mixed else "".join(licences),
         language="fr",
         chapters=[chapter for chapter in chapters if chapter.text.strip()],
-        figures=[figure for group in pictures.values() for figure in group],
+        figures=[figure for group in figures.values() for figure in group],
     )
 
 
 def _format_licence(contribution: Contribution) -> str:
-    return str(Licence(contribution.licence).alone) if contribution.licence in Licence.values else contribution.licence
+    return (
+        str(Licence(contribution.licence).standalone_label)
+        if contribution.licence in Licence.values
+        else contribution.licence
+    )
 
 
 def _group_pieces_by_session(articles: Iterable[Article]) -> dict[int, list[Article]]:
@@ -146,7 +150,7 @@ def _render_chapter(
     part: NotebookChapter,
     articles: dict[int, Article],
     pieces: dict[int, list[Article]],
-    pictures: booklets.Figures,
+    figures: booklets.Figures,
     *,
     is_mixed: bool,
 ) -> str:
@@ -162,10 +166,10 @@ def _render_chapter(
         if entry.entry.why:
             blocks.append(f"*{escape_markdown(entry.entry.why)}*")
         if article and pieces.get(article.pk):
-            blocks.append(booklets.render_session(article, pieces[article.pk], pictures, level=4))
+            blocks.append(booklets.render_session(article, pieces[article.pk], figures, level=4))
         else:
             blocks += (
-                booklets.render_full_article(article, pictures)
+                booklets.render_full_article(article, figures)
                 if article
                 else [registry.get_kind(contribution.kind).whole(contribution)]
             )

@@ -47,7 +47,7 @@ def _build_booklet(article: Article, chapters: Iterable[Chapter], figures: Figur
         title=contribution.title,
         subtitle=", ".join(filter(None, (contribution.territory.name, _format_session_date(article)))),
         address=detail.get_article_url(article),
-        licence=str(Licence(article.licence).alone),
+        licence=str(Licence(article.licence).standalone_label),
         language=contribution.language,
         chapters=[chapter for chapter in chapters if chapter.text.strip()],
         figures=[figure for group in figures.values() for figure in group],

@@ -82,7 +82,7 @@ def format_field(name: str, value: Any) -> Any:
     if name == "themes" and isinstance(value, list):
         return ", ".join(_list_theme_names(value))
     if name == "pictures" and isinstance(value, list):
-        return ngettext("%(count)d picture", "%(count)d pictures", len(value)) % {"count": len(value)} if value else ""
+        return ngettext("%(count)d image", "%(count)d images", len(value)) % {"count": len(value)} if value else ""
     if name == "item" and isinstance(value, dict):
         return ", ".join(f"{key} : {part}" for key, part in sorted(value.items()) if isinstance(part, str))
     return None

@@ -93,11 +93,11 @@ def import_references(request: HttpRequest, slug: str) -> HttpResponseBase:
     if not form.is_valid():
         context = {"form": form, "place": place}
         return layout.render_page(
-            request, "library/keep/references.html", context, status=form_actions.get_form_status(form)
+            request, "library/imports/references.html", context, status=form_actions.get_form_status(form)
         )
     assert isinstance(request.user, User)
     report = _run_import(place, request.user, form.cleaned_data["text"])
-    return layout.render_page(request, "library/keep/references_told.html", {"place": place, **report})
+    return layout.render_page(request, "library/imports/references_result.html", {"place": place, **report})
 
 
 def _run_import(place: Territory, user: User, text: str) -> dict[str, Any]:

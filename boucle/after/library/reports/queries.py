@@ -23,7 +23,7 @@ class DraftCounts:
 
 @dataclass(frozen=True)
 class DraftWarning:
-    words: str
+    message: str
     line: int
 
 

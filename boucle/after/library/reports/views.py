@@ -30,7 +30,7 @@ MAX_FILE_BYTES = 1024 * 1024  # about three hundred pages
 
 class ReportForm(TextFileForm):
     max_bytes = MAX_FILE_BYTES
-    too_large_message = gettext_lazy("This file weighs more than 1 MB: bring its text without the pictures.")
+    too_large_message = gettext_lazy("This file is larger than 1 MB: upload its text without the images.")
     empty_message = gettext_lazy("Choose a file, or paste the text of the report.")
 
     file = forms.FileField(
@@ -142,7 +142,9 @@ def import_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     if form_actions.run_form_action(form, create):
         return redirect("library:draft", saved[0].key)
     context = {"form": form, "place": place, "drafts": queries.list_drafts(place)}
-    return layout.render_page(request, "library/keep/import.html", context, status=form_actions.get_form_status(form))
+    return layout.render_page(
+        request, "library/imports/report.html", context, status=form_actions.get_form_status(form)
+    )
 
 
 def _get_draft_or_404(request: HttpRequest, key: str) -> Draft:
@@ -161,7 +163,7 @@ def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
     """Review and correct a parsed report, then publish it as a whole."""
     draft = _get_draft_or_404(request, key)
     if draft.is_waiting or draft.is_done:
-        name = "library/keep/draft_progress.html" if draft.is_waiting else "library/keep/draft_done.html"
+        name = "library/imports/draft_progress.html" if draft.is_waiting else "library/imports/draft_done.html"
         return layout.render_page(request, name, _build_draft_context(draft))
     form = DraftForm(form_actions.get_post_data(request), draft=draft)
 
@@ -181,7 +183,7 @@ def review_draft(request: HttpRequest, key: str) -> HttpResponseBase:
         "counted": queries.count_draft_contents(draft),
         "warnings": queries.list_warnings(draft),
     }
-    return layout.render_page(request, "library/keep/draft.html", context, status=form_actions.get_form_status(form))
+    return layout.render_page(request, "library/imports/draft.html", context, status=form_actions.get_form_status(form))
 
 
 def _build_draft_context(draft: Draft) -> dict[str, Any]:
@@ -194,7 +196,7 @@ def _build_draft_context(draft: Draft) -> dict[str, Any]:
 def draft_progress(request: HttpRequest, key: str) -> HttpResponseBase:
     """Return a draft's progress bar, with an htmx redirect once publication ends or fails."""
     draft = _get_draft_or_404(request, key)
-    response = render(request, "library/keep/draft_bar.html", _build_draft_context(draft))
+    response = render(request, "library/imports/draft_bar.html", _build_draft_context(draft))
     if not draft.is_waiting:
         response["HX-Redirect"] = reverse("library:draft", args=[draft.key])
     return response

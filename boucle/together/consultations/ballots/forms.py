@@ -38,17 +38,17 @@ class AnswerForm(forms.Form):
         self.item = item
         initial = {"reason": answer.reason, "may_quote": answer.may_quote} if answer is not None else {}
         if answer is not None:
-            initial |= self.filled(answer.value) if answer.value is not None else {"no_opinion": True}
+            initial |= self.get_initial(answer.value) if answer.value is not None else {"no_opinion": True}
         super().__init__(data, initial=initial)
         self.configure_fields()
 
     def configure_fields(self) -> None:
         """Adapt the fields to the item's settings."""
 
-    def filled(self, value: Any) -> dict[str, Any]:
+    def get_initial(self, value: Any) -> dict[str, Any]:
         return {"value": value}
 
-    def given(self, form_data: dict[str, Any]) -> Any:
+    def get_raw_value(self, form_data: dict[str, Any]) -> Any:
         """Return the raw value to validate, empty if nothing was entered."""
         return form_data.get("value")
 
@@ -56,7 +56,7 @@ class AnswerForm(forms.Form):
         form_data: dict[str, Any] = super().clean() or self.cleaned_data
         if self.errors:
             return form_data
-        raw_value, no_opinion = self.given(form_data), bool(form_data.get("no_opinion"))
+        raw_value, no_opinion = self.get_raw_value(form_data), bool(form_data.get("no_opinion"))
         form_data["value"] = None
         is_empty = raw_value in ("", None, [])
         if raw_value == NO_OPINION or (no_opinion and is_empty):
@@ -117,10 +117,10 @@ class EstimateForm(AnswerForm):
     def estimate_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in ("low", "best", "high")]
 
-    def filled(self, value: Any) -> dict[str, Any]:
+    def get_initial(self, value: Any) -> dict[str, Any]:
         return dict(value)
 
-    def given(self, form_data: dict[str, Any]) -> Any:
+    def get_raw_value(self, form_data: dict[str, Any]) -> Any:
         values = {name: form_data[name] for name in ("low", "best", "high") if form_data.get(name)}
         return values or None
 
@@ -144,10 +144,10 @@ class ChoiceForm(AnswerForm):
             if self.initial.get("no_opinion"):
                 self.initial["value"] = [NO_OPINION]
 
-    def filled(self, value: Any) -> dict[str, Any]:
+    def get_initial(self, value: Any) -> dict[str, Any]:
         return {"value": [str(entry) for entry in value]}
 
-    def given(self, form_data: dict[str, Any]) -> Any:
+    def get_raw_value(self, form_data: dict[str, Any]) -> Any:
         chosen = form_data.get("value")
         return NO_OPINION if chosen == [NO_OPINION] else chosen
 
@@ -176,10 +176,10 @@ class RankingForm(AnswerForm):
     def rank_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in self.fields if name.startswith("rank_")]
 
-    def filled(self, value: Any) -> dict[str, Any]:
+    def get_initial(self, value: Any) -> dict[str, Any]:
         return {f"rank_{option}": str(rank) for rank, option in enumerate(value, start=1)}
 
-    def given(self, form_data: dict[str, Any]) -> Any:
+    def get_raw_value(self, form_data: dict[str, Any]) -> Any:
         ranks = {index: str(form_data.get(f"rank_{index}") or "") for index in range(len(self.rank_fields()))}
         if not any(ranks.values()):
             return None
@@ -214,10 +214,10 @@ class PlacementForm(AnswerForm):
         except NotAllowedError:
             return None
 
-    def filled(self, value: Any) -> dict[str, Any]:
+    def get_initial(self, value: Any) -> dict[str, Any]:
         return {"across": value[0], "up": value[1]}
 
-    def given(self, form_data: dict[str, Any]) -> Any:
+    def get_raw_value(self, form_data: dict[str, Any]) -> Any:
         values = [str(form_data.get(name) or "") for name in ("across", "up")]
         return values if any(values) else None
 

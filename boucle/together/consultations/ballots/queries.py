@@ -25,7 +25,7 @@ class BallotProgress:
     """State of a ballot: `lines` are answered one by one, `options` together on one page."""
 
     round: Round
-    sheet: Ballot | None
+    ballot: Ballot | None
     lines: tuple[BallotLine, ...]
     options: tuple[BallotLine, ...]
 
@@ -38,7 +38,7 @@ class BallotProgress:
         return sum(line.is_answered for line in self.lines) + self.has_option_answers
 
     @property
-    def is_one(self) -> bool:
+    def has_single_question(self) -> bool:
         """Whether only one thing is asked, in which case answering also submits."""
         return self.total == 1
 
@@ -56,9 +56,9 @@ class BallotProgress:
 
     @property
     def is_sent(self) -> bool:
-        return self.sheet is not None and self.sheet.is_sent
+        return self.ballot is not None and self.ballot.is_sent
 
-    def line(self, number: int) -> BallotLine | None:
+    def find_line(self, number: int) -> BallotLine | None:
         return next((line for line in self.lines if line.item.number == number), None)
 
     def next_unanswered(self, after: int = 0) -> BallotLine | None:

@@ -89,7 +89,7 @@ def _clean_placement(item: Item, value: Any) -> list[float]:
     """Return [x, y], each from -100 to 100."""
     placement = [_parse_number(entry) for entry in (value if isinstance(value, list) else [])]
     if len(placement) != 2 or not all(-100 <= entry <= 100 for entry in placement):
-        raise NotAllowedError(_("Place the point inside the picture: from -100 to 100 on each axis."))
+        raise NotAllowedError(_("Place the point inside the chart: from -100 to 100 on each axis."))
     return placement
 
 

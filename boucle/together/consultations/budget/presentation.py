@@ -208,12 +208,15 @@ def build_group_table(consultation: Consultation, budget_results: results.Budget
     if not groups or not budget_results.winners:
         return None
     names = {group.pk: group.name for group in Group.objects.filter(consultation=consultation)}
-    head = [_("Line"), *(names.get(group_votes.group_id or 0, _("Without a family")) for group_votes in groups)]
+    head = [
+        _("Line"),
+        *(names.get(group_votes.group_id or 0, _("Without a stakeholder group")) for group_votes in groups),
+    ]
     rows = [
         (line.item.text, *(_format_group_votes(group_votes, str(line.item.number)) for group_votes in groups))
         for line in budget_results.winners
     ]
-    caption = _("People who voted for it, of those of their family who voted. Hidden: fewer than %(least)s people.")
+    caption = _("People who voted for it, of those of their group who voted. Hidden: fewer than %(least)s people.")
     return Table(caption % {"least": consultation.minimum_cell}, head, rows)
 
 

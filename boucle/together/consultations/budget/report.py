@@ -54,7 +54,7 @@ def _list_result_sections(consultation: Consultation, budget_results: BudgetResu
     yield _build_count_section(budget_results)
     group_table = presentation.build_group_table(consultation, budget_results)
     if group_table is not None:
-        yield Section(_("Who wanted what, family by family"), (), sections.to_report_table(group_table))
+        yield Section(_("Who wanted what, group by group"), (), sections.to_report_table(group_table))
     yield _build_rule_comparison_section(budget_results)
     yield Section(_("How sure it is"), tuple(_list_robustness_paragraphs(consultation, budget_results)))
 

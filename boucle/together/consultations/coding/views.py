@@ -8,7 +8,7 @@ from uuid import UUID
 from django import forms
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
+from django.http import HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -112,19 +112,11 @@ class CoderAgreement:
     alpha: str
 
 
-def _get_codable_consultation(request: HttpRequest, reference: str) -> tuple[Consultation, User]:
-    """Return (consultation, user) for a coder. Raises Http404 unless the method is Delphi."""
-    consultation, user = layout.get_facilitated_or_404(request, reference, check=rules.check_code_answers)
-    if consultation.method != Method.DELPHI:
-        raise Http404
-    return consultation, user
-
-
 @require_http_methods(["GET", "HEAD", "POST"])
 @layout.private_login_required
 def codebook(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show and edit the codebook, with coding progress, inter-coder agreement and derived items."""
-    consultation, user = _get_codable_consultation(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     form = CodeForm(request.POST if request.POST.get("do") == "code" else None)
     item_form = ItemForm(
         request.POST if request.POST.get("do") == "item" else None, codes=queries.list_codes(consultation)
@@ -169,7 +161,7 @@ def _build_codebook_context(
 def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user: User) -> None:
     if request.POST["do"] == "coder":
         email = request.POST.get("email", "")
-        message = _("%(email)s may read the answers: a mail says how.") % {"email": email}
+        message = _("%(email)s may read the answers: an email says how.") % {"email": email}
         form_actions.run_with_message(
             request, message, lambda: actions.add_coder(consultation=consultation, user=user, email=email)
         )
@@ -203,7 +195,7 @@ def _save_new_item(consultation: Consultation, user: User, form: ItemForm) -> It
 @layout.private_login_required
 def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit or delete a code."""
-    consultation, user = _get_codable_consultation(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     code = get_object_or_404(queries.list_codes(consultation), pk=number)
     if request.POST.get("do") == "remove":
         form_actions.run_with_message(
@@ -222,14 +214,14 @@ def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponse
 @layout.private_login_required
 def code_answers(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Code the answers to one open question, twenty per page."""
-    consultation, user = _get_codable_consultation(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     item = get_object_or_404(consultation.items, number=number)
     answers = queries.list_codable_answers(consultation).filter(item=item).order_by("id")
     page = Paginator(answers, PAGE_SIZE).get_page(request.GET.get("page"))
     texts = queries.list_coded_texts(list(page.object_list), user)
     if request.method == "POST":
         return _save_codings(request, consultation, user, item, texts, page)
-    shown = {"item": item, "texts": texts, "sheet": page, "codes": list(queries.list_codes(consultation))}
+    shown = {"item": item, "texts": texts, "answer_page": page, "codes": list(queries.list_codes(consultation))}
     return layout.render_page(request, consultation, "coding/read", shown)
 
 
@@ -261,7 +253,7 @@ def _save_codings(
 @layout.private_login_required
 def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Choose the quotes shown with an item, editing them so that nobody can be recognised."""
-    consultation, user = _get_codable_consultation(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
     rules.check_facilitate(consultation, user)
     item = get_object_or_404(consultation.items, number=number)
     candidates = queries.list_quote_candidates(item)

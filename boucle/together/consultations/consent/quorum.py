@@ -11,17 +11,17 @@ from boucle.together.consultations.vote import results
 class ResponseCounts:
     """`needed` is the quorum, 0 if nobody was invited by name."""
 
-    spoke: int
+    responded: int
     panel: int
     needed: int
 
     @property
     def is_enough(self) -> bool:
-        return self.spoke >= self.needed
+        return self.responded >= self.needed
 
     @property
     def silent(self) -> int:
-        return max(0, self.panel - self.spoke)
+        return max(0, self.panel - self.responded)
 
 
 def count_responses(consultation: Consultation) -> ResponseCounts:

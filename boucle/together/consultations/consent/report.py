@@ -123,7 +123,7 @@ def _build_reactions_section(remarks: list[NumberedRemark]) -> Section:
 
 
 def _format_author(remark: NumberedRemark) -> str:
-    return _("Voice %(number)s") % {"number": remark.number}
+    return _("Participant %(number)s") % {"number": remark.number}
 
 
 def _list_caveats(consultation: Consultation, result: ConsentResult) -> Iterator[str]:

@@ -87,4 +87,4 @@ def check_enough_responses(consultation: Consultation) -> None:
             "%(spoke)s of %(panel)s people have said whether it does harm. Silence is no consent: wait for the others,"
             " or tick that you go on all the same."
         )
-        raise NotAllowedError(message % {"spoke": counts.spoke, "panel": counts.panel})
+        raise NotAllowedError(message % {"spoke": counts.responded, "panel": counts.panel})

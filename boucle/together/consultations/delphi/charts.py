@@ -76,7 +76,7 @@ def _build_ranking_figure(feedback: Feedback) -> Figure:
 
 def _describe_concordance(value: float | None) -> str:
     if value is None:
-        return _("How far the rankings agree cannot be told.")
+        return _("How far the rankings agree cannot be measured.")
     values = {"w": format_number(value)}
     if value >= STRONG_CONCORDANCE:
         return _("The rankings agree strongly (Kendall's W %(w)s, from 0 to 1).") % values
@@ -151,7 +151,7 @@ def _build_scale_figure(feedback: Feedback) -> Figure:
         markers,
         _build_bands(feedback, feedback.groups, own),
     )
-    below = _("Under the bars, each family on the same scale: median and middle half.") if feedback.groups else ""
+    below = _("Under the bars, each group on the same scale: median and middle half.") if feedback.groups else ""
     return Figure(
         key=f"tour{feedback.round}-{feedback.number}",
         headline=_format_scale_headline(feedback),
@@ -252,7 +252,7 @@ def _build_estimate_figure(feedback: Feedback) -> Figure:
         headline=_("Half of the group says %(mark)s or more; its middle half goes from %(low)s to %(high)s") % values,
         reading=format_round_summary(feedback)
         + " "
-        + _("Lowest, most likely and highest guess, then the families' most likely one."),
+        + _("Lowest, most likely and highest guess, then the groups' most likely one."),
         title=_("Estimates of round %(round)s, question %(number)s")
         % {"round": feedback.round, "number": feedback.number},
         description=_describe_ratings(feedback, own),

@@ -26,7 +26,7 @@ def render_answers_csv(answers: DelphiAnswers) -> str:
             "" if answer.value is None else f"{answer.value:.12g}",
             answer.group,
         )
-        for answer in answers.lines()
+        for answer in answers.to_engine_answers()
     )
     return csv_writer.format_rows([COLUMNS, *rows])
 
@@ -54,7 +54,9 @@ def _serialize_answers(answers: DelphiAnswers) -> dict[str, Any]:
             for consultation_round in answers.rounds
         ],
         "items": [_serialize_item(item, answers) for item in answers.items],
-        "answers": [_serialize_answer(answer) for answer in answers.said if items[answer.item].type != ItemType.OPEN],
+        "answers": [
+            _serialize_answer(answer) for answer in answers.submitted if items[answer.item].type != ItemType.OPEN
+        ],
         "quotes": _serialize_quotes(answers),
     }
 
@@ -73,7 +75,7 @@ def _serialize_item(item: Item, answers: DelphiAnswers) -> dict[str, Any]:
 
 def _serialize_answer(answer: SubmittedAnswer) -> dict[str, Any]:
     return {
-        "participant": str(answer.who),
+        "participant": str(answer.pseudonym),
         "round": answer.round,
         "item": str(answer.item),
         "value": answer.value,

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q
 
-from boucle.together.consultations.delphi import item_stats, queries
+from boucle.together.consultations.delphi import item_stats
 from boucle.together.consultations.delphi.item_stats import Feedback, PublicQuote
 from boucle.together.consultations.delphi.queries import DelphiAnswers
 from boucle.together.consultations.engine import delphi_groups
@@ -30,7 +30,11 @@ def find_feedback(round_: Round, item: Item, participant: Participant) -> Feedba
     rows = _list_item_answers(source, item)
     own = next((value for key, value, _group in rows if key == participant.pk), None)
     base = item_stats.compute_feedback(source, item, [(value, group) for _key, value, group in rows], own)
-    return base if base.is_hidden else _with_quotes_for_shown_groups(base, item)
+    return (
+        base
+        if base.is_hidden
+        else _with_quotes(base, item, frozenset(line.name for line in base.groups if not line.is_hidden))
+    )
 
 
 def _find_last_answered_round(round_: Round, item: Item) -> Round | None:
@@ -62,27 +66,10 @@ def _build_derived_item_feedback(round_: Round, item: Item) -> Feedback | None:
     )
     if source is None:
         return None
-    rule = queries.parse_rule(source.consultation)
-    base = Feedback(
-        type=item.type,
-        round=source.number,
-        own=None,
-        n=0,
-        no_opinion=0,
-        invited=source.consultation.panel.count(),
-        minimum_cell=rule.minimum_cell,
-        method=rule.quantile,
-        scale=(*rule.scale, rule.step),
-        number=item.number,
-        is_born=True,
-    )
-    feedback = _with_quotes(base, item, list_nameable_groups(source.consultation, rule.minimum_cell))
+    empty = item_stats.compute_feedback(source, item, [], None)
+    base = replace(empty, is_born=True, is_hidden=False, options=(), axes=(), unit="")
+    feedback = _with_quotes(base, item, list_nameable_groups(source.consultation, base.minimum_cell))
     return feedback if feedback.origin_count or feedback.quotes_for or feedback.quotes_against else None
-
-
-def _with_quotes_for_shown_groups(base: Feedback, item: Item) -> Feedback:
-    """Add quotes, naming only the groups whose statistics are shown."""
-    return _with_quotes(base, item, frozenset(line.name for line in base.groups if not line.is_hidden))
 
 
 def _with_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:

@@ -44,7 +44,7 @@ def format_round_summary(feedback: Feedback) -> str:
 
 @dataclass(frozen=True)
 class VerdictBadge:
-    word: str
+    label: str
     style: str
 
 
@@ -201,7 +201,7 @@ def _explain_stability(judged: JudgedItem, rule: Rule) -> VerdictPart:
 
 
 def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
-    name, impact, dropout = _("Departures"), judged.departures, judged.last.dropout
+    name, impact, dropout = _("Departures"), judged.dropout_impact, judged.last.dropout
     if impact is None or dropout is None:
         text = _("Nobody who had an opinion left.") if dropout else _("It was asked once: nobody can have left.")
         return VerdictPart(name, VerdictBadge(_("None"), "published"), text)
@@ -231,7 +231,7 @@ def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
 
 
 def _describe_worst_case(judged: JudgedItem) -> str:
-    impact = judged.departures
+    impact = judged.dropout_impact
     assert impact is not None
     if impact.holds:
         return _("Even if all of them stood at the other end, the verdict would be the same.")
@@ -241,7 +241,7 @@ def _describe_worst_case(judged: JudgedItem) -> str:
 
 
 def _describe_previous_answers(judged: JudgedItem) -> str:
-    impact = judged.departures
+    impact = judged.dropout_impact
     assert impact is not None
     if impact.holds:
         return _("With their former answers the verdict would be the same (%(share)s would agree).") % {

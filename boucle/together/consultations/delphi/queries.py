@@ -70,9 +70,9 @@ def get_rating(item: Item, value: Any) -> float | None:
 
 @dataclass(frozen=True)
 class SubmittedAnswer:
-    """Pseudonymized answer; `who` is the pseudonym, `item` the item number, `group` empty if too small to show."""
+    """An answer under a pseudonym; `item` is the item number, and `group` is empty if too small to show."""
 
-    who: int
+    pseudonym: int
     round: int
     item: int
     value: Any
@@ -88,12 +88,12 @@ class DelphiAnswers:
     rounds: tuple[Round, ...]
     items: tuple[Item, ...]
     asked: dict[int, tuple[int, ...]]  # item number: rounds in which it was asked and answered
-    said: tuple[SubmittedAnswer, ...]
+    submitted: tuple[SubmittedAnswer, ...]
 
     @cached_property
     def participant_count(self) -> int:
         """Participants in the largest round; across rounds, one person may have two participant rows."""
-        rounds = Counter(number for _who, number in {(line.who, line.round) for line in self.said})
+        rounds = Counter(number for _who, number in {(line.pseudonym, line.round) for line in self.submitted})
         return max(rounds.values(), default=0)
 
     @property
@@ -104,14 +104,14 @@ class DelphiAnswers:
     @cached_property
     def by_item(self) -> dict[tuple[int, int], list[SubmittedAnswer]]:
         answers: dict[tuple[int, int], list[SubmittedAnswer]] = {}
-        for line in self.said:
+        for line in self.submitted:
             answers.setdefault((line.item, line.round), []).append(line)
         return answers
 
-    def rows(self, item: Item, round_: int) -> list[tuple[Any, str]]:
+    def list_values(self, item: Item, round_: int) -> list[tuple[Any, str]]:
         return [(line.value, line.group) for line in self.by_item.get((item.number, round_), [])]
 
-    def item(self, number: int) -> Item | None:
+    def find_item(self, number: int) -> Item | None:
         return next((item for item in self.items if item.number == number), None)
 
     @cached_property
@@ -127,18 +127,18 @@ class DelphiAnswers:
         ratings = (get_rating(item, line.value) for line in lines)
         return all(rating is None or low <= rating <= high for rating in ratings)
 
-    def lines(self) -> list[delphi_rounds.Answer]:
+    def to_engine_answers(self) -> list[delphi_rounds.Answer]:
         """Return the input of `boucle recompute delphi`."""
         items_by_number = {item.number: item for item in self.items}
         return [
             delphi_rounds.Answer(
-                participant=str(line.who),
+                participant=str(line.pseudonym),
                 round=line.round,
                 item=str(line.item),
                 value=get_rating(items_by_number[line.item], line.value),
                 group=line.group,
             )
-            for line in self.said
+            for line in self.submitted
             if line.item in self.judged
         ]
 
@@ -188,7 +188,7 @@ def _list_submitted_answers(consultation: Consultation, rounds: Sequence[Round],
         SubmittedAnswer(pseudonyms[participant], round_, item, value, group if group in shown else "")
         for participant, round_, item, value, group in rows
     ]
-    return sorted(answers, key=lambda line: (line.who, line.round, line.item))
+    return sorted(answers, key=lambda line: (line.pseudonym, line.round, line.item))
 
 
 @dataclass(frozen=True)

@@ -60,7 +60,7 @@ def _build_turnout_table(turnout: PanelTurnout) -> Table:
         )
         for line in (*turnout.lines, turnout.total)
     ]
-    return Table(_("Sheets sent in each round."), head, tuple(rows))
+    return Table(_("Ballots sent in each round."), head, tuple(rows))
 
 
 def _build_summary(answers: DelphiAnswers, judged: list[JudgedItem]) -> tuple[str, ...]:
@@ -85,7 +85,7 @@ def _build_verdicts_table(judged: list[JudgedItem]) -> Table:
         rows.append(
             (
                 f"{judged_item.item.number}. {judged_item.item.text}",
-                labels.get_item_badge(judged_item).word,
+                labels.get_item_badge(judged_item).label,
                 format_number(summary.median),
                 f"{format_number(summary.q1)} ; {format_number(summary.q3)}",
                 format_share(judged_item.share),
@@ -99,7 +99,8 @@ def _build_verdicts_table(judged: list[JudgedItem]) -> Table:
 def _build_confidence_paragraphs(answers: DelphiAnswers, judged: list[JudgedItem]) -> Iterator[str]:
     for judged_item in judged:
         parts = [
-            f"{part.name} : {part.mark.word}. {part.text}" for part in labels.explain_verdict(judged_item, answers.rule)
+            f"{part.name} : {part.mark.label}. {part.text}"
+            for part in labels.explain_verdict(judged_item, answers.rule)
         ]
         yield f"{judged_item.item.number}. " + " ".join(parts)
 
@@ -144,7 +145,7 @@ def _list_round_lines(answers: DelphiAnswers) -> Iterator[Line]:
     yield Line(_("Where the items come from"), _format_origins(answers))
     shown = ShownFeedback.objects.filter(sheet__round__in=answers.rounds).count()
     feedback = _(
-        "From round two: one's own former answer, distribution, median and quartiles, by family of %(least)s people or "
+        "From round two: one's own former answer, distribution, median and quartiles, by group of %(least)s people or "
         "more, reasons without names. What each person saw was recorded (%(count)s times)."
     )
     has_feedback = len(answers.rounds) > 1

@@ -42,7 +42,7 @@ class JudgedItem:
     round: int
     rounds: dict[int, ItemResult]
     share: float | None  # share agreeing, 0 to 1; None without an agreement threshold
-    departures: DropoutImpact | None  # None without dropouts, or in the first round
+    dropout_impact: DropoutImpact | None  # None without dropouts, or in the first round
 
     @property
     def last(self) -> ItemResult:
@@ -54,7 +54,7 @@ class JudgedItem:
 
     @property
     def is_fragile(self) -> bool:
-        return self.verdict in DECISIVE_VERDICTS and self.departures is not None and not self.departures.holds
+        return self.verdict in DECISIVE_VERDICTS and self.dropout_impact is not None and not self.dropout_impact.holds
 
     @property
     def is_stable(self) -> bool | None:
@@ -67,7 +67,7 @@ class JudgedItem:
 
 
 def compute_item_verdicts(answers: DelphiAnswers) -> list[JudgedItem]:
-    rounds = delphi_rounds.rounds(answers.lines(), answers.rule)
+    rounds = delphi_rounds.rounds(answers.to_engine_answers(), answers.rule)
     judged_items = []
     for item in answers.items:
         item_rounds = {
@@ -82,7 +82,7 @@ def compute_item_verdicts(answers: DelphiAnswers) -> list[JudgedItem]:
 
 def _build_judged_item(answers: DelphiAnswers, item: Item, rounds: dict[int, ItemResult]) -> JudgedItem:
     last = max(rounds)
-    ratings = [queries.get_rating(item, value) for value, _group in answers.rows(item, last)]
+    ratings = [queries.get_rating(item, value) for value, _group in answers.list_values(item, last)]
     return JudgedItem(
         item,
         last,
@@ -108,7 +108,7 @@ def _compute_dropout_impact(
     if asked_item.dropout is None or not asked_item.dropout.leavers.n:
         return None
     before = max(number for number in rounds if number < last)
-    current: Ratings = [queries.get_rating(item, value) for value, _group in answers.rows(item, last)]
+    current: Ratings = [queries.get_rating(item, value) for value, _group in answers.list_values(item, last)]
     is_worst = asked_item.dropout.is_hidden
     verdict = asked_item.item.verdict
     left = (
@@ -129,14 +129,14 @@ def build_worst_case_ratings(asked_item: ItemResult, rule: Rule) -> Ratings:
 
 
 def list_dropout_ratings(answers: DelphiAnswers, item: Item, before: int, last: int) -> Iterator[float | None]:
-    stayed = {line.who for line in answers.by_item.get((item.number, last), [])}
+    stayed = {line.pseudonym for line in answers.by_item.get((item.number, last), [])}
     for line in answers.by_item[item.number, before]:
-        if line.who not in stayed:
+        if line.pseudonym not in stayed:
             yield queries.get_rating(item, line.value)
 
 
 def compute_verdict(answers: DelphiAnswers, item: Item, round_: int) -> Verdict | None:
-    values = [value for value, _group in answers.rows(item, round_)]
+    values = [value for value, _group in answers.list_values(item, round_)]
     if item.type == ItemType.CHOICE:
         return _compute_choice_verdict(item, values, answers.rule)
     if item.number not in answers.judged:

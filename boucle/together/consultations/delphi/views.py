@@ -41,13 +41,13 @@ def render_delphi_results(request: HttpRequest, consultation: Consultation) -> H
     others = [item for item in answers.items if item.number not in {judged_item.item.number for judged_item in judged}]
     context: dict[str, Any] = {
         "row": consultation,
-        "found": answers,
+        "delphi": answers,
         "lede": labels.summarize_verdicts(judged) if judged else "",
         "rows": [_build_verdict_row(judged_item, answers) for judged_item in judged],
         "others": [_pair_item_with_badge(answers, item) for item in others if item.type != ItemType.OPEN],
         "open_items": [item for item in others if item.type == ItemType.OPEN],
         "people": queries.count_turnout(answers),
-        "taking": public.count_respondents(consultation),
+        "respondents": public.count_respondents(consultation),
         "rule": rule_text.describe_rule(consultation),
         "decision": decisions_queries.find_decision(consultation),
         "outcomes": decisions_queries.list_outcomes(consultation),
@@ -90,7 +90,7 @@ def item_result(request: HttpRequest, reference: str, number: int) -> HttpRespon
     stats = None if is_open or answers.is_hidden else _compute_item_stats(answers, round_, item)
     context: dict[str, Any] = {
         "row": consultation,
-        "found": answers,
+        "delphi": answers,
         "item": item,
         "judged": judged,
         "mark": labels.get_item_badge(judged) if judged else None,
@@ -110,7 +110,7 @@ def item_result(request: HttpRequest, reference: str, number: int) -> HttpRespon
 
 def _compute_item_stats(answers: DelphiAnswers, round_: Any, item: Item) -> Any:
     round_.consultation = answers.consultation
-    return item_stats.compute_feedback(round_, item, answers.rows(item, round_.number), None)
+    return item_stats.compute_feedback(round_, item, answers.list_values(item, round_.number), None)
 
 
 @require_safe
@@ -134,7 +134,7 @@ def _load_item_results_or_404(
     if consultation.method != Method.DELPHI or not access.can_read_results(consultation, request):
         raise Http404
     answers = queries.load_answers(consultation)
-    item = answers.item(number)
+    item = answers.find_item(number)
     if item is None:
         raise Http404
     return consultation, answers, item

@@ -45,7 +45,7 @@ def _build_zone_rows(answers: DelphiAnswers, judged: JudgedItem, cut: ZoneBounds
         yield _build_previous_row(answers, judged, cut)
     current = _list_ratings(answers, judged, last)
     yield _build_zone_row(_("Round %(number)s") % {"number": last}, current, cut)
-    impact = judged.departures
+    impact = judged.dropout_impact
     if impact is None or judged.previous_round is None:
         return
     if impact.is_worst:
@@ -86,7 +86,7 @@ def _drop_no_opinions(ratings: Iterable[float | None]) -> list[float]:
 
 
 def _list_ratings(answers: DelphiAnswers, judged: JudgedItem, round_: int) -> list[float]:
-    rows = answers.rows(judged.item, round_)
+    rows = answers.list_values(judged.item, round_)
     return _drop_no_opinions(queries.get_rating(judged.item, value) for value, _group in rows)
 
 
@@ -114,7 +114,7 @@ def _format_range(ratings: list[float]) -> str:
 
 
 def _format_zones_headline(judged: JudgedItem) -> str:
-    impact = judged.departures
+    impact = judged.dropout_impact
     if impact is None:
         return _("How the marks share out")
     if impact.holds:

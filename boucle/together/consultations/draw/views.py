@@ -52,20 +52,23 @@ def draw_detail(request: HttpRequest, reference: str, number: int) -> HttpRespon
         return _render_progress(request, consultation, draw)
     if draw.state == DrawState.DONE:
         return layout.render_page(
-            request, consultation, "facilitate/drawn", {"draw": draw_files.build_draw_result(draw)}
+            request, consultation, "facilitate/draw_result", {"draw": draw_files.build_draw_result(draw)}
         )
     if draw.state == DrawState.IMPOSSIBLE:
         return layout.render_page(
-            request, consultation, "facilitate/undrawable", {"draw": draw, "why": draw_files.format_draw_error(draw)}
+            request,
+            consultation,
+            "facilitate/draw_infeasible",
+            {"draw": draw, "why": draw_files.format_draw_error(draw)},
         )
     return layout.render_page(
-        request, consultation, "facilitate/drawing", {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
+        request, consultation, "facilitate/draw_pending", {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
     )
 
 
 def _render_progress(request: HttpRequest, consultation: Consultation, draw: Draw) -> HttpResponse:
     context = {"draw": draw, "waits_long": draw_files.is_stalled(draw)}
-    response = render(request, "consultations/facilitate/drawing_part.html", context)
+    response = render(request, "consultations/facilitate/draw_progress.html", context)
     if draw.is_finished:
         response["HX-Redirect"] = _get_draw_url(consultation, draw)
     return response

@@ -49,7 +49,7 @@ class Bands:
     axis: Axis
     rows: Sequence[QuartileRow]
     own: float | None = None
-    words: tuple[str, str, str] = ("", "", "")  # legend: median, interquartile range, own answer
+    legend_labels: tuple[str, str, str] = ("", "", "")  # legend: median, interquartile range, own answer
     ends: tuple[str, str] = ("", "")  # labels of the scale's ends
     first: int = 14
 
@@ -88,7 +88,7 @@ class Bands:
 
     @property
     def legend(self) -> list[tuple[str, str]]:
-        median, half, own = self.words
+        median, half, own = self.legend_labels
         entries = [
             (shapes.render_swatch("circle", "f-ink", cx=8, cy=7, r=6), median),
             (shapes.render_swatch("rect", "f-loop", y=1, width=16, height=12, opacity=IQR_OPACITY), half),
@@ -159,7 +159,7 @@ class Histogram:
     @property
     def placed_bands(self) -> Bands:
         first = FIRST_BAND_Y + (18 if self.markers_overlap else 0)
-        return Bands(self.bands.axis, self.bands.rows, self.bands.own, self.bands.words, first=first)
+        return Bands(self.bands.axis, self.bands.rows, self.bands.own, self.bands.legend_labels, first=first)
 
     @property
     def height(self) -> int:

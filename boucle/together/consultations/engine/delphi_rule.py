@@ -66,14 +66,14 @@ def parse(written: Any) -> Rule:
         seventy_fifteen=_parse_seventy_fifteen(reader, scale),
         ipras=reader.get_bool("ipras"),
         coefficient_at_most=_parse_single_threshold(reader, "coefficient_of_variation", "at_most", 0, inf),
-        choice_share_at_least=reader.number("choice_share_at_least", 0.66, 0, 1),
+        choice_share_at_least=reader.get_number("choice_share_at_least", 0.66, 0, 1),
         minimum_answers=reader.get_positive_int("minimum_answers", 2),
         minimum_cell=reader.get_positive_int("minimum_cell", 5),
         stability=_parse_stability(reader),
         stop=_parse_stop(reader),
         drop=_parse_drop(reader),
     )
-    reader.close()
+    reader.reject_unknown_keys()
     _check_consistency(reader, rule)
     return rule
 
@@ -81,7 +81,7 @@ def parse(written: Any) -> Rule:
 def _parse_step(reader: ObjectParser, scale: Range) -> float:
     span = scale[1] - scale[0]
     default = 1.0 if span <= MAX_INTEGER_SPAN and span == round(span) else span / 10
-    step = reader.number("step", default)
+    step = reader.get_number("step", default)
     if not 0 < step <= span or span / step > MAX_SCALE_POINTS - 1 or abs(span / step - round(span / step)) > 1e-9:
         message = gettext_noop("“%(key)s” cuts the scale into equal steps: a whole number of them, %(most)s at most.")
         reader.fail("step", message, most=MAX_SCALE_POINTS - 1)
@@ -93,7 +93,7 @@ def _parse_single_threshold(reader: ObjectParser, name: str, key: str, low: floa
     if not reader.has(name):
         return None
     value = part.get_optional_number(key, low, high)
-    part.close()
+    part.reject_unknown_keys()
     if value is None:
         part.fail(key, gettext_noop("“%(key)s” is missing."))
     return value
@@ -106,7 +106,7 @@ def _parse_consensus(reader: ObjectParser) -> Consensus:
         sd_at_most=part.get_optional_number("sd_at_most", 0),
         share_at_least=part.get_optional_number("share_at_least", 0, 1),
     )
-    part.close()
+    part.reject_unknown_keys()
     return parsed
 
 
@@ -115,12 +115,12 @@ def _parse_seventy_fifteen(reader: ObjectParser, scale: Range) -> SeventyFifteen
     if not reader.has("seventy_fifteen"):
         return None
     parsed = SeventyFifteen(
-        in_at_least=part.number("in_at_least", 0.70, 0, 1),
-        out_below=part.number("out_below", 0.15, 0, 1),
+        in_at_least=part.get_number("in_at_least", 0.70, 0, 1),
+        out_below=part.get_number("out_below", 0.15, 0, 1),
         high=_parse_band(part, "high", (7.0, 9.0), scale),
         low=_parse_band(part, "low", (1.0, 3.0), scale),
     )
-    part.close()
+    part.reject_unknown_keys()
     if parsed.high[0] <= parsed.low[1]:
         part.fail("high", gettext_noop("“%(key)s” is wholly above “low”."))
     if parsed.in_at_least < parsed.out_below:
@@ -146,7 +146,7 @@ def _parse_stability(reader: ObjectParser) -> Stability:
         coefficient_change_at_most=part.get_optional_number("coefficient_change_at_most", 0),
         kappa_weights=part.get_choice("kappa_weights", KAPPA_WEIGHTS, KAPPA_WEIGHTS[0]),
     )
-    part.close()
+    part.reject_unknown_keys()
     thresholds = (parsed.histogram_below, parsed.kappa_at_least, parsed.coefficient_change_at_most)
     return (
         parsed
@@ -161,7 +161,7 @@ def _parse_stop(reader: ObjectParser) -> Stop:
         part.get_positive_int("rounds_at_most", 3) if part.has("rounds_at_most") else part.get_value("rounds_at_most")
     )
     parsed = Stop(rounds_at_most=max_rounds, when_stable=part.get_bool("when_stable"))
-    part.close()
+    part.reject_unknown_keys()
     return parsed if parsed != Stop(None) else Stop()
 
 

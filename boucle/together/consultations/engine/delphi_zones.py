@@ -53,7 +53,7 @@ class ZoneChart:
     rows: Sequence[Row]
     names: tuple[str, str, str]  # zone labels; empty if the zone does not exist
     limit: float | None  # required share of high ratings
-    limit_words: str
+    limit_label: str
 
     def draw(self, svg: Element) -> None:
         for index, row in enumerate(self.rows):
@@ -62,7 +62,7 @@ class ZoneChart:
             is_middle, is_right = abs(self.limit - 0.5) < CENTRE_TOLERANCE, self.limit < 0.5
             side = "m b" if is_middle else "e b" if is_right else "b"
             x = shapes.format_percent(1 - self.limit) if is_middle else "100%" if is_right else "0"
-            shapes.add_text(svg, side, self.limit_words, x=x, y=self.height - 6)
+            shapes.add_text(svg, side, self.limit_label, x=x, y=self.height - 6)
 
     def draw_row(self, svg: Element, row: Row, y: int, *, is_last: bool) -> None:
         shapes.add_text(svg, "b", row.name, x="0", y=y)

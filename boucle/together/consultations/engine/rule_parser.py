@@ -23,7 +23,7 @@ class ObjectParser:
         value = self.values.get(name)
         return default if value is None else value
 
-    def number(self, name: str, default: float, low: float = -inf, high: float = inf) -> float:
+    def get_number(self, name: str, default: float, low: float = -inf, high: float = inf) -> float:
         value = self.get_value(name, default)
         if not (_is_number(value) and low <= value <= high):
             self.fail(name, _get_number_error(low, high), low=f"{low:g}", high=f"{high:g}")
@@ -32,7 +32,7 @@ class ObjectParser:
     def get_optional_number(self, name: str, low: float = -inf, high: float = inf) -> float | None:
         if self.get_value(name) is None:
             return None
-        return self.number(name, 0, low, high)
+        return self.get_number(name, 0, low, high)
 
     def get_positive_int(self, name: str, default: int) -> int:
         value = self.get_value(name, default)
@@ -66,14 +66,14 @@ class ObjectParser:
             self.fail(name, gettext_noop("“%(key)s” is a JSON object: names and values between braces."))
         return ObjectParser(value, f"{self.path}{name}.")
 
-    def close(self) -> None:
+    def reject_unknown_keys(self) -> None:
         unknown = sorted(str(name) for name in self.values if name not in self.known)
         if unknown:
             message = gettext_noop("“%(key)s” is no key of the rule. Known here: %(known)s.")
             self.fail(unknown[0], message, known=", ".join(self.known))
 
-    def fail(self, name: str, sentence: str, **values: object) -> NoReturn:
-        raise TranslatableError(sentence, key=self.path + name, **values)
+    def fail(self, name: str, message: str, **values: object) -> NoReturn:
+        raise TranslatableError(message, key=self.path + name, **values)
 
 
 def _is_number(value: Any) -> bool:

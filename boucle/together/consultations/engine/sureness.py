@@ -1,9 +1,9 @@
 """Bootstrap stability of an opinion map: its number of groups, their sizes and their members.
 
 Participants are resampled with replacement (Efron & Tibshirani, 1993), and axes and groups are recomputed for each
-number of groups. A number of groups *holds* in a resample if the adjusted Rand index against the full clustering is at
-least `MIN_RAND_INDEX` (Steinley, Psychological Methods 9, 2004). Resampled groups are matched to the map's by the
-Hungarian method (Kuhn, 1955); a group holds if its Jaccard index is at least ½ (Hennig, Computational Statistics & Data
+number of groups. A resample *reproduces* that number if the adjusted Rand index against the full clustering is at least
+`MIN_RAND_INDEX` (Steinley, Psychological Methods 9, 2004). Resampled groups are matched to the map's by the Hungarian
+method (Kuhn, 1955); a group is *recovered* if its Jaccard index is at least ½ (Hennig, Computational Statistics & Data
 Analysis 52, 2007).
 """
 
@@ -31,21 +31,21 @@ class GroupCountScore:
 
     count: int
     silhouette: float | None
-    holds: float
+    reproduced: float
 
 
 @dataclass(frozen=True)
 class BootstrapResult:
     """Stability of each group of the map.
 
-    `sizes`: 90% interval of its size. `held`: share of resamples in which it holds. `shares[person, group]`: share of
-    the resamples containing that person that put them in that group; NaN if never drawn.
+    `sizes`: 90% interval of its size. `recovered`: share of resamples that recover it. `shares[person, group]`: share
+    of the resamples containing that person that put them in that group; NaN if never drawn.
     """
 
-    draws: int
-    trials: tuple[GroupCountScore, ...]
+    resamples: int
+    group_counts: tuple[GroupCountScore, ...]
     sizes: tuple[tuple[int, int], ...]
-    held: tuple[float, ...]
+    recovered: tuple[float, ...]
     shares: NDArray[np.float64]
 
 
@@ -54,7 +54,7 @@ class ResampleTotals:
     drawn: NDArray[np.float64]
     members: NDArray[np.float64]
     sizes: list[NDArray[np.int64]]
-    held: list[NDArray[np.bool_]]
+    recovered: list[NDArray[np.bool_]]
 
 
 def measure(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> BootstrapResult:
@@ -65,18 +65,18 @@ def measure(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> Boots
         return _run_bootstrap(votes, found, limits)
 
 
-def _run_bootstrap(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> BootstrapResult:
-    matrix = votes.matrix[found.people]
+def _run_bootstrap(votes: Votes, opinion_map: opinions.Map, limits: opinions.Limits) -> BootstrapResult:
+    matrix = votes.matrix[opinion_map.people]
     sample = clusters.sample_indexes(
-        [votes.participants[person] for person in found.people], limits.sample, limits.seed
+        [votes.participants[person] for person in opinion_map.people], limits.sample, limits.seed
     )
-    max_groups = min(limits.most, 2 + len(found.people) // limits.people_each)
+    max_groups = min(limits.most, 2 + len(opinion_map.people) // limits.people_each)
     clusterings = {
-        number: clusters.run_kmeans(found.places, sample, number, smallest=limits.smallest, seed=limits.seed)
+        number: clusters.run_kmeans(opinion_map.places, sample, number, smallest=limits.smallest, seed=limits.seed)
         for number in range(2, max_groups + 1)
     }
     scores: dict[int, list[float]] = {number: [] for number in clusterings}
-    totals = ResampleTotals(np.zeros(len(matrix)), np.zeros((len(matrix), max(1, found.count))), [], [])
+    totals = ResampleTotals(np.zeros(len(matrix)), np.zeros((len(matrix), max(1, opinion_map.count))), [], [])
     resample_count = max(1, min(limits.resamples, limits.redrawn // len(sample)))  # same as for the map
     for iteration in range(resample_count):
         people = np.sort(np.random.default_rng((limits.seed, iteration)).choice(sample, len(sample)))
@@ -87,13 +87,13 @@ def _run_bootstrap(votes: Votes, found: opinions.Map, limits: opinions.Limits) -
             )
             distinct, first = np.unique(people, return_index=True)
             scores[number].append(_adjusted_rand_index(labels[distinct], new_labels[first]))
-            if number == found.count:
-                _add_resample(totals, found.labels, people, new_labels)
-    trials = tuple(
-        _score_group_count(found.places, sample, number, labels, scores[number])
+            if number == opinion_map.count:
+                _add_resample(totals, opinion_map.labels, people, new_labels)
+    group_counts = tuple(
+        _score_group_count(opinion_map.places, sample, number, labels, scores[number])
         for number, labels in clusterings.items()
     )
-    return _build_result(totals, trials, found, resample_count, len(sample))
+    return _build_result(totals, group_counts, opinion_map, resample_count, len(sample))
 
 
 def _adjusted_rand_index(labels: Labels, others: Labels) -> float:
@@ -113,8 +113,8 @@ def _score_group_count(
     if 2 <= len(set(sample_labels.tolist())) < len(sample) and int(labels.max()) + 1 == number:
         distances = scipy.spatial.distance.cdist(points[sample], points[sample])
         silhouette = float(metrics.silhouette_score(distances, sample_labels, metric="precomputed"))
-    holds = float(np.mean(np.array(scores) >= MIN_RAND_INDEX)) if silhouette is not None else 0.0
-    return GroupCountScore(number, silhouette, holds)
+    reproduced = float(np.mean(np.array(scores) >= MIN_RAND_INDEX)) if silhouette is not None else 0.0
+    return GroupCountScore(number, silhouette, reproduced)
 
 
 def _add_resample(totals: ResampleTotals, labels: Labels, people: Labels, new_labels: Labels) -> None:
@@ -131,23 +131,27 @@ def _add_resample(totals: ResampleTotals, labels: Labels, people: Labels, new_la
     both = table[map_groups, new_groups]
     either = table.sum(1)[map_groups] + table.sum(0)[new_groups] - both
     totals.sizes.append(np.bincount(same[same >= 0], minlength=groups))
-    totals.held.append(both >= MIN_JACCARD * np.maximum(either, 1))
+    totals.recovered.append(both >= MIN_JACCARD * np.maximum(either, 1))
 
 
 def _build_result(
-    totals: ResampleTotals, trials: tuple[GroupCountScore, ...], found: opinions.Map, resample_count: int, sample: int
+    totals: ResampleTotals,
+    group_counts: tuple[GroupCountScore, ...],
+    opinion_map: opinions.Map,
+    resample_count: int,
+    sample: int,
 ) -> BootstrapResult:
-    if not found.count:
-        return BootstrapResult(resample_count, trials, (), (), np.empty((len(found.people), 0)))
-    scale = len(found.people) / sample
+    if not opinion_map.count:
+        return BootstrapResult(resample_count, group_counts, (), (), np.empty((len(opinion_map.people), 0)))
+    scale = len(opinion_map.people) / sample
     low, high = np.percentile(np.array(totals.sizes) * scale, bootstrap.INTERVAL_PERCENTILES, axis=0)
     with np.errstate(invalid="ignore"):
         shares = totals.members / np.where(totals.drawn, totals.drawn, np.nan)[:, None]
     return BootstrapResult(
-        draws=resample_count,
-        trials=trials,
+        resamples=resample_count,
+        group_counts=group_counts,
         sizes=tuple((round(float(a)), round(float(b))) for a, b in zip(low, high, strict=True)),
-        held=tuple(float(share) for share in np.mean(np.array(totals.held), axis=0)),
+        recovered=tuple(float(share) for share in np.mean(np.array(totals.recovered), axis=0)),
         shares=shares,
     )
 
@@ -160,8 +164,8 @@ def compute_consensus_interval(counts: Counts, statement: int, way: str, seed: i
     agreeing = (counts.agree if way == representative.AGREE else counts.disagree)[:, statement]
     seen = counts.seen[:, statement]
     rng = np.random.default_rng((seed, statement))
-    new_labels = rng.binomial(seen, agreeing / np.maximum(seen, 1), (BINOMIAL_DRAWS, len(seen)))
+    resampled = rng.binomial(seen, agreeing / np.maximum(seen, 1), (BINOMIAL_DRAWS, len(seen)))
     low, high = np.percentile(
-        np.prod(representative.smooth_share(new_labels, seen), axis=1), bootstrap.INTERVAL_PERCENTILES
+        np.prod(representative.smooth_share(resampled, seen), axis=1), bootstrap.INTERVAL_PERCENTILES
     )
     return float(low), float(high)

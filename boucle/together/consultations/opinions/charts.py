@@ -29,7 +29,7 @@ MAX_SHARED_STATEMENTS = 6
 class StatementChart:
     key: str
     text: str
-    picture: StackedBarChart
+    chart: StackedBarChart
     description: str
     note: str = ""
 
@@ -40,7 +40,7 @@ class GroupProfile:
     name: str
     sentence: str
     size: int
-    said: list[StatementChart]
+    statements: list[StatementChart]
 
 
 def get_group_label(opinion_map: OpinionMap, group: int) -> str:
@@ -52,8 +52,8 @@ def get_group_label(opinion_map: OpinionMap, group: int) -> str:
 
 def _compute_map_scale(opinion_map: OpinionMap) -> float:
     lengths = (
-        np.abs(opinion_map.places[opinion_map.found.people]).max(axis=1)
-        if len(opinion_map.found.people)
+        np.abs(opinion_map.places[opinion_map.clustering.people]).max(axis=1)
+        if len(opinion_map.clustering.people)
         else np.empty(0)
     )
     return float(np.percentile(lengths, SCALE_PERCENTILE)) if len(lengths) and lengths.any() else 1.0
@@ -68,7 +68,8 @@ def build_map_figure(opinion_map: OpinionMap, own: OwnPosition | None = None) ->
     sample = clusters.sample_indexes(opinion_map.participants.tolist(), MAX_POINTS, opinion_map.limits.seed)
     labels = opinion_map.labels
     clouds = [
-        _build_cloud(opinion_map, group, sample[labels[sample] == group]) for group in range(opinion_map.found.count)
+        _build_cloud(opinion_map, group, sample[labels[sample] == group])
+        for group in range(opinion_map.clustering.count)
     ]
     ungrouped_rows = sample[labels[sample] < 0]
     others_count = opinion_map.people - sum(opinion_map.sizes)
@@ -110,12 +111,12 @@ def _build_cloud(opinion_map: OpinionMap, group: int, rows: NDArray[np.int64]) -
 
 
 def _format_map_headline(opinion_map: OpinionMap) -> str:
-    if not opinion_map.found.count:
+    if not opinion_map.clustering.count:
         return _("%(people)s, no clear groups") % {"people": formatting.format_people_count(opinion_map.people)}
     template = _("%(people)s, %(count)s ways of seeing it")
     return template % {
         "people": formatting.format_people_count(opinion_map.people),
-        "count": formatting.spell_out(opinion_map.found.count),
+        "count": formatting.spell_out(opinion_map.clustering.count),
     }
 
 
@@ -125,7 +126,7 @@ def _explain_map(opinion_map: OpinionMap) -> str:
         "keeps %(share)s of their differences."
     ) % {
         "statements": len(opinion_map.statements),
-        "share": formatting.format_percentage(sum(opinion_map.found.axes.shares)),
+        "share": formatting.format_percentage(sum(opinion_map.clustering.axes.shares)),
     }
     if opinion_map.people > MAX_POINTS:
         text += " " + _("%(count)s points are drawn, by lot.") % {"count": formatting.format_integer(MAX_POINTS)}
@@ -143,7 +144,7 @@ def _describe_map(opinion_map: OpinionMap, others_count: int) -> str:
 
 
 def build_groups_table(opinion_map: OpinionMap, others_count: int) -> Table:
-    rows = [_build_group_row(opinion_map, group) for group in range(opinion_map.found.count)]
+    rows = [_build_group_row(opinion_map, group) for group in range(opinion_map.clustering.count)]
     if others_count:
         seen = opinion_map.seen[opinion_map.labels < 0]
         rows.append(
@@ -157,7 +158,7 @@ def build_groups_table(opinion_map: OpinionMap, others_count: int) -> Table:
         )
     caption = _("Intervals: 5th and 95th percentiles of %(draws)s draws, seed %(seed)s.")
     return Table(
-        caption % {"draws": opinion_map.sureness.draws, "seed": opinion_map.limits.seed},
+        caption % {"draws": opinion_map.bootstrap.resamples, "seed": opinion_map.limits.seed},
         [_("Group"), _("People"), _("Between"), _("Votes per person"), _("Draws in which it holds")],
         rows,
     )
@@ -166,7 +167,7 @@ def build_groups_table(opinion_map: OpinionMap, others_count: int) -> Table:
 def _build_group_row(opinion_map: OpinionMap, group: int) -> tuple[str, ...]:
     seen = float(np.mean(opinion_map.seen[opinion_map.labels == group]))
     name = get_group_label(opinion_map, group)
-    stability = opinion_map.sureness
+    stability = opinion_map.bootstrap
     if not stability.sizes:
         return name, formatting.format_integer(opinion_map.sizes[group]), "", formatting.format_integer(seen), ""
     low, high = stability.sizes[group]
@@ -176,14 +177,14 @@ def _build_group_row(opinion_map: OpinionMap, group: int) -> tuple[str, ...]:
         formatting.format_integer(opinion_map.sizes[group]),
         between,
         formatting.format_integer(seen),
-        formatting.format_percentage(stability.held[group]),
+        formatting.format_percentage(stability.recovered[group]),
     )
 
 
 def build_bridging_charts(opinion_map: OpinionMap, items: dict[int, Item]) -> list[StatementChart]:
     return [
         _build_bridging_chart(opinion_map, items[opinion_map.statements[bridge.statement]], bridge, interval)
-        for bridge, interval in zip(opinion_map.ties, opinion_map.intervals, strict=True)
+        for bridge, interval in zip(opinion_map.bridging, opinion_map.intervals, strict=True)
         if not items[opinion_map.statements[bridge.statement]].is_withdrawn
     ]
 
@@ -193,23 +194,24 @@ def _build_bridging_chart(
 ) -> StatementChart:
     lines = [
         (GROUP_LETTERS[group], _get_counts(opinion_map.counts, group, bridge.statement))
-        for group in range(opinion_map.found.count)
+        for group in range(opinion_map.clustering.count)
     ]
     values = {"value": bridge.consensus, "low": interval[0], "high": interval[1]}
     note = _("Common agreement: %(value)s, between %(low)s and %(high)s")
     if bridge.way == DISAGREE:
-        note = _("Common refusal: %(value)s, between %(low)s and %(high)s")
+        note = _("Common disagreement: %(value)s, between %(low)s and %(high)s")
     formatted_note = note % {name: formatting.format_decimal(value) for name, value in values.items()}
     return _build_statement_chart(f"pont-{item.number}", item, lines, formatted_note)
 
 
 def build_bridging_table(opinion_map: OpinionMap, items: dict[int, Item]) -> Table | None:
     rows = []
-    for bridge, (low, high) in zip(opinion_map.ties, opinion_map.intervals, strict=True):
+    for bridge, (low, high) in zip(opinion_map.bridging, opinion_map.intervals, strict=True):
         item = items[opinion_map.statements[bridge.statement]]
         if not item.is_withdrawn:
             shares = [
-                _format_agreeing_share(opinion_map, group, bridge.statement) for group in range(opinion_map.found.count)
+                _format_agreeing_share(opinion_map, group, bridge.statement)
+                for group in range(opinion_map.clustering.count)
             ]
             between = _("%(low)s to %(high)s") % {
                 "low": formatting.format_decimal(low),
@@ -224,7 +226,7 @@ def build_bridging_table(opinion_map: OpinionMap, items: dict[int, Item]) -> Tab
                 )
             )
     caption = _("Share of “agree” by group; common agreement: the product of the smoothed shares, on the same side.")
-    head = [_("Statement"), *GROUP_LETTERS[: opinion_map.found.count], _("Common agreement"), _("Interval")]
+    head = [_("Statement"), *GROUP_LETTERS[: opinion_map.clustering.count], _("Common agreement"), _("Interval")]
     return Table(caption, head, rows) if rows else None
 
 
@@ -250,7 +252,7 @@ def build_statements_table(opinion_map: OpinionMap, items: dict[int, Item]) -> T
 
 def build_group_profiles(opinion_map: OpinionMap, items: dict[int, Item]) -> list[GroupProfile]:
     profiles = []
-    for group, chosen in enumerate(opinion_map.chosen):
+    for group, chosen in enumerate(opinion_map.representatives):
         columns = [
             chosen_statement.statement
             for chosen_statement in chosen
@@ -271,7 +273,7 @@ def _build_representative_chart(
     opinion_map: OpinionMap, items: dict[int, Item], group: int, column: int
 ) -> StatementChart:
     item = items[opinion_map.statements[column]]
-    others = [other for other in range(opinion_map.found.count) if other != group]
+    others = [other for other in range(opinion_map.clustering.count) if other != group]
     inside = (_("Group %(letter)s") % {"letter": GROUP_LETTERS[group]}, _get_counts(opinion_map.counts, group, column))
     cells = zip(*(_get_counts(opinion_map.counts, other, column) for other in others), strict=True)
     others_count = (_("The others"), tuple(sum(cell) for cell in cells))

@@ -15,9 +15,9 @@ SKEW_RATIO = 1.25  # over- or under-representation from which a group is mention
 
 
 def summarize_map(opinion_map: OpinionMap, bridging: list[StatementChart]) -> str:
-    if not opinion_map.found.count:
+    if not opinion_map.clustering.count:
         return explain_no_groups(opinion_map)
-    return f"{describe_group_count(opinion_map.found.count)} {_describe_bridging_statements(bridging)}"
+    return f"{describe_group_count(opinion_map.clustering.count)} {_describe_bridging_statements(bridging)}"
 
 
 def describe_group_count(count: int) -> str:
@@ -47,14 +47,14 @@ def explain_no_groups(opinion_map: OpinionMap) -> str:
             "Not enough votes yet: a map needs at least two groups of %(smallest)s people who voted on %(votes)s "
             "statements or more."
         ),
-        Why.SAME_VOTES: _("Everybody votes the same: there is nothing to tell groups by."),
+        Why.SAME_VOTES: _("Everybody votes the same: there is nothing to distinguish groups by."),
         Why.SMALL_GROUPS: _(
             "No clear groups: a few people stand apart, fewer than %(smallest)s, and they are not shown by themselves."
         ),
         Why.NOT_APART: _("No clear groups: opinions form one cloud, and any border would cut through it."),
         Why.NOT_STABLE: _("No clear groups: other people like these would have given other groups."),
     }
-    return sentences[opinion_map.found.why or Why.FEW_PEOPLE] % values
+    return sentences[opinion_map.clustering.why or Why.FEW_PEOPLE] % values
 
 
 def format_map_counts(opinion_map: OpinionMap) -> str:
@@ -67,7 +67,9 @@ def format_map_counts(opinion_map: OpinionMap) -> str:
 
 def list_caveats(opinion_map: OpinionMap) -> list[str]:
     caveats = [
-        message for group in range(opinion_map.found.count) if (message := _describe_unstable_group(opinion_map, group))
+        message
+        for group in range(opinion_map.clustering.count)
+        if (message := _describe_unstable_group(opinion_map, group))
     ]
     if opinion_map.unplaced_count:
         few = ngettext(
@@ -82,12 +84,12 @@ def list_caveats(opinion_map: OpinionMap) -> list[str]:
 
 
 def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
-    if not opinion_map.sureness.sizes:
+    if not opinion_map.bootstrap.sizes:
         return ""
     (low, high), size, held = (
-        opinion_map.sureness.sizes[group],
+        opinion_map.bootstrap.sizes[group],
         opinion_map.sizes[group],
-        opinion_map.sureness.held[group],
+        opinion_map.bootstrap.recovered[group],
     )
     if high - low <= MAX_RELATIVE_INTERVAL * size and held >= MIN_HOLD_SHARE:
         return ""
@@ -106,10 +108,10 @@ def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
 def describe_sample(turnout: public.PublicTurnout) -> str:
     """Warn that participants are self-selected, and compare them with the population."""
     sentences = [_("This is not a poll: participants chose themselves.")]
-    if turnout.population and turnout.taking:
-        share = formatting.format_small_percentage(turnout.taking / turnout.population)
+    if turnout.population and turnout.respondents:
+        share = formatting.format_small_percentage(turnout.respondents / turnout.population)
         message = _("%(people)s took part, of %(population)s who live here: %(share)s.")
-        people = formatting.format_people_count(turnout.taking)
+        people = formatting.format_people_count(turnout.respondents)
         sentences.append(
             message % {"people": people, "population": formatting.format_integer(turnout.population), "share": share}
         )
@@ -118,14 +120,14 @@ def describe_sample(turnout: public.PublicTurnout) -> str:
 
 def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
     """Describe the two stakeholder groups that are most over- or under-represented; needs every group's population."""
-    if not all(entry.group.population for entry in turnout.families):
+    if not all(entry.group.population for entry in turnout.groups):
         return []
-    everybody = sum(entry.group.population or 0 for entry in turnout.families)
+    everybody = sum(entry.group.population or 0 for entry in turnout.groups)
     message = _("%(name)s: %(came)s of those who took part, %(lives)s of those it concerns.")
     skewed = []
-    for entry in turnout.families:
+    for entry in turnout.groups:
         if entry.answered is not None:
-            sample, population = entry.answered / turnout.taking, (entry.group.population or 0) / everybody
+            sample, population = entry.answered / turnout.respondents, (entry.group.population or 0) / everybody
             ratio = max(sample / population, population / sample if sample else 2 * SKEW_RATIO)
             shares = {"came": formatting.format_percentage(sample), "lives": formatting.format_percentage(population)}
             skewed.append((-ratio, entry.group.name, message % {"name": entry.group.name, **shares}))
@@ -138,7 +140,11 @@ def describe_own_position(opinion_map: OpinionMap, position: OwnPosition | None)
     votes = ngettext("You voted on %(count)s statement", "You voted on %(count)s statements", position.seen)
     voted = votes % {"count": formatting.format_integer(position.seen)}
     if position.group < 0:
-        return _("%(votes)s: too few to be in a group.") % {"votes": voted} if opinion_map.found.count else f"{voted}."
+        return (
+            _("%(votes)s: too few to be in a group.") % {"votes": voted}
+            if opinion_map.clustering.count
+            else f"{voted}."
+        )
     message = _("%(votes)s: you are in group %(letter)s.") % {"votes": voted, "letter": GROUP_LETTERS[position.group]}
     if position.shares:
         message = _("%(votes)s: you are in group %(letter)s, in %(share)s of the draws.") % {

@@ -22,7 +22,7 @@ from boucle.together.consultations.models import Consultation, Participant
 from boucle.together.consultations.opinions import queries
 from boucle.together.consultations.queries import lookups
 
-CACHE_VERSION = 3  # bump to discard maps cached by an older release
+CACHE_VERSION = 4  # bump to discard maps cached by an older release
 MAX_INLINE_VOTES = 5_000  # fast enough to compute within a request
 LOCK_TIMEOUT_SECONDS = 600  # another computation may start after this
 COOLDOWN_FACTOR = 10  # times the last computation's duration: recording votes has priority
@@ -47,16 +47,16 @@ class OpinionMap:
     statements: list[int]
     seen: NDArray[np.int64]  # statements voted on, per participant
     places: NDArray[np.float64]  # per participant
-    found: opinions.Map
+    clustering: opinions.Map
     limits: opinions.Limits
     counts: Counts
     totals: Counts
     events: Counts
-    chosen: list[list[representative.RepresentativeStatement]]
-    ties: list[bridges.Bridge]
-    intervals: list[tuple[float, float]]  # aligned with `ties`, the bridging statements
+    representatives: list[list[representative.RepresentativeStatement]]
+    bridging: list[bridges.Bridge]
+    intervals: list[tuple[float, float]]  # aligned with `bridging`, the bridging statements
     shared: list[bridges.MajorityStatement]
-    sureness: sureness.BootstrapResult
+    bootstrap: sureness.BootstrapResult
     # See `group_names`; never cached with the map.
     names: Mapping[int, group_matching.Name] = field(default_factory=dict)
 
@@ -67,15 +67,15 @@ class OpinionMap:
     @property
     def labels(self) -> NDArray[np.int64]:
         """The group of each participant, -1 for none."""
-        return self.found.all_labels(self.people)
+        return self.clustering.all_labels(self.people)
 
     @property
     def sizes(self) -> list[int]:
-        return [int(np.sum(self.found.labels == group)) for group in range(self.found.count)]
+        return [int(np.sum(self.clustering.labels == group)) for group in range(self.clustering.count)]
 
     @property
     def unplaced_count(self) -> int:
-        return self.people - len(self.found.people)
+        return self.people - len(self.clustering.people)
 
 
 def _get_limits(consultation: Consultation) -> opinions.Limits:
@@ -105,19 +105,19 @@ def compute_map(consultation: Consultation) -> OpinionMap:
         statements=[int(number) for number in votes.statements],
         seen=np.count_nonzero(votes.seen, axis=1),
         places=pca.project(votes.matrix, opinion_map.axes),
-        found=opinion_map,
+        clustering=opinion_map,
         limits=limits,
         counts=counts,
         totals=totals,
         events=votes.events,
-        chosen=representative.chosen(counts),
-        ties=bridging,
+        representatives=representative.chosen(counts),
+        bridging=bridging,
         intervals=[
             sureness.compute_consensus_interval(counts, bridge.statement, bridge.way, limits.seed)
             for bridge in bridging
         ],
         shared=_find_shared_statements(votes, totals),
-        sureness=sureness.measure(votes, opinion_map, limits),
+        bootstrap=sureness.measure(votes, opinion_map, limits),
         seconds=time.monotonic() - started,
     )
 
@@ -193,9 +193,9 @@ def find_own_position(opinion_map: OpinionMap, participant: Participant) -> OwnP
     index = int(np.searchsorted(opinion_map.participants, queries.get_pseudonym(participant)))
     if index == opinion_map.people or opinion_map.participants[index] != queries.get_pseudonym(participant):
         return None
-    row = np.flatnonzero(opinion_map.found.people == index)
-    group = int(opinion_map.found.labels[row[0]]) if len(row) else -1
-    shares = opinion_map.sureness.shares[row[0]].tolist() if len(row) and len(opinion_map.sureness.shares) else []
+    row = np.flatnonzero(opinion_map.clustering.people == index)
+    group = int(opinion_map.clustering.labels[row[0]]) if len(row) else -1
+    shares = opinion_map.bootstrap.shares[row[0]].tolist() if len(row) and len(opinion_map.bootstrap.shares) else []
     x, y = opinion_map.places[index]
     return OwnPosition(
         int(opinion_map.seen[index]), group, (float(x), float(y)), [] if np.isnan(shares).any() else shares

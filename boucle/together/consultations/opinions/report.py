@@ -26,7 +26,7 @@ class MapData:
 def build_opinions_report(consultation: Consultation) -> Report:
     """Raise NotReadyError while the map is being computed in the background."""
     turnout = public.get_public_turnout(consultation)
-    data = _load_map_data(consultation) if turnout.taking >= consultation.minimum_cell else None
+    data = _load_map_data(consultation) if turnout.respondents >= consultation.minimum_cell else None
     opinion_map = data.opinion_map if data is not None else None
     source = _(
         "We know of no reporting standard for opinion maps. In our own words, after what the makers of Polis say of "
@@ -57,7 +57,7 @@ def _build_sections(
         yield Section(_("What came out"), sections.get_too_few_note())
     else:
         yield _build_outcome_section(data)
-        yield from _build_group_sections(data) if data.opinion_map.found.count else _build_majority_sections(data)
+        yield from _build_group_sections(data) if data.opinion_map.clustering.count else _build_majority_sections(data)
         yield _build_stability_section(data)
         statements = sections.to_report_table(charts.build_statements_table(data.opinion_map, data.items))
         yield Section(_("All the statements"), (), statements)
@@ -75,14 +75,16 @@ def _build_outcome_section(data: MapData) -> Section:
     )
     ungrouped = opinion_map.people - sum(opinion_map.sizes)
     table = (
-        sections.to_report_table(charts.build_groups_table(opinion_map, ungrouped)) if opinion_map.found.count else None
+        sections.to_report_table(charts.build_groups_table(opinion_map, ungrouped))
+        if opinion_map.clustering.count
+        else None
     )
     return Section(_("What came out"), (*sections.get_provisional_note(data.consultation), *sentences), table)
 
 
 def _build_group_sections(data: MapData) -> Iterator[Section]:
     bridging_table = charts.build_bridging_table(data.opinion_map, data.items)
-    none = _("No statement has most of every group on the same side. Whoever knows one may bring it.")
+    none = _("No statement has most of every group on the same side. Whoever knows one may submit it.")
     yield Section(
         _("What joins the groups"),
         () if bridging_table else (none,),
@@ -92,7 +94,7 @@ def _build_group_sections(data: MapData) -> Iterator[Section]:
     rows = tuple(
         (profile.name, _quote_statement(statement), *_list_labels(statement))
         for profile in charts.build_group_profiles(data.opinion_map, data.items)
-        for statement in profile.said
+        for statement in profile.statements
     )
     nothing = () if rows else (_("No statement sets it apart with enough certainty."),)
     caption = _("The two statements that set each group apart the most.")
@@ -117,7 +119,7 @@ def _quote_statement(statement: StatementChart) -> str:
 
 
 def _list_labels(statement: StatementChart) -> tuple[str, ...]:
-    return tuple(stack.label for stack in statement.picture.rows)
+    return tuple(stack.label for stack in statement.chart.rows)
 
 
 def _build_stability_section(data: MapData) -> Section:
@@ -170,13 +172,13 @@ def _list_statement_lines(consultation: Consultation) -> Iterator[Line]:
     submitted = consultation.statements.count()
     asked = consultation.items.filter(source__isnull=False).count()
     message = ngettext(
-        "Participants could bring their own: %(count)s was brought, %(asked)s were asked of everybody.",
-        "Participants could bring their own: %(count)s were brought, %(asked)s were asked of everybody.",
+        "Participants could submit their own: %(count)s was submitted, %(asked)s were asked of everybody.",
+        "Participants could submit their own: %(count)s were submitted, %(asked)s were asked of everybody.",
         submitted,
     ) % formatting.format_integers(count=submitted, asked=asked)
-    closed = _("Participants could not bring their own.")
+    closed = _("Participants could not submit their own.")
     yield Line(
-        _("Statements that participants brought"),
+        _("Statements that participants submitted"),
         message if consultation.is_open_to_statements or submitted else closed,
     )
     yield Line(_("Who moderated statements, and by which policy"), "")
@@ -191,7 +193,7 @@ def _list_count_lines(opinion_map: OpinionMap) -> Iterator[Line]:
     values = formatting.format_integers(last=float(np.sum(opinion_map.totals.seen)), cast=opinion_map.cast)
     both = _("%(last)s last votes, which count, of %(cast)s cast: changing one's mind is allowed.") % values
     yield Line(_("Both counts: last votes, and every vote"), both)
-    placed = formatting.format_integers(placed=len(opinion_map.found.people), people=opinion_map.people)
+    placed = formatting.format_integers(placed=len(opinion_map.clustering.people), people=opinion_map.people)
     yield Line(_("Who has a place on the map"), _("%(placed)s of %(people)s people.") % placed)
 
 
@@ -206,8 +208,8 @@ def _list_computation_lines() -> Iterator[Line]:
 
 def _list_group_lines(opinion_map: OpinionMap) -> Iterator[Line]:
     summary = (
-        labels.describe_group_count(opinion_map.found.count)
-        if opinion_map.found.count
+        labels.describe_group_count(opinion_map.clustering.count)
+        if opinion_map.clustering.count
         else labels.explain_no_groups(opinion_map)
     )
     yield Line(_("How many groups, and whether “none” could be the answer"), summary)

@@ -10,20 +10,20 @@ from boucle.together.consultations.queries import formatting
 
 
 def build_stability_figure(opinion_map: OpinionMap) -> Figure | None:
-    if not opinion_map.sureness.trials:
+    if not opinion_map.bootstrap.group_counts:
         return None
-    chosen_count = opinion_map.found.count
+    chosen_count = opinion_map.clustering.count
     stacks = [
         Stack(
-            _("%(count)s groups, kept") % {"count": trial.count}
-            if trial.count == chosen_count
-            else _format_group_count(trial.count),
-            [trial.holds],
-            _("%(share)s of the draws") % {"share": formatting.format_percentage(trial.holds)},
-            is_marked=trial.count == chosen_count,
-            styles=("f-loop",) if trial.count == chosen_count else ("f-soft",),
+            _("%(count)s groups, kept") % {"count": score.count}
+            if score.count == chosen_count
+            else _format_group_count(score.count),
+            [score.reproduced],
+            _("%(share)s of the draws") % {"share": formatting.format_percentage(score.reproduced)},
+            is_marked=score.count == chosen_count,
+            styles=("f-loop",) if score.count == chosen_count else ("f-soft",),
         )
-        for trial in opinion_map.sureness.trials
+        for score in opinion_map.bootstrap.group_counts
     ]
     method_note = _(
         "The map is made again %(draws)s times with participants drawn by lot, and we look whether the same groups "
@@ -32,11 +32,11 @@ def build_stability_figure(opinion_map: OpinionMap) -> Figure | None:
     return Figure(
         key="tirages",
         headline=_format_stability_headline(opinion_map),
-        reading=method_note % {"draws": opinion_map.sureness.draws},
+        reading=method_note % {"draws": opinion_map.bootstrap.resamples},
         title=_("Share of the draws in which each number of groups holds"),
         description=" ; ".join(f"{stack.name} : {stack.label}" for stack in stacks) + ".",
         picture=StackedBarChart(stacks, has_track=True),
-        table=_build_trials_table(opinion_map),
+        table=_build_table(opinion_map),
     )
 
 
@@ -45,22 +45,29 @@ def _format_group_count(count: int) -> str:
 
 
 def _format_stability_headline(opinion_map: OpinionMap) -> str:
-    held = next((trial.holds for trial in opinion_map.sureness.trials if trial.count == opinion_map.found.count), None)
+    held = next(
+        (
+            score.reproduced
+            for score in opinion_map.bootstrap.group_counts
+            if score.count == opinion_map.clustering.count
+        ),
+        None,
+    )
     if held is None:
         return _("No number of groups is kept")
-    name = formatting.spell_out(opinion_map.found.count)
+    name = formatting.spell_out(opinion_map.clustering.count)
     values = {"groups": name[:1].upper() + name[1:], "share": formatting.format_percentage(held)}
     return _("%(groups)s groups hold in %(share)s of the draws") % values
 
 
-def _build_trials_table(opinion_map: OpinionMap) -> Table:
+def _build_table(opinion_map: OpinionMap) -> Table:
     rows = [
         (
-            _format_group_count(trial.count),
-            "" if trial.silhouette is None else formatting.format_decimal(trial.silhouette),
-            formatting.format_percentage(trial.holds),
+            _format_group_count(score.count),
+            "" if score.silhouette is None else formatting.format_decimal(score.silhouette),
+            formatting.format_percentage(score.reproduced),
         )
-        for trial in opinion_map.sureness.trials
+        for score in opinion_map.bootstrap.group_counts
     ]
     caption = _("A grouping holds when the adjusted Rand index reaches 0.65; a dash: groups too small to be shown.")
     return Table(caption, [_("Groups"), _("Silhouette"), _("Draws that hold")], [(a, b or "–", c) for a, b, c in rows])

@@ -57,7 +57,7 @@ def print_letters(request: HttpRequest, reference: str) -> HttpResponseBase:
     round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
     context = {
         "made": [_build_letter_context(request, invitation) for invitation in invitations],
-        "here": round_,
+        "current_round": round_,
         "site": request.get_host(),
     }
     return page_cache.mark_private(
@@ -72,7 +72,10 @@ def print_blank_ballot(request: HttpRequest, reference: str) -> HttpResponseBase
     consultation, _user = layout.get_facilitated_or_404(request, reference)
     round_ = lookups.find_open_round(consultation) or consultation.rounds.filter(opened_at=None).first()
     return layout.render_page(
-        request, consultation, "facilitate/sheet", {"here": round_, "lines": _list_printed_items(round_)}
+        request,
+        consultation,
+        "facilitate/blank_ballot",
+        {"current_round": round_, "lines": _list_printed_items(round_)},
     )
 
 

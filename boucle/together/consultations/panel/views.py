@@ -76,7 +76,7 @@ class ImportPeopleForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 7}),
     )
     file = forms.FileField(
-        label=gettext_lazy("or choose a file: spreadsheet or CSV"),
+        label=gettext_lazy("or choose a file: spreadballot or CSV"),
         required=False,
         widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
     )
@@ -156,7 +156,7 @@ def _redirect_after_invite(
     if not invitation.is_new:
         messages.warning(request, _("%(name)s is invited already: nothing was sent.") % {"name": name})
     elif contact and contact.email:
-        message = _("%(name)s is invited: the mail leaves when the next round opens.")
+        message = _("%(name)s is invited: the email is sent when the next round opens.")
         if consultation.stage == Stage.OPEN:
             message = _("%(name)s is invited: the email is queued.")
         messages.success(request, message % {"name": name})
@@ -184,7 +184,7 @@ def _render_panel(request: HttpRequest, consultation: Consultation, user: User, 
         "list_form": ImportPeopleForm(),
         "group_form": GroupForm(),
         **forms,
-        "here": round_,
+        "current_round": round_,
         "people": turnout.get_display_turnout(consultation, round_),
         "panel": people,
         "deliveries": emails.list_email_statuses(consultation, people),
@@ -235,7 +235,7 @@ def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
         "paper": len(paper),
         "letters_url": _get_letters_url(consultation, paper) if paper else "",
     }
-    return layout.render_page(request, consultation, "facilitate/report", context)
+    return layout.render_page(request, consultation, "facilitate/import_result", context)
 
 
 def _import_from_form(consultation: Consultation, user: Any, form: ImportPeopleForm) -> list[imports.InvitedRow]:
@@ -255,7 +255,7 @@ def remove_panellist(request: HttpRequest, reference: str, number: int) -> HttpR
     """Remove a person from the panel; their answers remain."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     panellist = get_object_or_404(turnout.list_panel(consultation, None), pk=number)
-    message = _("They receive no letter any more. What they sent stays.")
+    message = _("They receive no more emails. What they sent stays.")
     form_actions.run_with_message(request, message, lambda: actions.remove_panellist(panellist=panellist, user=user))
     return layout.redirect_to_route("panel", consultation)
 
@@ -270,7 +270,7 @@ def renew_panellist_code(request: HttpRequest, reference: str, number: int) -> H
         return redirect(_get_letters_url(consultation, [panellist]))
     message = _("An email with another link is queued. Earlier links still work.")
     if consultation.opened_at is None:
-        message = _("Another link leaves when the first round opens.")
+        message = _("Another link is sent when the first round opens.")
     form_actions.run_with_message(request, message, lambda: actions.issue_extra_code(panellist=panellist, user=user))
     return layout.redirect_to_route("panel", consultation)
 

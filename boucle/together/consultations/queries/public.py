@@ -31,20 +31,20 @@ class PublicRound:
 class PublicTurnout:
     """Public turnout; `invited` includes those who `stopped`, whose count is 0 if too small to show."""
 
-    taking: int
+    respondents: int
     invited: int
     stopped: int
     population: int | None
     rounds: list[PublicRound]
-    families: list[PublicGroup]
+    groups: list[PublicGroup]
 
     @property
     def share(self) -> float | None:
-        return self.taking / self.invited if self.invited else None
+        return self.respondents / self.invited if self.invited else None
 
     @property
     def hidden(self) -> int:
-        return sum(1 for group in self.families if group.answered is None)
+        return sum(1 for group in self.groups if group.answered is None)
 
 
 def count_respondents(consultation: Consultation) -> int:
@@ -76,12 +76,12 @@ def _select_active_participants(consultation: Consultation) -> QuerySet[Particip
 def get_public_turnout(consultation: Consultation) -> PublicTurnout:
     panel = consultation.panel.aggregate(invited=Count("pk"), stopped=Count("pk", filter=Q(left_on__isnull=False)))
     return PublicTurnout(
-        taking=count_respondents(consultation),
+        respondents=count_respondents(consultation),
         invited=panel["invited"] if consultation.access == Access.PANEL else 0,
         stopped=panel["stopped"] if can_show_count(consultation, panel["stopped"]) else 0,
         population=consultation.population or consultation.contribution.territory.population,
         rounds=_list_opened_rounds(consultation),
-        families=_list_public_groups(consultation),
+        groups=_list_public_groups(consultation),
     )
 
 

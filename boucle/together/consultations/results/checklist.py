@@ -21,11 +21,11 @@ def list_first_lines(consultation: Consultation) -> Iterator[Line]:
     yield Line(_("The question, and why it is asked"), documents_engine.to_plain_text(consultation.contribution.text))
     yield Line(_("Why this method and not another one"), "")
     values = {"day": report.format_date(consultation.rule_locked_at), "hash": consultation.rule_hash[:12]}
-    yield Line(_("A protocol written beforehand"), _("The rule, locked on %(day)s, print %(hash)s…") % values)
+    yield Line(_("A protocol written beforehand"), _("The rule, locked on %(day)s, hash %(hash)s…") % values)
 
 
 def list_people_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
-    yield build_access_line(consultation, turnout.invited, len(turnout.families))
+    yield build_access_line(consultation, turnout.invited, len(turnout.groups))
     yield Line(_("How people heard of it, and who was looked for"), "")
     yield build_population_line(turnout.population)
     yield build_anonymity_line(consultation)
@@ -39,7 +39,7 @@ def build_access_line(consultation: Consultation, invited: int, group_count: int
     if not group_count:
         return Line(_("Who was invited"), _("%(count)s people.") % {"count": format_number(invited)})
     values = {"count": format_number(invited), "families": group_count}
-    return Line(_("Who was invited"), _("%(count)s people, in %(families)s families.") % values)
+    return Line(_("Who was invited"), _("%(count)s people, in %(families)s groups.") % values)
 
 
 def build_population_line(people: int | None) -> Line:

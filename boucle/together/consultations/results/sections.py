@@ -23,18 +23,18 @@ def list_intro_sections(consultation: Consultation) -> Iterator[Section]:
 
 def _describe_rule_lock(consultation: Consultation) -> str:
     values = {"day": report.format_date(consultation.rule_locked_at), "hash": consultation.rule_hash}
-    return _("Locked on %(day)s, before the first answer. Print (SHA-256): %(hash)s") % values
+    return _("Locked on %(day)s, before the first answer. Hash (SHA-256): %(hash)s") % values
 
 
 def build_turnout_section(consultation: Consultation, turnout: public.PublicTurnout, *sentences: str) -> Section:
     head = (_("Family"), _("Population"), pgettext("column", "Invited"), _("Have answered"))
-    rows = [_build_group_row(group, turnout.invited > 0) for group in turnout.families]
+    rows = [_build_group_row(group, turnout.invited > 0) for group in turnout.groups]
     rows.append(
         (
             _("Everybody"),
             _format_optional_count(turnout.population),
             _format_optional_count(turnout.invited or None),
-            _format_optional_count(turnout.taking),
+            _format_optional_count(turnout.respondents),
         )
     )
     return Section(
@@ -59,17 +59,17 @@ def _format_optional_count(count: int | None) -> str:
 
 
 def _build_groups_caption(consultation: Consultation, turnout: public.PublicTurnout) -> str:
-    if not turnout.families:
+    if not turnout.groups:
         return ""
-    message = _("By family of participants.")
+    message = _("By group of participants.")
     if turnout.hidden:
         message += " " + _("Hidden: fewer than %(least)s answers.") % {"least": consultation.minimum_cell}
     return message
 
 
 def describe_turnout(turnout: public.PublicTurnout) -> str:
-    people = ngettext("%(count)s person took part", "%(count)s people took part", turnout.taking)
-    values = {"people": people % {"count": formatting.format_integer(turnout.taking)}}
+    people = ngettext("%(count)s person took part", "%(count)s people took part", turnout.respondents)
+    values = {"people": people % {"count": formatting.format_integer(turnout.respondents)}}
     if turnout.share is not None:
         values |= {
             "invited": formatting.format_integer(turnout.invited),
@@ -79,7 +79,7 @@ def describe_turnout(turnout: public.PublicTurnout) -> str:
     if turnout.population:
         values |= {
             "population": formatting.format_integer(turnout.population),
-            "share": formatting.format_small_percentage(turnout.taking / turnout.population),
+            "share": formatting.format_small_percentage(turnout.respondents / turnout.population),
         }
         return _("%(people)s, of %(population)s whom it concerns: %(share)s.") % values
     return f"{values['people']}."
@@ -91,7 +91,7 @@ def get_full_count_note() -> str:
 
 def get_receipts_note(consultation: Consultation) -> tuple[str, ...]:
     message = _(
-        "Each sheet has a receipt, and the list is published: anybody finds theirs, or says that it is missing."
+        "Each ballot has a receipt, and the list is published: anybody finds theirs, or says that it is missing."
     )
     return (message,) if consultation.is_over else ()
 
@@ -130,7 +130,7 @@ def build_recompute_section(
     """`files` holds (label, URL name) pairs; the rule is added, and the receipts after the close."""
     listed = [*files, (_("The rule, to the byte"), "rule_json")]
     if consultation.is_over and consultation.rounds.filter(sheets__is_sent=True).exists():
-        listed.append((_("The receipts: is my sheet in the count?"), "receipts_json"))
+        listed.append((_("The receipts: is my ballot in the count?"), "receipts_json"))
     downloads = tuple(
         File(name, reverse(f"consultations:{url_name}", args=[consultation.contribution.reference]))
         for name, url_name in listed

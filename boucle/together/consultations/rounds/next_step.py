@@ -45,7 +45,7 @@ def get_next_step(consultation: Consultation, rounds: Sequence[Round]) -> Facili
             _("It is decided"), text if _can_notify_participants(consultation) else _("The decision is published.")
         )
     if consultation.stage == Stage.CLOSED:
-        said = _("Say what is kept, what is not, and why. Each contributor is told.")
+        said = _("Say what is kept, what is not, and why. Each contributor is notified.")
         if not _can_notify_participants(consultation):
             said = _("Say what is kept, what is not, and why.")
         return FacilitatorStep(_("Decide"), said, "decision", _("Write the decision"))
@@ -71,7 +71,7 @@ def _get_setup_step(consultation: Consultation, rounds: Sequence[Round]) -> Faci
             _("Write"),
         )
     if lookups.needs_panellists(consultation):
-        text = _("Two people at least. Each receives a private link by mail, or a letter with a code.")
+        text = _("Two people at least. Each receives a private link by email, or a letter with a code.")
         return FacilitatorStep(_("Invite people"), text, "panel", _("Invite"))
     if not rounds:
         text = _("Choose what it asks and until when. Read the rule once more: it is locked when the round opens.")
@@ -85,9 +85,9 @@ def _get_running_step(consultation: Consultation, rounds: Sequence[Round]) -> Fa
         (consultation_round.number for consultation_round in rounds if consultation_round.opened_at), default=0
     )
     if consultation.stage == Stage.OPEN:
-        text = _("Answers come in. Remind those who are late, type the sheets of paper, then close the round.")
+        text = _("Answers come in. Remind those who are late, type the paper ballots, then close the round.")
         if not _can_notify_participants(consultation):
-            text = _("Answers come in. Type the sheets of paper, then close the round.")
+            text = _("Answers come in. Type the paper ballots, then close the round.")
         return FacilitatorStep(_("Round %(number)s is open") % {"number": number}, text, "rounds", _("To the rounds"))
     stop_reason = verdicts.get_stop_reason(consultation)
     if stop_reason:

@@ -134,12 +134,12 @@ def _render_rounds(
         "planned": next(
             (consultation_round for consultation_round in all_rounds if consultation_round.opened_at is None), None
         ),
-        "here": current_round,
+        "current_round": current_round,
         "form": form,
         "end_form": DeadlineForm(initial={"closes_at": current_round.closes_at if current_round else None}),
         "people": turnout.get_display_turnout(consultation, current_round) if current_round else None,
         "on_paper": turnout.list_letter_recipients(consultation).count() if current_round else 0,
-        "sentences": rule_text.describe_rule(consultation) if consultation.rule_locked_at is None else [],
+        "rule_description": rule_text.describe_rule(consultation) if consultation.rule_locked_at is None else [],
         "has_results": access.can_read_results(consultation, request) and access.has_closed_round(consultation),
         "stopped": verdicts.get_stop_reason(consultation) if current_round is None and not consultation.is_over else "",
         "can_plan": consultation.stage in (Stage.DRAFT, Stage.BETWEEN, Stage.OPEN),
@@ -203,5 +203,5 @@ def close_consultation(request: HttpRequest, reference: str) -> HttpResponseBase
         request,
         consultation,
         "facilitate/close",
-        {"people": turnout.get_display_turnout(consultation, last), "here": last},
+        {"people": turnout.get_display_turnout(consultation, last), "current_round": last},
     )

@@ -49,7 +49,7 @@ def _describe_delphi_rule(rule: Rule) -> Iterator[str]:
     yield _("With fewer than %(count)s opinions there is no verdict.") % _format_count_params(
         rule.get("minimum_answers", 2)
     )
-    yield _("A proposal that is settled is not asked again. Agreement, stability and who left are told apart.")
+    yield _("A proposal that is settled is not asked again. Agreement, stability and who left are reported separately.")
     yield from _describe_stop_rule(rule.get("stop") or {"rounds_at_most": 3})
 
 

@@ -249,6 +249,6 @@ def _build_groups_table(
     for group in sorted(result.by_group, key=lambda group_id: (group_id is None, group_id or 0)):
         counts = result.by_group[group]
         counted = [_("hidden") if counts is None else formatting.format_integer(counts[answer]) for answer in answers]
-        rows.append((names.get(group or 0, _("Without a family")), *counted))
-    caption = _("Votes by family of participants. Hidden: fewer than %(least)s people.")
+        rows.append((names.get(group or 0, _("Without a stakeholder group")), *counted))
+    caption = _("Votes by group of participants. Hidden: fewer than %(least)s people.")
     return Table(caption % {"least": consultation.minimum_cell}, head, rows)

@@ -74,7 +74,7 @@ def _build_question_sections(consultation: Consultation, summary: VoteSummary) -
         yield Section(_format_title(summary, _("The same votes by three rules")), (), Table("", head, rows))
     if summary.groups_table is not None:
         yield Section(
-            _format_title(summary, _("Votes, family by family")), (), sections.to_report_table(summary.groups_table)
+            _format_title(summary, _("Votes, group by group")), (), sections.to_report_table(summary.groups_table)
         )
 
 
@@ -91,7 +91,8 @@ def _get_rule_label(rule_verdict: charts.RuleVerdict) -> str:
 def _build_recompute_section(consultation: Consultation) -> Section:
     text = _(
         "One line of the file is one ballot, one column is one question: 1 is yes, 0 neither, -1 no; of a choice, the "
-        "places of what was chosen, from 0. Add each column up in any spreadsheet: the totals are those of this report."
+        "places of what was chosen, from 0. Add each column up in any spreadballot: the totals are those of this "
+        "report."
     )
     return sections.build_recompute_section(consultation, ((_("Ballots, CSV"), "ballots_csv"),), text)
 
@@ -116,7 +117,9 @@ def _list_checklist_lines(
 def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iterator[Line]:
     yield Line(_("Turnout"), describe_turnout(turnout))
     yield Line(_("One person, one ballot"), _("One code, one ballot; it can be changed until the close."))
-    receipt = _("Each sheet has a receipt, listed at the close: it proves that a sheet was counted, not what it holds.")
+    receipt = _(
+        "Each ballot has a receipt, listed at the close: it proves that a ballot was counted, not what it holds."
+    )
     yield Line(_("Receipt"), receipt)
     entered = _("%(count)s typed in by whoever facilitates.") % {"count": formatting.format_integer(paper_count)}
     yield Line(_("Ballots on paper"), entered if paper_count else _("No ballot on paper."))
@@ -125,7 +128,7 @@ def _list_secrecy_lines(turnout: public.PublicTurnout, paper_count: int) -> Iter
 
 def _list_rule_lines(consultation: Consultation, turnout: public.PublicTurnout) -> Iterator[Line]:
     yield checklist.build_rule_line(consultation)
-    needed = results.compute_quorum(consultation, turnout.taking, results.count_electorate(consultation)).needed
+    needed = results.compute_quorum(consultation, turnout.respondents, results.count_electorate(consultation)).needed
     quorum = _("%(count)s people must vote; whoever abstains counts.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), quorum if needed else _("No quorum."))
     abstention = _("Whoever says neither yes nor no counts for the quorum, and not for the majority.")

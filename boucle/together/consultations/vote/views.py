@@ -33,7 +33,7 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
         "rule": rule_text.describe_rule(consultation),
         "people": charts.format_voter_count(len(cast)),
         "is_few": too_few,
-        "told": [charts.summarize_vote(consultation, result) for result in results],
+        "summaries": [charts.summarize_vote(consultation, result) for result in results],
         "is_open_data": access.is_open_data(consultation),
     }
 

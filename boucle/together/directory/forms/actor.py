@@ -153,7 +153,8 @@ class ActorForm(ProfileForm):
         required=False,
     )
     is_shared = forms.BooleanField(
-        label=gettext_lazy("I agree, besides, that it leaves as open data, which anybody may copy."), required=False
+        label=gettext_lazy("I agree, besides, that it is published as open data, which anybody may copy."),
+        required=False,
     )
 
     def check_person(self, form_data: dict[str, Any]) -> None:
@@ -168,7 +169,7 @@ class ActorForm(ProfileForm):
 class SubmitActorForm(AddressChoiceForm, ActorForm, GuardedForm):
     email = EmailField(
         label=gettext_lazy("Your email, kept private"),
-        help_text=gettext_lazy("To be told what becomes of it, and to be introduced to others. Never shown."),
+        help_text=gettext_lazy("To be notified of the outcome, and to be introduced to others. Never shown."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )

@@ -29,7 +29,7 @@ class LinkedContribution:
 
 @dataclass(frozen=True)
 class ActorDetail:
-    said: list[SideSummary]
+    sides: list[SideSummary]
     partners: list[Partner]
     links: list[LinkedContribution]
 

@@ -20,14 +20,14 @@ SIDE_BY_PARAM = {"sait": Side.KNOWS, "cherche": Side.SEEKS, "offre": Side.OFFERS
 class ActorRow:
     number: int
     row: projection.ListRow
-    said: list["SideSummary"]
+    sides: list["SideSummary"]
 
 
 @dataclass(frozen=True)
 class SideSummary:
     side: Side
     label: Any
-    words: str
+    text: str
     themes: list[str]
 
 
@@ -63,7 +63,7 @@ def get_theme_names(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
 def list_side_summaries(actor: Any, themes: dict[str, list[str]]) -> list[SideSummary]:
     labels = {Side.KNOWS: _("Knows"), Side.SEEKS: _("Seeks"), Side.OFFERS: _("Offers")}
     summaries = [SideSummary(side, labels[side], getattr(actor, side.value), themes.get(side, [])) for side in Side]
-    return [summary for summary in summaries if summary.words or summary.themes]
+    return [summary for summary in summaries if summary.text or summary.themes]
 
 
 def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:

@@ -7,4 +7,4 @@ from boucle.foundation.lifecycle.registry import Panel
 
 def build_consent_panel(contribution: Contribution) -> Panel | None:
     actor = fields.get_actor(contribution)
-    return Panel("directory/deciding.html", {"actor": actor}) if actor is not None else None
+    return Panel("directory/moderation_panel.html", {"actor": actor}) if actor is not None else None

@@ -30,13 +30,13 @@ class RequestSummary:
     row: Any
     other: Actor
     is_mine: bool
-    words: Any  # lazy
+    status_label: Any  # lazy
     is_pending: bool
 
 
 @dataclass(frozen=True)
 class PrivatePage:
-    said: list[SideSummary]
+    sides: list[SideSummary]
     ties: list[RequestSummary]
     meetings: list[RequestSummary]
     suggestions: list[suggestions.Suggestion]

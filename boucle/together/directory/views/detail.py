@@ -61,7 +61,7 @@ def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseB
     if form.is_valid():
         if lookups.find_by_contribution(lifecycle_queries.find_by_secret(form.secret)) is not None:
             return redirect("directory:ask_to_meet", form.secret, actor.contribution.reference)
-        form.add_error("link", _("This link opens nothing. Copy it whole, as it was shown or mailed to you."))
+        form.add_error("link", _("This link opens nothing. Copy it whole, as it was shown or emailed to you."))
     own_actors = [
         candidate
         for candidate in lookups.list_user_actors(current_user.get_member_or_none(request))
@@ -77,4 +77,4 @@ def ties_chart(request: HttpRequest, slug: str) -> HttpResponse | HttpResponseBa
     """Show the chart of confirmed ties in a territory."""
     territory = layout.enter_territory(request, slug)
     context = {"place": territory, "figure": charts.build_ties_figure(territory)}
-    return layout.cache_if_anonymous(request, layout.render_page(request, "directory/picture.html", context))
+    return layout.cache_if_anonymous(request, layout.render_page(request, "directory/ties_chart.html", context))

@@ -36,7 +36,7 @@ def actor_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         )
     context = {
         "place": territory,
-        "sentences": errors,
+        "filter_errors": errors,
         **_build_context(search_filter, page, pagination.number_page(page, request.GET)),
     }
     return layout.cache_if_anonymous(request, layout.render_page(request, "directory/list.html", context))

@@ -16,8 +16,6 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.views import layout
 from boucle.together.directory.views.private import PAGES
 
-HTTP_CONFLICT = 409
-
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def answer_meeting(request: HttpRequest, secret: str) -> HttpResponseBase:
@@ -58,14 +56,14 @@ def _handle_answer(
         try:
             row = accept() if request.POST.get("answer") == "yes" else decline()
         except NotAllowedError as error:
-            status, error_message = HTTP_CONFLICT, str(error)
+            status, error_message = 409, str(error)
             row.refresh_from_db(fields=["answer", "answered_at"])
     state = _get_display_status(row)
     is_settled = state in {RequestStatus.ACCEPTED, RequestStatus.DECLINED}  # the page already shows it
     context: dict[str, Any] = {
         "question": row,
         "other": row.asker,
-        "said": "" if is_settled else error_message,
+        "error_message": "" if is_settled else error_message,
         "state": state,
     }
     if state == RequestStatus.ASKED:

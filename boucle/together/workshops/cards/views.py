@@ -126,7 +126,7 @@ class ProjectForm(forms.Form):
     )
     owner = EmailField(
         label=gettext_lazy("The email address of their account"),
-        help_text=gettext_lazy("They are told, and reminded when it is late."),
+        help_text=gettext_lazy("They are notified, and reminded when it is late."),
         required=False,
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)

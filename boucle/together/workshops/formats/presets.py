@@ -26,7 +26,9 @@ class Format:
 FORMATS: dict[str, Format] = {
     "innovation": Format(
         _("From questions to projects"),
-        _("Two half-days. What people bring becomes a few burning questions, then projects with a name and a date."),
+        _(
+            "Two half-days. What people contribute becomes a few burning questions, then projects with a name and a date."
+        ),
         (
             FormatStep("collect"),
             FormatStep("group", 1),

@@ -120,7 +120,7 @@ STEP_KINDS: dict[str, StepKind] = {
         StepType.CARDS,
         _("A phase of the scenario"),
         _("Read what has just happened. For your role: what do you know, what do you do, whom do you tell?"),
-        _("Bring the next event when a table has settled, not by the clock. Note what nobody did."),
+        _("Reveal the next event when a table has settled, not by the clock. Note what nobody did."),
         20,
         (_("What we know"), _("What we do"), _("Whom we tell"), _("What is missing")),
     ),

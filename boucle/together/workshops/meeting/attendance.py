@@ -15,11 +15,11 @@ class RoleCount:
 
     role: str
     wanted: int
-    here: int
+    present: int
 
     @property
     def missing(self) -> int:
-        return max(0, self.wanted - self.here)
+        return max(0, self.wanted - self.present)
 
 
 def count_roles(workshop: Workshop) -> list[RoleCount]:

@@ -31,8 +31,6 @@ from boucle.together.workshops.results import outcomes
 from boucle.together.workshops.steps import board
 from boucle.together.workshops.steps import context as steps_context
 
-HTTP_UNPROCESSABLE = 422
-
 
 class JoinForm(forms.Form):
     nickname = forms.CharField(
@@ -82,9 +80,9 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
         return redirect("workshops:take_part", workshop.code)
     message = ""
     if request.method == "POST":
-        message = _("No workshop has this code. It has four signs, such as K7Q2: look at the wall once more.")
-    context = {"typed": value[:20], "sentence": message}
-    return render(request, "workshops/people/type_code.html", context, status=HTTP_UNPROCESSABLE if message else 200)
+        message = _("No workshop has this code. It has four characters, such as K7Q2: look at the wall once more.")
+    context = {"submitted_text": value[:20], "error_message": message}
+    return render(request, "workshops/people/enter_code.html", context, status=422 if message else 200)
 
 
 @never_cache
@@ -156,8 +154,8 @@ def _participant_action(act: Callable[[HttpRequest, Step, Participant], object])
 
 def _render_error(request: HttpRequest, workshop: Workshop, message: str) -> HttpResponse:
     """Show the error with the submitted text, so that it is not lost."""
-    context = {"workshop": workshop, "sentence": message, "typed": request.POST.get("text", "")}
-    return page_cache.mark_private(render(request, "workshops/people/refused.html", context, status=HTTP_UNPROCESSABLE))
+    context = {"workshop": workshop, "error_message": message, "submitted_text": request.POST.get("text", "")}
+    return page_cache.mark_private(render(request, "workshops/people/error.html", context, status=422))
 
 
 def _get_card_or_404(step: Step, number: int) -> Card:

@@ -36,7 +36,7 @@ def list_projects(board: Board) -> list[ProjectSummary]:
         )
         for step in board.steps
         if step.way == StepType.PROJECT
-        for card in board.list_own(step)
+        for card in board.list_created(step)
     ]
 
 

@@ -69,7 +69,7 @@ def _build_report_context(workshop: Workshop) -> dict[str, Any]:
         "exported_cards": [card for card in board.cards.values() if not card.is_aside],
         "photos": Photo.objects.filter(step__workshop=workshop).defer("image"),
         "projects": report.list_projects(board),
-        "told": report.list_step_summaries(board),
+        "step_summaries": report.list_step_summaries(board),
     }
 
 

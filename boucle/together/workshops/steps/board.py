@@ -61,7 +61,7 @@ class Board:
                 members[card.group_id].append(card)
         return members
 
-    def list_own(self, step: Step) -> list[Card]:
+    def list_created(self, step: Step) -> list[Card]:
         """Return the cards created in this step, without those set aside or empty groups."""
         own = [card for card in self.cards.values() if card.step_id == step.pk and not card.is_aside]
         return [card for card in own if step.way != StepType.GROUP or card.pk in self.members]
@@ -71,7 +71,7 @@ class Board:
         return self.list_outputs(source) if source is not None and source.number < step.number else []
 
     def list_outputs(self, step: Step) -> list[Card]:
-        own = [card for card in self.list_own(step) if card.group_id is None]
+        own = [card for card in self.list_created(step) if card.group_id is None]
         if step.way == StepType.GROUP:
             return own + [card for card in self.list_inputs(step) if card.group_id is None]
         if step.way in TYPES_WITH_OWN_CARDS:
@@ -88,7 +88,7 @@ class Board:
         """Return the cards on the step's board, each group as one card."""
         if step.way == StepType.GROUP:
             return self.list_outputs(step)
-        return self.list_own(step) if step.way in TYPES_WITH_OWN_CARDS else self.list_inputs(step)
+        return self.list_created(step) if step.way in TYPES_WITH_OWN_CARDS else self.list_inputs(step)
 
     def list_lanes(self, step: Step) -> list[Lane]:
         names = step.lanes or [""]

@@ -85,7 +85,7 @@ class StepForm(forms.Form):
 
     events = forms.CharField(
         label=gettext_lazy("Events of a scenario, one a line"),
-        help_text=gettext_lazy("You tell them one after the other while people work."),
+        help_text=gettext_lazy("You reveal them one after the other while people work."),
         widget=textarea(4),
         required=False,
     )
@@ -158,7 +158,7 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
         "in_room": in_room,
         "remote": remote,
         "step_kinds": STEP_KINDS,
-        "futures": conversion.list_targets(),
+        "conversion_targets": conversion.list_targets(),
         "next_number": workshop.step + 1 if workshop.step < len(workshop_board.steps) else 0,
         "photo_form": BoardPhotoForm(),
         "form_key": uuid4(),
@@ -171,7 +171,7 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
             "silent": board.list_nicknames_without_cards(workshop_board, shown),
             "aside": [card for card in workshop_board.cards.values() if card.step_id == shown.pk and card.is_aside],
         }
-    return render(request, "workshops/steps/desk.html", context)
+    return render(request, "workshops/steps/dashboard.html", context)
 
 
 def facilitator_action(act: Callable[[HttpRequest, Workshop, User], str | None]) -> View:
@@ -210,7 +210,7 @@ def get_posted_step(request: HttpRequest, workshop: Workshop) -> Step:
 def reveal_event(request: HttpRequest, workshop: Workshop, user: User) -> str:
     """Reveal the scenario's next event."""
     events.reveal_next_event(step=get_posted_step(request, workshop), user=user)
-    return _("The event is told.")
+    return _("The event is revealed.")
 
 
 @facilitator_action

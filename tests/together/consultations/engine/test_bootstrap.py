@@ -28,8 +28,8 @@ def measured(cast: votes.Votes) -> tuple[opinions.Map, sureness.BootstrapResult]
 def test_clear_camps_hold_in_every_draw_and_their_sizes_are_in_the_interval() -> None:
     found, sure = measured(camps([20, 12]))
     assert found.count == 2
-    assert next(trial.holds for trial in sure.trials if trial.count == 2) == 1.0
-    assert sure.held == (1.0, 1.0)
+    assert next(trial.reproduced for trial in sure.group_counts if trial.count == 2) == 1.0
+    assert sure.recovered == (1.0, 1.0)
     assert all(low <= size <= high for (low, high), size in zip(sure.sizes, (20, 12), strict=True))
     shares = sure.shares[~np.isnan(sure.shares).any(axis=1)]
     assert np.allclose(shares.sum(axis=1), 1)
@@ -42,14 +42,14 @@ def test_votes_by_chance_have_no_groups_and_no_sizes() -> None:
     cast = votes.collect(people.ravel(), texts.ravel(), rng.integers(-1, 2, 900), np.arange(900))
     found, sure = measured(cast)
     assert found.count == 0
-    assert sure.sizes == () and sure.held == ()
-    assert all(trial.holds <= 0.5 for trial in sure.trials)
+    assert sure.sizes == () and sure.recovered == ()
+    assert all(trial.reproduced <= 0.5 for trial in sure.group_counts)
 
 
 def test_too_few_people_are_not_resampled() -> None:
     found, sure = measured(camps([4, 3]))
     assert found.why == opinions.Why.FEW_PEOPLE
-    assert sure.draws == 0 and sure.trials == ()
+    assert sure.resamples == 0 and sure.group_counts == ()
 
 
 def test_without_resamples_groups_are_found_and_stability_is_not_reported() -> None:
@@ -57,12 +57,12 @@ def test_without_resamples_groups_are_found_and_stability_is_not_reported() -> N
     found = opinions.chart(cast, limits)
     sure = sureness.measure(cast, found, limits)
     assert found.count == 2
-    assert sure.trials == () and sure.sizes == () and np.isnan(sure.shares).all()
+    assert sure.group_counts == () and sure.sizes == () and np.isnan(sure.shares).all()
 
 
 def test_the_same_votes_give_the_same_stability() -> None:
     one, other = measured(camps([14, 9, 8]))[1], measured(camps([14, 9, 8]))[1]
-    assert one.trials == other.trials and one.sizes == other.sizes
+    assert one.group_counts == other.group_counts and one.sizes == other.sizes
     assert np.array_equal(one.shares, other.shares, equal_nan=True)
 
 

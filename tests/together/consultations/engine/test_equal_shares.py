@@ -130,19 +130,21 @@ def completed(problem: allocation.Problem, ballots: list[dict[str, int]], satisf
     costs = dict(zip(problem.ids, problem.costs, strict=True))
     order = [problem.ids[at] for at in problem.order if problem.points[at]]
     first = share = Fraction(problem.budget, max(1, len(ballots)))
-    kept = slow(problem, ballots, first, satisfaction)
-    while any(name not in kept and sum(costs[one] for one in [*kept, name]) <= problem.budget for name in order):
+    reference = slow(problem, ballots, first, satisfaction)
+    while any(
+        name not in reference and sum(costs[one] for one in [*reference, name]) <= problem.budget for name in order
+    ):
         share += 1
         if share > 10 * first:
             break
         found = slow(problem, ballots, share, satisfaction)
         if sum(costs[name] for name in found) > problem.budget:
             break
-        kept = found
+        reference = found
     for name in order:
-        if name not in kept and sum(costs[one] for one in [*kept, name]) <= problem.budget:
-            kept.append(name)
-    return kept
+        if name not in reference and sum(costs[one] for one in [*reference, name]) <= problem.budget:
+            reference.append(name)
+    return reference
 
 
 def slow(problem: allocation.Problem, ballots: list[dict[str, int]], share: Fraction, satisfaction: str) -> list[str]:

@@ -73,7 +73,7 @@ def test_the_first_of_a_ranking_is_worth_as_many_points_as_it_has_names() -> Non
 
 
 @pytest.mark.parametrize(
-    ("old", "new", "said"),
+    ("old", "new", "expected"),
     [
         ("META\n", "", "Line 1 comes before the first section: the file begins with a line “META”."),
         ("VOTES\nvoter_id;vote\na;1,2\nb;\n", "", "The section VOTES is missing: a line that holds this word alone."),
@@ -99,8 +99,8 @@ def test_the_first_of_a_ranking_is_worth_as_many_points_as_it_has_names() -> Non
          "allows 1."),
     ],
 )  # fmt: skip
-def test_a_parse_error_is_reported_with_its_section_and_line(old: str, new: str, said: str) -> None:
-    assert get_error(changed(old, new)) == said
+def test_a_parse_error_is_reported_with_its_section_and_line(old: str, new: str, expected: str) -> None:
+    assert get_error(changed(old, new)) == expected
 
 
 @pytest.mark.usefixtures("usual_cells")

@@ -93,10 +93,10 @@ def test_who_is_in_no_group_is_not_counted() -> None:
 
 @given(st.integers(0, 5000), st.integers(1, 5000), st.sampled_from([0.8, 0.9, 0.95, 0.99]))
 @settings(max_examples=50)
-def test_intervals_are_those_of_scipy(said: int, seen: int, level: float) -> None:
-    said = min(said, seen)
-    low, high = representative.interval(np.array([said]), np.array([seen]), level)
-    expected = tuple(binomtest(said, seen).proportion_ci(level, method="wilson"))
+def test_intervals_are_those_of_scipy(matching: int, seen: int, level: float) -> None:
+    matching = min(matching, seen)
+    low, high = representative.interval(np.array([matching]), np.array([seen]), level)
+    expected = tuple(binomtest(matching, seen).proportion_ci(level, method="wilson"))
     assert (low[0], high[0]) == pytest.approx(expected, abs=1e-9)
 
 
@@ -126,18 +126,18 @@ def test_consensus_goes_from_nothing_to_one_and_both_ways_never_more(columns: li
 
 def slow(seen: Counts, column: int, group: int, way: str) -> tuple[float, float, float, float, float]:
     """p, ratio, z_p, z_ratio, rank of one cell, with numbers of Python alone."""
-    said = [int(row[column]) for row in (seen.agree if way == "agree" else seen.disagree)]
+    matching = [int(row[column]) for row in (seen.agree if way == "agree" else seen.disagree)]
     total = [int(row[column]) for row in seen.seen]
-    return cell(said[group], total[group], sum(said) - said[group], sum(total) - total[group])
+    return cell(matching[group], total[group], sum(matching) - matching[group], sum(total) - total[group])
 
 
-def cell(said: int, seen: int, others: int, others_seen: int) -> tuple[float, float, float, float, float]:
-    p = (said + 1) / (seen + 2)
+def cell(matching: int, seen: int, others: int, others_seen: int) -> tuple[float, float, float, float, float]:
+    p = (matching + 1) / (seen + 2)
     ratio = p / ((others + 1) / (others_seen + 2))
-    z_p = 2 * math.sqrt(seen + 1) * ((said + 1) / (seen + 1) - 0.5)
-    pooled = (said + others + 2) / (seen + others_seen + 2)
+    z_p = 2 * math.sqrt(seen + 1) * ((matching + 1) / (seen + 1) - 0.5)
+    pooled = (matching + others + 2) / (seen + others_seen + 2)
     error = math.sqrt(pooled * (1 - pooled) * (1 / (seen + 1) + 1 / (others_seen + 1)))
-    z_ratio = ((said + 1) / (seen + 1) - (others + 1) / (others_seen + 1)) / error if error else 0.0
+    z_ratio = ((matching + 1) / (seen + 1) - (others + 1) / (others_seen + 1)) / error if error else 0.0
     return p, ratio, z_p, z_ratio, ratio * z_ratio * p * z_p
 
 
@@ -156,17 +156,17 @@ def test_real_groups_measure_as_a_slow_count_of_the_lines(name: str) -> None:
     measured = {way: representative.compute_measures(seen, way) for way in ("agree", "disagree")}
     speaks: dict[int, list[tuple[float, int, str]]] = {group: [] for group in groups}
     for column, statement in enumerate(found.statements):
-        said = {(group, value): 0 for group in groups for value in (-1, 0, 1)}
+        matching = {(group, value): 0 for group in groups for value in (-1, 0, 1)}
         for participant, group in group_of.items():
             if (participant, statement) in last:
-                said[group, last[participant, statement]] += 1
-        total = {group: sum(said[group, value] for value in (-1, 0, 1)) for group in groups}
+                matching[group, last[participant, statement]] += 1
+        total = {group: sum(matching[group, value] for value in (-1, 0, 1)) for group in groups}
         for way, value in (("agree", 1), ("disagree", -1)):
-            product = math.prod((said[group, value] + 1) / (total[group] + 2) for group in groups)
+            product = math.prod((matching[group, value] + 1) / (total[group] + 2) for group in groups)
             assert consensus[way][column] == pytest.approx(product, rel=1e-12)
             for group in groups:
-                others = sum(said[other, value] for other in groups) - said[group, value]
-                expected = cell(said[group, value], total[group], others, sum(total.values()) - total[group])
+                others = sum(matching[other, value] for other in groups) - matching[group, value]
+                expected = cell(matching[group, value], total[group], others, sum(total.values()) - total[group])
                 part = measured[way]
                 cells_found = (part.p, part.ratio, part.z_p, part.z_ratio, part.rank)
                 assert tuple(one[group, column] for one in cells_found) == pytest.approx(expected, rel=1e-9, abs=1e-12)

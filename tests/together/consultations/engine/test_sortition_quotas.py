@@ -30,7 +30,7 @@ def test_quotas_and_people_are_sorted() -> None:
 
 
 @pytest.mark.parametrize(
-    ("line", "said"),
+    ("line", "expected"),
     [
         ("gender,other,3,2", "Quotas, line 2: the minimum 3 is above the maximum 2."),
         ("gender,other,-1,2", "Quotas, line 2, “min”: “-1” is not a whole number, 0 or more."),
@@ -39,10 +39,10 @@ def test_quotas_and_people_are_sorted() -> None:
         ("gender,other,1,", "Quotas, line 2: “max” is empty."),
     ],
 )
-def test_an_invalid_quota_is_reported_with_its_line(line: str, said: str) -> None:
+def test_an_invalid_quota_is_reported_with_its_line(line: str, expected: str) -> None:
     with pytest.raises(errors.TranslatableError) as caught:
         parsed(line)
-    assert str(caught.value) == said
+    assert str(caught.value) == expected
 
 
 def test_a_value_has_one_quota() -> None:
@@ -56,7 +56,7 @@ def test_no_quota_at_all_is_refused() -> None:
 
 
 @pytest.mark.parametrize(
-    ("lines", "said"),
+    ("lines", "expected"),
     [
         (["a,man,old", "a,man,old"], "Pool, line 3: “a” is there twice."),
         (["a,men,old"], "Pool, line 2: “men” is no value of “gender” in the quotas."),
@@ -65,10 +65,10 @@ def test_no_quota_at_all_is_refused() -> None:
         ([], "The pool has nobody in it."),
     ],
 )
-def test_a_person_who_cannot_be_placed_is_reported_with_their_line(lines: list[str], said: str) -> None:
+def test_a_person_who_cannot_be_placed_is_reported_with_their_line(lines: list[str], expected: str) -> None:
     with pytest.raises(errors.TranslatableError) as caught:
         people(*lines)
-    assert str(caught.value) == said
+    assert str(caught.value) == expected
 
 
 def test_the_size_is_between_the_minima_and_the_maxima_of_every_category() -> None:
@@ -78,17 +78,17 @@ def test_the_size_is_between_the_minima_and_the_maxima_of_every_category() -> No
 
 
 @pytest.mark.parametrize(
-    ("size", "pool", "said"),
+    ("size", "pool", "expected"),
     [
         (6, 9, "A panel of 6 does not fit these quotas: they allow from 2 to 5 people."),
         (1, 9, "A panel of 1 does not fit these quotas: they allow from 2 to 5 people."),
         (5, 4, "The pool has 4 people, the panel needs 5."),
     ],
 )
-def test_a_size_that_does_not_fit_is_reported(size: int, pool: int, said: str) -> None:
+def test_a_size_that_does_not_fit_is_reported(size: int, pool: int, expected: str) -> None:
     with pytest.raises(errors.TranslatableError) as caught:
         quotas.choose_size(ASKED, size, pool)
-    assert str(caught.value) == said
+    assert str(caught.value) == expected
 
 
 def test_two_categories_that_want_different_sizes_are_named() -> None:

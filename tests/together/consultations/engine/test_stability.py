@@ -75,7 +75,7 @@ def test_wilcoxon_is_exact_for_few_people() -> None:
 
 
 @pytest.mark.parametrize("moves", [[1, 2, -3, 4, -5, 6, 7], [1, 1, -1, 2, 2, -2, 3], [-1, -1, 2, 3], [2, -2, 2, -2]])
-def test_wilcoxon_is_the_one_that_goes_through_all_signs(moves: list[float]) -> None:
+def test_wilcoxon_is_the_one_that_goes_through_all_sign_patterns(moves: list[float]) -> None:
     slow = stats.wilcoxon(moves, method=stats.PermutationMethod()).pvalue
     assert stability.compute_exact_p(np.array(moves, dtype=float)) == pytest.approx(slow)
 

@@ -73,11 +73,11 @@ def test_arrays_give_the_same_result_as_a_dictionary(rows: list[Line]) -> None:
     last: dict[tuple[object, object], tuple[float, int]] = {}
     for who, what, value, moment in rows:
         last[who, what] = max(last.get((who, what), (-1.0, -1)), (moment, value))
-    said = {
+    latest = {
         (found.participants[row], found.statements[column]): int(found.matrix[row, column])
         for row, column in zip(*np.nonzero(found.seen), strict=True)
     }
-    assert said == {cell: value for cell, (_, value) in last.items()}
+    assert latest == {cell: value for cell, (_, value) in last.items()}
     events = Counter((what, value) for _, what, value, _ in rows)
     for column, what in enumerate(found.statements):
         counted = (found.events.disagree[column], found.events.passed[column], found.events.agree[column])

@@ -89,7 +89,7 @@ def _get_static_labels() -> dict[str, Any]:
     return {
         "language": (translation.get_language() or "fr")[:2],
         "printed": _("Set on %(day)s") % {"day": formats.date_format(timezone.localtime(clock.now()), "DATE_FORMAT")},
-        "scan": _("The page of this sheet, where its review is written afterwards:"),
+        "scan": _("The page of this worksheet, where its review is written afterwards:"),
         "exercise": _("Exercise"),
         "known": [
             _("Event"),
@@ -132,7 +132,7 @@ def format_detail(request: HttpRequest, slug: str, name: str) -> HttpResponseBas
         "event": event,
         "facts": facts.get_event_facts(event),
         "pdf": reverse("lessons:format_pdf", args=[slug, name]) + _build_event_query_string(event),
-        "may_keep": can_manage,
+        "can_manage": can_manage,
     }
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "format", context), place)
 

@@ -13,8 +13,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.after.lessons import catalogue, rules
-from boucle.after.lessons.catalogue import VALIDITY_QUESTIONS
-from boucle.after.lessons.engine import validity
+from boucle.after.lessons.catalogue import VALIDITY_QUESTIONS, validity
 from boucle.after.lessons.enums import ReviewFormat
 from boucle.after.lessons.forms.fields import EventChoiceForm, build_event_field
 from boucle.after.lessons.models import Lesson, Review
@@ -74,7 +73,7 @@ def review_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     page = Paginator(queries.list_reviews(place), PAGE_SIZE).get_page(request.GET.get("page"))
     raised = queries.group_lessons_by_review([review.pk for review in page], request.user)
     items = [_build_review_context(review, raised[review.pk]) for review in page]
-    context = {"place": place, "page": page, "reviews": items, "may_keep": can_manage}
+    context = {"place": place, "page": page, "reviews": items, "can_manage": can_manage}
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "reviews", context), place)
 
 
@@ -87,7 +86,7 @@ def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseB
         raise Http404
     can_manage = rules.can_manage(review.territory.pk, request.user)
     raised = queries.group_lessons_by_review([review.pk], request.user)
-    context = {"place": place, "one": _build_review_context(review, raised[review.pk]), "may_keep": can_manage}
+    context = {"place": place, "one": _build_review_context(review, raised[review.pk]), "can_manage": can_manage}
     return page_cache.mark_public_if_anonymous(request, base.render_lessons_page(request, "review", context), place)
 
 

@@ -46,7 +46,7 @@ def dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
             request.GET.get("testimonies")
         ),
     }
-    return base.render_lessons_page(request, "work/kept", context)
+    return base.render_lessons_page(request, "work/dashboard", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

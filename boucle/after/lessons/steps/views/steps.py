@@ -204,7 +204,7 @@ def create_task(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: Any) -> None:
     task = decisions.add_task(due_at=timezone.make_aware(datetime.combine(due, END_OF_DAY)), form_key=key, **fields)
     if task.owner is None and not task.entrusted.exists():
-        unknown = _("No address is known for “%(role)s”: nobody was written to. Tell them yourself.")
+        unknown = _("No address is known for “%(role)s”: nobody was written to. Inform them yourself.")
         messages.warning(request, unknown % {"role": task.role})
 
 

@@ -35,16 +35,15 @@ def article_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         return redirect("library:sheet", lifecycle_queries.resolve_merged(contribution).reference, permanent=True)
     article = base.get_readable_article(request, reference)
     return layout.cache_if_anonymous(
-        request, layout.render_page(request, "library/sheet.html", _build_article_context(article))
+        request, layout.render_page(request, "library/article.html", _build_article_context(article))
     )
 
 
 def _build_article_context(article: Article) -> dict[str, Any]:
     return {
-        "sheet": article,
+        "article": article,
         "row": article.contribution,
         "shown": detail.build_article_detail(article),
-        "exercise": layout.is_exercise_or_test(article.contribution.nature),
         "history": versions.list_versions(article.contribution),
         "cite_formats": [(file_format.name, file_format.label) for file_format in formats.FORMATS.values()],
         "session_formats": documents.FORMATS,
@@ -57,7 +56,7 @@ def article_history(request: HttpRequest, reference: str) -> HttpResponseBase:
     article = base.get_readable_article(request, reference)
     published = versions.list_versions(article.contribution)
     change = versions.compare_versions(published, request.GET.get("from", ""), request.GET.get("to", ""))
-    context = {"sheet": article, "row": article.contribution, "versions": published, "change": change}
+    context = {"article": article, "row": article.contribution, "versions": published, "change": change}
     return layout.cache_if_anonymous(request, layout.render_page(request, "library/versions.html", context))
 
 

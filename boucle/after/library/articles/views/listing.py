@@ -36,10 +36,10 @@ def article_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "asked": search_filter,
         "page": page,
         "rows": queries.build_article_rows(page.rows),
-        "sentences": filter_messages,
+        "filter_errors": filter_messages,
         "heading": queries.format_list_heading(search_filter),
         "fields": queries.get_filter_choices(search_filter),
-        "shelves": queries.list_type_counts(place, search_filter),
+        "type_counts": queries.list_type_counts(place, search_filter),
         "formats": [
             (label, search_filter.to_query(format=name), exports.FORMATS[name]) for name, label in EXPORT_FORMATS
         ],

@@ -52,7 +52,7 @@ class ArticlePages(ContributionPages):
     def save_form(self, own: Article, form: forms.ReviseForm, by: lifecycle_rules.Principal) -> None:
         data = form.cleaned_data
         actions.revise_article(
-            article=own, content=form.content(), by=by, note=data["note"], seen=data["seen"], upload=form.drawn
+            article=own, content=form.content(), by=by, note=data["note"], seen=data["seen"], upload=form.upload
         )
 
 
@@ -132,7 +132,7 @@ def _handle_proposal_form(
             form_key=form.cleaned_data["key"],
             reuse_of=original,
             notebook=notebook,
-            upload=form.drawn,
+            upload=form.upload,
         )
 
     return PAGES.handle_proposal(request, form, submit, {**context, "original": original, "notebook": notebook})

@@ -106,8 +106,8 @@ def _validate_draft(draft: Draft) -> None:
         if len(article.text) > MAX_TEXT_LENGTH:
             raise rules.NotAllowedError(
                 _(
-                    "“%(title)s” is longer than an article may be (8,000 characters): set it aside, or bring it in two "
-                    "parts."
+                    "“%(title)s” is longer than an article may be (8,000 characters): set it aside, or import it in two"
+                    " parts."
                 )
                 % {"title": article.title[:MAX_TITLE_LENGTH]}
             )
@@ -135,19 +135,19 @@ class SessionPublisher:
         self.source = draft.found["name"][:200]
         self.known = self.find_existing(session.articles)
 
-    def find_existing(self, sheets: Iterable[PlannedArticle]) -> dict[str, Contribution]:
-        keys = [self.get_source_key(planned) for planned in sheets]
+    def find_existing(self, articles: Iterable[PlannedArticle]) -> dict[str, Contribution]:
+        keys = [self.get_source_key(planned) for planned in articles]
         contributions = Contribution.objects.filter(source=self.source, source_key__in=keys)
         return {
             contribution.source_key: contribution
             for contribution in contributions.select_related("sheet__session__contribution")
         }
 
-    def get_source_key(self, sheet: PlannedArticle) -> str:
-        return f"{self.draft.territory.code}:{sheet.key}"
+    def get_source_key(self, planned: PlannedArticle) -> str:
+        return f"{self.draft.territory.code}:{planned.key}"
 
     def get_or_create_report(self, report: PlannedArticle) -> Contribution:
-        session = self.known.get(self.get_source_key(self.planned.sheet))
+        session = self.known.get(self.get_source_key(self.planned.article))
         article = fields.get_article(session) if session is not None else None
         if article is not None and article.session is not None:
             return self.count_duplicate(article.session.contribution)
@@ -156,7 +156,7 @@ class SessionPublisher:
 
     def create_session(self, top: Contribution) -> None:
         """Create the session and its pieces; if the session was erased, they attach to the report."""
-        created = self.create_article(self.planned.sheet, session=top.reference)
+        created = self.create_article(self.planned.article, session=top.reference)
         if fields.get_article(created) is None:
             created = top
         for piece in self.planned.pieces:
@@ -174,7 +174,7 @@ class SessionPublisher:
         created = lifecycle_actions.propose(
             kind="sheet",
             territory=self.draft.territory,
-            content=self.content(planned, own),
+            content=self.build_content(planned, own),
             by=self.by,
             origin=Origin.IMPORT,
             source=self.source,
@@ -193,7 +193,7 @@ class SessionPublisher:
         given = "" if planned.variety == ArticleType.REFERENCE else self.draft.found.get("licence", "")
         return given or Licence.NOT_GIVEN.value
 
-    def content(self, planned: PlannedArticle, own: dict[str, Any]) -> dict[str, Any]:
+    def build_content(self, planned: PlannedArticle, own: dict[str, Any]) -> dict[str, Any]:
         return {
             "title": planned.title[:MAX_TITLE_LENGTH],
             "text": planned.text,

@@ -68,7 +68,7 @@ def _admit_panellist(panellist: Panellist, code: str) -> Participant:
 def _check_not_replaced(participant: Participant, panellist: Panellist | None) -> None:
     """Reject a replaced code, which would give one invited person two participants."""
     if participant.consultation.access != Access.PUBLIC and panellist is None:
-        raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest mail."))
+        raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest email."))
 
 
 def _record_first_visit(panellist: Panellist, participant: Participant) -> None:
@@ -194,7 +194,7 @@ def submit_ballot(*, participant: Participant, code: str) -> Ballot:
     round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
     ballot = lookups.find_ballot(participant, round_)
     if ballot is None or not ballot.answers.exists():
-        raise NotAllowedError(_("Your sheet is empty: answer one question at least."))
+        raise NotAllowedError(_("Your ballot is empty: answer one question at least."))
     _check_ballot_totals(participant.consultation, ballot)
     attendance.record_attendance(round_, code, is_again=bool(ballot.receipt))
     mark_ballot_sent(ballot)

@@ -39,14 +39,14 @@ def record_paper_ballot(
     validators.require_open_round(round)
     values = {item: value for item, value in answers.items() if value not in (None, "", [])}
     if not values:
-        raise NotAllowedError(_("This sheet is empty: type one answer at least."))
+        raise NotAllowedError(_("This ballot is empty: type one answer at least."))
     if code.strip():
         participant = _get_or_create_participant(consultation, code)
     else:
         participant, code = _create_walk_in_participant(consultation, group)
     if _has_answered(participant, round) and not replaces:
         raise NotAllowedError(
-            _("This code already answered. Tick “replaces” if the sheet on paper is the one that counts.")
+            _("This code already answered. Tick “replaces” if the paper ballot is the one that counts.")
         )
     _save_and_submit_answers(participant, round, values, code)
     participant.is_paper, participant.entered_by = True, user

@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.ballots import codes, cookies, queries
 from boucle.together.consultations.ballots.actions import answers, participants
-from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation, Group, Participant
 from boucle.together.consultations.panel import actions as panel_actions
@@ -39,8 +39,8 @@ class JoinForm(forms.Form):
         label=gettext_lazy("You answer as"),
         widget=forms.RadioSelect,
         error_messages={
-            "required": gettext_lazy("Choose the family that is closest to you."),
-            "invalid_choice": gettext_lazy("Choose among the families that are shown."),
+            "required": gettext_lazy("Choose the group that is closest to you."),
+            "invalid_choice": gettext_lazy("Choose among the groups that are shown."),
         },
     )
 
@@ -82,9 +82,6 @@ class LostLinkForm(forms.Form):
     )
 
 
-HTTP_UNPROCESSABLE, HTTP_TOO_MANY_REQUESTS = 422, 429
-
-
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def enter_code(request: HttpRequest) -> HttpResponseBase:
@@ -94,30 +91,32 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
     if normalized:
         return redirect("consultations:take_part", codes.format_code(normalized))
     message = _("A code has twelve letters and digits, such as 7K4P-92QX-M3TD.") if request.method == "POST" else ""
-    context = {"typed": submitted[:40], "said": message}
-    return render(request, "consultations/type_code.html", context, status=HTTP_UNPROCESSABLE if message else 200)
+    context = {"submitted_text": submitted[:40], "error_message": message}
+    return render(request, "consultations/enter_code.html", context, status=422 if message else 200)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD"])
-@participant.participant_required
-def participant_home(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def participant_home(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show what the participant has to do now.
 
     A round with a single item redirects to it, unless there is something to read first or statements are accepted.
     """
-    round_ = lookups.find_open_round(voice.consultation)
-    if round_ is None or voice.consultation.has_ended or voice.consultation.method == Method.OPINIONS:
-        return participant.render_overview(request, voice, code)
-    if voice.consultation.method == Method.CONSENT:
+    round_ = lookups.find_open_round(participant.consultation)
+    if round_ is None or participant.consultation.has_ended or participant.consultation.method == Method.OPINIONS:
+        return base.render_overview(request, participant, code)
+    if participant.consultation.method == Method.CONSENT:
         return redirect("consultations:consent_part", code)
-    progress = queries.load_progress(voice, round_)
+    progress = queries.load_progress(participant, round_)
     has_more = (
-        round_.introduction or participant.is_late_newcomer(voice, round_) or voice.consultation.is_open_to_statements
+        round_.introduction
+        or base.is_late_newcomer(participant, round_)
+        or participant.consultation.is_open_to_statements
     )
-    if progress.is_one and not progress.done and not has_more:
+    if progress.has_single_question and not progress.done and not has_more:
         return redirect(_get_single_item_url(progress, code))
-    return participant.render_overview(request, voice, code, progress=progress)
+    return base.render_overview(request, participant, code, progress=progress)
 
 
 def _get_single_item_url(progress: queries.BallotProgress, code: str) -> str:
@@ -145,10 +144,10 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
     if submitted is None:
         return _render_join_form(request, consultation, form)
     if not form.is_valid():
-        return _render_join_form(request, consultation, form, status=HTTP_UNPROCESSABLE)
+        return _render_join_form(request, consultation, form, status=422)
     if not rate_limits.consume_join_quota(request):
         form.add_error(None, _("A great many people joined from your network this hour. Try again in an hour."))
-        return _render_join_form(request, consultation, form, status=HTTP_TOO_MANY_REQUESTS)
+        return _render_join_form(request, consultation, form, status=429)
     try:
         return _join_and_respond(request, consultation, form)
     except NotAllowedError as error:
@@ -160,7 +159,9 @@ def _join_and_respond(request: HttpRequest, consultation: Consultation, form: Jo
     """Sign the visitor up, then redirect to their new code or say that it was emailed."""
     if consultation.access == Access.MAIL:
         panel_actions.sign_up(consultation=consultation, email=form.cleaned_data["email"], group=form.group())
-        return page_cache.mark_private(render(request, "consultations/participate/mailed.html", {"row": consultation}))
+        return page_cache.mark_private(
+            render(request, "consultations/participate/email_sent.html", {"row": consultation})
+        )
     _participant, code = answers.join_consultation(
         consultation=consultation, group=form.group(), code=form.cleaned_data["drawn"]
     )
@@ -189,13 +190,13 @@ def request_new_link(request: HttpRequest) -> HttpResponseBase:
     if form.is_valid():
         if rate_limits.consume_join_quota(request):
             emails.resend_links(email=form.cleaned_data["email"])
-            return page_cache.mark_private(render(request, "consultations/participate/mailed.html", {"row": None}))
+            return page_cache.mark_private(render(request, "consultations/participate/email_sent.html", {"row": None}))
         form.add_error(None, _("A great many links were asked for from your network this hour. Try again in an hour."))
-        status = HTTP_TOO_MANY_REQUESTS
+        status = 429
     elif form.is_bound:
-        status = HTTP_UNPROCESSABLE
+        status = 422
     return page_cache.mark_private(
-        render(request, "consultations/participate/lost.html", {"form": form}, status=status)
+        render(request, "consultations/participate/lost_link.html", {"form": form}, status=status)
     )
 
 
@@ -205,25 +206,23 @@ def merge_codes(request: HttpRequest, code: str) -> HttpResponseBase:
     """Link an earlier access code to this one, so that both lead to the same answers."""
     submitted = request.POST.get("code", "")
     try:
-        voice = participants.merge_codes(code=code, former=submitted)
+        participant = participants.merge_codes(code=code, former=submitted)
     except NotAllowedError as error:
         panellist = lookups.find_panellist_by_code(code)
         if panellist is None:
-            return page_cache.mark_private(participant.render_invalid_code(request, code, str(error)))
-        return page_cache.mark_private(
-            participant.render_already_answered(request, code, message=str(error), status=HTTP_UNPROCESSABLE)
-        )
+            return page_cache.mark_private(base.render_invalid_code(request, code, str(error)))
+        return page_cache.mark_private(base.render_already_answered(request, code, message=str(error), status=422))
     response = redirect("consultations:take_part", code)
-    cookies.set_code_cookies(request, response, voice.consultation, code)
+    cookies.set_code_cookies(request, response, participant.consultation, code)
     return page_cache.mark_private(response)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD"])
-@participant.participant_required
-def show_access_code(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def show_access_code(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show the participant's access code and link, to write down, print or scan."""
-    consultation = layout.set_page_context(request, voice.consultation)
+    consultation = layout.set_page_context(request, participant.consultation)
     url = request.build_absolute_uri(reverse("consultations:take_part", args=[code]))
     context = {"row": consultation, "code": codes.format_code(codes.normalize_code(code)), "address": url}
     return render(request, "consultations/participate/link.html", context)

@@ -82,7 +82,7 @@ class PaperBallotForm(forms.Form):
     group = GroupField()
     replaces = forms.BooleanField(
         label=gettext_lazy("Replaces what this code already answered"),
-        help_text=gettext_lazy("The sheet on paper is the one that counts."),
+        help_text=gettext_lazy("The paper ballot is the one that counts."),
         required=False,
     )
 
@@ -91,7 +91,7 @@ class PaperBallotForm(forms.Form):
         self.consultation, self.items = consultation, items
         is_public = consultation.access != Access.PANEL
         self.fields["code"].required = not is_public
-        self.fields["code"].help_text = _("Empty: a sheet without a name.") if is_public else ""
+        self.fields["code"].help_text = _("Empty: a ballot without a name.") if is_public else ""
         self.fields["code"].error_messages["required"] = _("Type the code that is on the letter.")
         field = self.fields["group"]
         assert isinstance(field, GroupField)
@@ -152,11 +152,11 @@ def enter_paper_ballot(request: HttpRequest, reference: str) -> HttpResponseBase
     if form_actions.run_form_action(form, lambda: _record_from_form(round_, user, form)):
         count = turnout.count_turnout(consultation, round_).on_paper
         message = ngettext(
-            "It is counted: %(count)s sheet on paper so far.", "It is counted: %(count)s sheets on paper so far.", count
+            "It is counted: %(count)s paper ballot so far.", "It is counted: %(count)s paper ballots so far.", count
         )
         messages.success(request, message % {"count": count})
         return layout.redirect_to_route("paper", consultation)
-    return layout.render_page(request, consultation, "facilitate/paper", {"form": form, "here": round_})
+    return layout.render_page(request, consultation, "facilitate/paper", {"form": form, "current_round": round_})
 
 
 def _record_from_form(round_: Round, user: Any, form: PaperBallotForm) -> None:

@@ -26,7 +26,7 @@ def format_receipt_text(consultation: Consultation, ballot: Ballot) -> str:
         _("To check it, on any computer:"),
         f"printf '%s' '{ballot.salt}{_escape_shell(canonical)}' | sha256sum",
         "",
-        _("The receipt alone tells nobody anything. With the salt, it proves what you answered: keep it."),
+        _("The receipt alone reveals nothing. With the salt, it proves what you answered: keep it."),
         "",
     ]
     return "\n".join(lines)

@@ -53,7 +53,7 @@ def _build_count_context(consultation: Consultation, budget_results: results.Bud
         "rules": presentation.list_rule_summaries(budget_results),
         "compared": presentation.list_wins_by_rule(budget_results),
         "has_money": budget_results.has_money,
-        "families": presentation.build_group_table(consultation, budget_results),
+        "group_table": presentation.build_group_table(consultation, budget_results),
         "command": results.build_recompute_command(consultation, budget_results),
         "is_open_data": access.is_open_data(consultation),
     }

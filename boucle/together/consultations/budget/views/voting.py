@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.ballots import queries as ballots_queries
 from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import answers
-from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.enums import BallotType, Method
 from boucle.together.consultations.models import Consultation, Item, Participant
 from boucle.together.consultations.queries import lookups
@@ -35,18 +35,18 @@ class BallotRow(NamedTuple):
 
 
 class BallotForm(forms.Form):
-    def __init__(self, data: Any, *, filled: ballots_queries.BallotProgress, consultation: Consultation) -> None:
+    def __init__(self, data: Any, *, progress: ballots_queries.BallotProgress, consultation: Consultation) -> None:
         super().__init__(data)
-        self.filled, self.rule = filled, consultation.rule
+        self.progress, self.rule = progress, consultation.rule
         self.kind = (
             SINGLE_CHOICE if consultation.method == Method.VOTE else str(self.rule.get("ballot", BallotType.DOTS))
         )
         self.points, self.per_item = self.rule.get("points"), self.rule.get("per_item")
         self.budget = self.rule.get("budget", 0)
-        for line in filled.options:
+        for line in progress.options:
             answer = line.answer.value if line.answer is not None else None
             if self.kind != SINGLE_CHOICE:
-                self.fields[_get_field_name(line.item)] = self.field(line.item, answer)
+                self.fields[_get_field_name(line.item)] = self.build_option_field(line.item, answer)
         if self.kind == SINGLE_CHOICE:
             self.fields["one"] = self.build_single_choice_field()
 
@@ -54,11 +54,11 @@ class BallotForm(forms.Form):
     def uses_checkboxes(self) -> bool:
         return self.kind in CHECKBOX_TYPES or (self.kind != BallotType.RANKING and self.per_item == 1)
 
-    def field(self, item: Item, answer: Any) -> forms.Field:
+    def build_option_field(self, item: Item, answer: Any) -> forms.Field:
         if self.uses_checkboxes:
             return forms.BooleanField(label=item.text, required=False, initial=bool(answer))
         if self.kind == BallotType.RANKING:
-            most = min(self.points or len(self.filled.options), len(self.filled.options))
+            most = min(self.points or len(self.progress.options), len(self.progress.options))
             ranks = [("", "–"), *((str(rank), str(rank)) for rank in range(1, most + 1))]
             return forms.ChoiceField(label=item.text, choices=ranks, required=False, initial=str(answer or ""))
         most = min(bound_value for bound_value in (self.per_item, self.points, 1000) if bound_value)
@@ -66,8 +66,10 @@ class BallotForm(forms.Form):
         return forms.CharField(label=item.text, required=False, widget=box, initial=answer or 0)
 
     def build_single_choice_field(self) -> forms.Field:
-        chosen = next((str(line.item.number) for line in self.filled.options if line.answer and line.answer.value), "")
-        choices = [(str(line.item.number), line.item.text) for line in self.filled.options]
+        chosen = next(
+            (str(line.item.number) for line in self.progress.options if line.answer and line.answer.value), ""
+        )
+        choices = [(str(line.item.number), line.item.text) for line in self.progress.options]
         missing = {"required": _("Choose one."), "invalid_choice": _("Choose among the answers that are proposed.")}
         return forms.ChoiceField(
             choices=choices, widget=forms.RadioSelect, initial=chosen, label=_("Your vote"), error_messages=missing
@@ -75,7 +77,7 @@ class BallotForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         entered: dict[str, Any] = super().clean() or self.cleaned_data
-        for line in self.filled.options:
+        for line in self.progress.options:
             field = _get_field_name(line.item)
             if field in entered and not isinstance(entered[field], bool):
                 self.validate_option(line.item, field, entered)
@@ -87,15 +89,17 @@ class BallotForm(forms.Form):
         except NotAllowedError as error:
             self.add_error(field, str(error))
 
-    def values(self) -> dict[Item, Any]:
+    def get_values(self) -> dict[Item, Any]:
         if self.kind == SINGLE_CHOICE:
             chosen = self.cleaned_data["one"]
-            return {line.item: 1 for line in self.filled.options if str(line.item.number) == chosen}
-        return {line.item: int(self.cleaned_data.get(_get_field_name(line.item)) or 0) for line in self.filled.options}
+            return {line.item: 1 for line in self.progress.options if str(line.item.number) == chosen}
+        return {
+            line.item: int(self.cleaned_data.get(_get_field_name(line.item)) or 0) for line in self.progress.options
+        }
 
     def rows(self) -> Iterator[BallotRow]:
         chosen = str(self["one"].value() or "") if self.kind == SINGLE_CHOICE else ""
-        for line in self.filled.options:
+        for line in self.progress.options:
             bound = None if self.kind == SINGLE_CHOICE else self[_get_field_name(line.item)]
             yield BallotRow(line.item, bound, chosen == str(line.item.number), _format_money(line.item.cost))
 
@@ -129,7 +133,7 @@ class BallotForm(forms.Form):
     def format_amount(self, amount: int) -> str:
         return _format_money(amount) if self.kind == BallotType.KNAPSACK else str(amount)
 
-    def wrong(self) -> bool:
+    def has_field_errors(self) -> bool:
         return any(field != NON_FIELD_ERRORS for field in self.errors)
 
 
@@ -152,25 +156,25 @@ def _parse_points(entered: Any) -> int:
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-@participant.participant_required
-def fill_ballot(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def fill_ballot(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Save a participant's ballot as a draft or submit it, depending on the button pressed."""
     try:
-        round_ = validators.require_open_round(lookups.find_open_round(voice.consultation))
+        round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
     except NotAllowedError as error:
-        return participant.render_overview(request, voice, code, message=str(error), status=409)
-    filled = ballots_queries.load_progress(voice, round_)
-    if not filled.options:
-        return participant.render_overview(request, voice, code, message=str(participant.NOT_ASKED_ERROR), status=404)
-    form = BallotForm(form_actions.get_post_data(request), filled=filled, consultation=voice.consultation)
+        return base.render_overview(request, participant, code, message=str(error), status=409)
+    progress = ballots_queries.load_progress(participant, round_)
+    if not progress.options:
+        return base.render_overview(request, participant, code, message=str(base.NOT_ASKED_ERROR), status=404)
+    form = BallotForm(form_actions.get_post_data(request), progress=progress, consultation=participant.consultation)
 
     def save() -> None:
-        answers.save_option_answers(participant=voice, values=form.values())
+        answers.save_option_answers(participant=participant, values=form.get_values())
         if "send" in request.POST:
-            answers.submit_ballot(participant=voice, code=code)
+            answers.submit_ballot(participant=participant, code=code)
 
     if form_actions.run_form_action(form, save):
         return redirect("consultations:take_part", code)
-    consultation = layout.set_page_context(request, voice.consultation)
-    context = {"row": consultation, "code": code, "form": form, "filled": filled, "round": round_}
+    consultation = layout.set_page_context(request, participant.consultation)
+    context = {"row": consultation, "code": code, "form": form, "progress": progress, "round": round_}
     return render(request, "consultations/participate/ballot.html", context, status=form_actions.get_form_status(form))

@@ -60,7 +60,7 @@ def _list_labelled_objections(history: process.ProposalHistory) -> list[tuple[Ob
     objections = []
     for remark in history.open_objections:
         assert isinstance(remark.row, Objection)
-        objections.append((remark.row, _("Voice %(number)s") % {"number": remark.number}))
+        objections.append((remark.row, _("Participant %(number)s") % {"number": remark.number}))
     return objections
 
 
@@ -121,7 +121,7 @@ def _render_dashboard(
     text = history.current.text if history.current else ""
     context = {
         "row": consultation,
-        "told": history,
+        "history": history,
         "steps": process.list_steps(consultation),
         "step": consultation.step if consultation.stage == Stage.OPEN else "",
         "write_form": bound_forms.get("write") or forms.ProposalForm(initial={"text": text}),
@@ -136,14 +136,14 @@ def _render_dashboard(
             for remark in history.open_objections
         ],
         "following": consent_rules.find_next_step(consultation) if consultation.stage == Stage.OPEN else None,
-        "heard": quorum.count_responses(consultation),
+        "responses": quorum.count_responses(consultation),
         "on_paper": turnout.list_letter_recipients(consultation).count() if consultation.stage == Stage.OPEN else 0,
         "part": public.get_public_turnout(consultation),
         "answered": process.count_final_votes(consultation),
-        "wrong": next((form for form in bound_forms.values() if form.errors), None),
-        "refusal": error,
+        "invalid_form": next((form for form in bound_forms.values() if form.errors), None),
+        "error_message": error,
     }
-    return render(request, "consultations/consent/desk.html", context, status=status)
+    return render(request, "consultations/consent/dashboard.html", context, status=status)
 
 
 def _build_reply_form(remark: process.NumberedRemark) -> forms.ReplyForm:

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.together.consultations.ballots import queries as ballots_queries
-from boucle.together.consultations.ballots.views import participant as ballots_participant
+from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.consent import actions, forms, process, quorum
 from boucle.together.consultations.enums import ConsentStep, Method
 from boucle.together.consultations.models import Consultation, Participant
@@ -32,27 +32,29 @@ FORMS: dict[str, type[django_forms.Form]] = {
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-@ballots_participant.participant_required
-def participant_step(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def participant_step(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show and handle the participant's form for the current step of a consent process."""
-    consultation = layout.set_page_context(request, voice.consultation)
+    consultation = layout.set_page_context(request, participant.consultation)
     if consultation.method != Method.CONSENT:
         return redirect("consultations:take_part", code)
     if request.method != "POST":
-        return _render_step(request, consultation, voice, code)
+        return _render_step(request, consultation, participant, code)
     if request.POST.get("step") != consultation.step:
         message = _("The group has gone on to another step meanwhile. What you wrote stands below: copy it if need be.")
-        return _render_step(request, consultation, voice, code, error=message, status=STEP_CHANGED_STATUS)
+        return _render_step(request, consultation, participant, code, error=message, status=STEP_CHANGED_STATUS)
     form = None if request.POST.get("harmless") else FORMS[consultation.step](request.POST)
     if form is not None and not form.is_valid():
-        return _render_step(request, consultation, voice, code, form=form, status=INVALID_FORM_STATUS)
+        return _render_step(request, consultation, participant, code, form=form, status=INVALID_FORM_STATUS)
     try:
         if form is None:
-            actions.declare_no_objection(participant=voice, code=code)
+            actions.declare_no_objection(participant=participant, code=code)
         else:
-            _save_step_response(consultation, voice, code, form.cleaned_data)
+            _save_step_response(consultation, participant, code, form.cleaned_data)
     except (NotAllowedError, ForbiddenError) as error:
-        return _render_step(request, consultation, voice, code, form=form, error=str(error), status=INVALID_FORM_STATUS)
+        return _render_step(
+            request, consultation, participant, code, form=form, error=str(error), status=INVALID_FORM_STATUS
+        )
     return redirect(f"{reverse('consultations:consent_part', args=[code])}?said={consultation.step}")
 
 
@@ -86,18 +88,18 @@ def _render_step(
     context = {
         "row": consultation,
         "code": code,
-        "told": history,
+        "history": history,
         "steps": process.list_steps(consultation),
         "form": form or FORMS[consultation.step](initial=_get_final_vote_initial(consultation, participant)),
         "liftable": [remark for remark in history.open_objections if remark.is_mine],
-        "refusal": error,
-        "typed": _list_unsaved_texts(request.POST) if status == STEP_CHANGED_STATUS else [],
+        "error_message": error,
+        "submitted_text": _list_unsaved_texts(request.POST) if status == STEP_CHANGED_STATUS else [],
         "is_harmless": quorum.has_declared_no_objection(participant),
-        "was_said": request.GET.get("said") == consultation.step,
+        "was_submitted": request.GET.get("said") == consultation.step,
         "sent": ballots_queries.list_submitted_ballots(participant),
         "round": lookups.find_open_round(consultation),
     }
-    return render(request, "consultations/consent/part.html", context, status=status)
+    return render(request, "consultations/consent/participant.html", context, status=status)
 
 
 def _get_final_vote_initial(consultation: Consultation, participant: Participant) -> dict[str, Any]:
@@ -122,7 +124,7 @@ def consent_detail(request: HttpRequest, reference: str) -> HttpResponse:
     consent_result = result if result is not None and result.is_shown else None
     context = {
         "row": consultation,
-        "told": process.load_proposal_history(consultation),
+        "history": process.load_proposal_history(consultation),
         "steps": process.list_steps(consultation),
         "is_shown": is_shown,
         "ending": result,
@@ -132,4 +134,4 @@ def consent_detail(request: HttpRequest, reference: str) -> HttpResponse:
         "is_open_data": access.is_open_data(consultation),
         "answers": "consultations:ballots_csv" if consent_result is not None else "",
     }
-    return render(request, "consultations/consent/way.html", context)
+    return render(request, "consultations/consent/detail.html", context)

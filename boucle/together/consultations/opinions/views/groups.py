@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
@@ -20,7 +20,7 @@ from boucle.together.consultations.views.facilitate import layout
 
 @dataclass(frozen=True)
 class NamedGroup:
-    portrait: charts.GroupProfile
+    profile: charts.GroupProfile
     size: str
     given: GroupName | None
     form: forms.GroupNameForm
@@ -30,7 +30,7 @@ class NamedGroup:
 @layout.private_login_required
 def group_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List and name the opinion groups. Names that no longer match a group are listed too."""
-    consultation, user = _get_opinion_consultation_or_404(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.OPINIONS)
     bound_form = forms.GroupNameForm(request.POST, consultation=consultation) if request.method == "POST" else None
     if bound_form is not None and form_actions.run_form_action(
         bound_form, lambda: _name_group_from_form(consultation, user, bound_form)
@@ -38,13 +38,6 @@ def group_list(request: HttpRequest, reference: str) -> HttpResponseBase:
         messages.success(request, _("The group has its name. It follows the group for as long as it resembles itself."))
         return layout.redirect_to_route("groups", consultation)
     return _render_groups(request, consultation, bound_form)
-
-
-def _get_opinion_consultation_or_404(request: HttpRequest, reference: str) -> tuple[Consultation, User]:
-    consultation, user = layout.get_facilitated_or_404(request, reference)
-    if consultation.method != Method.OPINIONS:
-        raise Http404
-    return consultation, user
 
 
 def _name_group_from_form(consultation: Consultation, user: User, form: forms.GroupNameForm) -> None:
@@ -64,11 +57,13 @@ def _render_groups(
         else group_names.GroupNames({}, [])
     )
     context: dict[str, Any] = {
-        "found": opinion_map,
+        "opinion_map": opinion_map,
         "is_shown": access.are_results_public(consultation),
-        "why": labels.explain_no_groups(opinion_map) if opinion_map is not None and not opinion_map.found.count else "",
+        "why": labels.explain_no_groups(opinion_map)
+        if opinion_map is not None and not opinion_map.clustering.count
+        else "",
         "groups": _list_named_groups(consultation, opinion_map, names, bound_form) if opinion_map is not None else [],
-        "fallen": names.orphaned,
+        "orphaned_names": names.orphaned,
         "form": bound_form,
         "may_name": consultation.opened_at is not None and consultation.stage != Stage.DECIDED,
     }
@@ -120,7 +115,7 @@ def _build_name_form(
 @layout.private_login_required
 def delete_group_name(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Delete a group's name, so that only its letter identifies it."""
-    consultation, user = _get_opinion_consultation_or_404(request, reference)
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.OPINIONS)
     message = _("The name is taken back.")
     form_actions.run_with_message(
         request,

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from numpy.typing import NDArray
 
 from boucle.foundation.core import csv_writer
-from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.engine import bridges, votes
 from boucle.together.consultations.engine.opinions import Why
 from boucle.together.consultations.enums import Method
@@ -32,13 +32,13 @@ def render_opinion_map(request: HttpRequest, consultation: Consultation) -> Http
 
 @never_cache
 @require_http_methods(["GET", "HEAD"])
-@participant.participant_required
-def own_map(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def own_map(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show the opinion map with the participant's own position."""
-    consultation = layout.set_page_context(request, voice.consultation)
+    consultation = layout.set_page_context(request, participant.consultation)
     if consultation.method != Method.OPINIONS or not access.are_results_public(consultation):
         return redirect("consultations:take_part", code)
-    return render(request, TEMPLATE, _build_context(consultation, voice) | {"code": code})
+    return render(request, TEMPLATE, _build_context(consultation, participant) | {"code": code})
 
 
 def _build_context(consultation: Consultation, participant: Participant | None = None) -> dict[str, Any]:
@@ -49,11 +49,11 @@ def _build_context(consultation: Consultation, participant: Participant | None =
         "round": lookups.find_open_round(consultation),
         "poll": opinions_labels.describe_sample(turnout),
     }
-    has_enough = turnout.taking >= consultation.minimum_cell
+    has_enough = turnout.respondents >= consultation.minimum_cell
     opinion_map = maps.get_or_compute_map(consultation) if has_enough else None
     return (
         context
-        | {"is_few": not has_enough, "found": opinion_map}
+        | {"is_few": not has_enough, "opinion_map": opinion_map}
         | (_build_chart_context(consultation, opinion_map, participant) if opinion_map is not None else {})
     )
 
@@ -69,15 +69,15 @@ def _build_chart_context(
         "lede": opinions_labels.summarize_map(opinion_map, bridging),
         "figures": opinions_labels.format_map_counts(opinion_map),
         "map": charts.build_map_figure(opinion_map, own_position)
-        if opinion_map.found.why not in (Why.FEW_PEOPLE, Why.SAME_VOTES)
+        if opinion_map.clustering.why not in (Why.FEW_PEOPLE, Why.SAME_VOTES)
         else None,
         "own": opinions_labels.describe_own_position(opinion_map, own_position) if participant is not None else "",
         "cautions": opinions_labels.list_caveats(opinion_map),
-        "ties": bridging,
-        "ties_table": charts.build_bridging_table(opinion_map, items),
-        "camps": charts.build_group_profiles(opinion_map, items),
-        "shared": charts.build_majority_charts(opinion_map, items) if not opinion_map.found.count else [],
-        "sure": stability_chart.build_stability_figure(opinion_map),
+        "bridging": bridging,
+        "bridging_table": charts.build_bridging_table(opinion_map, items),
+        "profiles": charts.build_group_profiles(opinion_map, items),
+        "shared": charts.build_majority_charts(opinion_map, items) if not opinion_map.clustering.count else [],
+        "stability_figure": stability_chart.build_stability_figure(opinion_map),
         "statements": charts.build_statements_table(opinion_map, items),
         "command": opinions_labels.build_recompute_command(consultation, opinion_map),
         "is_open_data": access.is_open_data(consultation),
@@ -203,7 +203,7 @@ def _serialize_map(consultation: Consultation, items: Sequence[Item], opinion_ma
         "votes": opinion_map.cast,
         "people": opinion_map.people,
         "computed_at": opinion_map.computed_at,
-        "group_count": opinion_map.found.count,
+        "group_count": opinion_map.clustering.count,
         "groups": {
             str(who): group for who, group in zip(opinion_map.participants.tolist(), labels, strict=True) if group >= 0
         },
@@ -218,7 +218,7 @@ def _serialize_map(consultation: Consultation, items: Sequence[Item], opinion_ma
 
 def _serialize_statement(item: Item, column: int | None, opinion_map: maps.OpinionMap) -> dict[str, Any]:
     agree, disagree, passed = _get_counts(opinion_map.totals, column)
-    has_groups = opinion_map.found.count > 0 and column is not None
+    has_groups = opinion_map.clustering.count > 0 and column is not None
     return {
         "text": "" if item.is_withdrawn else item.text,
         "agree": agree,

@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.actions import rate_limits
-from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.models import Participant, Statement
 from boucle.together.consultations.opinions import actions
 from boucle.together.consultations.opinions.actions import MAX_STATEMENT_LENGTH
@@ -25,34 +25,31 @@ from boucle.together.consultations.views import layout
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-@participant.participant_required
-def submit_statement(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def submit_statement(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Submit a statement. After moderation it is put to all participants."""
-    consultation = layout.set_page_context(request, voice.consultation)
+    consultation = layout.set_page_context(request, participant.consultation)
     text = request.POST.get("text", "")
     context: dict[str, Any] = {
         "row": consultation,
         "code": code,
-        "typed": text[:600],
+        "submitted_text": text[:600],
         "most": MAX_STATEMENT_LENGTH,
-        "said": "",
     }
+    context["key"] = _parse_form_key(request.POST.get("key", ""))
+    template = "consultations/participate/submit_statement.html"
     if request.method != "POST":
-        return render(request, "consultations/participate/bring.html", context | {"key": uuid.uuid4()})
-    key = _parse_form_key(request.POST.get("key", ""))
+        return render(request, template, context)
     if not rate_limits.consume_statement_quota(request):
         message = _("A great many statements came from your network this hour. Try again in an hour.")
-        return render(
-            request, "consultations/participate/bring.html", context | {"said": message, "key": key}, status=429
-        )
+        return render(request, template, context | {"error_message": message}, status=429)
     try:
-        submission = actions.submit_statement(consultation=consultation, text=text, form_key=key)
+        submission = actions.submit_statement(consultation=consultation, text=text, form_key=context["key"])
     except NotAllowedError as error:
-        context |= {"said": str(error), "key": key}
-        return render(request, "consultations/participate/bring.html", context, status=422)
+        return render(request, template, context | {"error_message": str(error)}, status=422)
     context["text"] = submission.contribution.title
     context["follow_url"] = reverse("consultations:brought", args=[submission.secret]) if submission.secret else ""
-    return render(request, "consultations/participate/brought.html", context)
+    return render(request, "consultations/participate/statement_submitted.html", context)
 
 
 def _parse_form_key(text: str) -> uuid.UUID:

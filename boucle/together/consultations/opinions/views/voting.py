@@ -11,87 +11,84 @@ from boucle.foundation.core import text
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots.actions import answers
-from boucle.together.consultations.ballots.views import participant
+from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Item, Participant
 from boucle.together.consultations.opinions import actions, queries
 from boucle.together.consultations.views import layout
 
-HTTP_UNPROCESSABLE, HTTP_CONFLICT = 422, 409
-
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-@participant.participant_required
-def vote_on_statement(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def vote_on_statement(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show a statement and record a vote on it. An htmx request gets the next statement as a fragment."""
     if request.method != "POST":
-        return _render_statement(request, voice, code)
-    item = Item.objects.filter(consultation=voice.consultation, number=get_post_int(request, "item", -1)).first()
-    error_message = _cast_vote_or_get_error(voice, item, request.POST.get("value", ""))
+        return _render_statement(request, participant, code)
+    item = Item.objects.filter(consultation=participant.consultation, number=get_post_int(request, "item", -1)).first()
+    error_message = _cast_vote_or_get_error(participant, item, request.POST.get("value", ""))
     if error_message:
-        return _render_statement(request, voice, code, message=error_message, status=HTTP_UNPROCESSABLE)
+        return _render_statement(request, participant, code, message=error_message, status=422)
     if request.POST.get("back"):
         return redirect("consultations:votes", code)
     if request.headers.get("HX-Request"):
-        return _render_statement(request, voice, code)
+        return _render_statement(request, participant, code)
     return redirect("consultations:vote", code)
 
 
-def _cast_vote_or_get_error(voice: Participant, item: Item | None, value: str) -> str:
+def _cast_vote_or_get_error(participant: Participant, item: Item | None, value: str) -> str:
     if item is None:
-        return str(participant.NOT_ASKED_ERROR)
+        return str(base.NOT_ASKED_ERROR)
     try:
-        actions.cast_vote(participant=voice, item=item, value=value or "?")
+        actions.cast_vote(participant=participant, item=item, value=value or "?")
     except NotAllowedError as error:
         return str(error)
     return ""
 
 
 def _render_statement(
-    request: HttpRequest, voice: Participant, code: str, *, message: str = "", status: int = 200
+    request: HttpRequest, participant: Participant, code: str, *, message: str = "", status: int = 200
 ) -> HttpResponse:
     is_partial = bool(request.headers.get("HX-Request"))
     consultation = (
-        voice.consultation if is_partial else layout.set_page_context(request, voice.consultation)
+        participant.consultation if is_partial else layout.set_page_context(request, participant.consultation)
     )  # a fragment has no layout
-    queue = queries.build_voting_queue(voice)
+    queue = queries.build_voting_queue(participant)
     ahead = [{"number": item.number, "text": text.apply_french_spacing(item.text)} for item in queue.ahead]
     context: dict[str, Any] = {
         "row": consultation,
-        "voice": voice,
         "code": code,
         "turn": queue,
-        "said": message,
+        "error_message": message,
         "ahead": ahead,
     }
-    context |= {"may_vote": participant.accepts_votes(consultation), "is_invited": consultation.access != Access.PUBLIC}
+    context |= {"may_vote": base.accepts_votes(consultation), "is_invited": consultation.access != Access.PUBLIC}
     template = "consultations/participate/vote_one.html" if is_partial else "consultations/participate/vote.html"
     return render(request, template, context, status=200 if is_partial else status)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD"])
-@participant.participant_required
-def own_vote_list(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def own_vote_list(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """List the participant's votes so that they can change one."""
-    consultation = layout.set_page_context(request, voice.consultation)
+    consultation = layout.set_page_context(request, participant.consultation)
     context = {
         "row": consultation,
         "code": code,
-        "own": queries.list_own_votes(voice),
-        "may_change": participant.accepts_votes(consultation),
+        "own": queries.list_own_votes(participant),
+        "may_change": base.accepts_votes(consultation),
     }
     return render(request, "consultations/participate/votes.html", context)
 
 
 @never_cache
 @require_POST
-@participant.participant_required
-def stop_voting(request: HttpRequest, voice: Participant, code: str) -> HttpResponseBase:
+@base.participant_required
+def stop_voting(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Mark the participant as finished, which stops reminders."""
     try:
-        answers.finish_voting(participant=voice, code=code)
+        answers.finish_voting(participant=participant, code=code)
     except NotAllowedError as error:
-        return participant.render_overview(request, voice, code, message=str(error), status=HTTP_CONFLICT)
+        return base.render_overview(request, participant, code, message=str(error), status=409)
     return redirect("consultations:take_part", code)

@@ -183,7 +183,7 @@ def save_round_verdicts(*, consultation: Consultation, round: Round) -> list[Ite
     answers = queries.load_answers(consultation)
     settled = []
     for item in lookups.list_round_items(round):
-        if not answers.rows(item, round.number):
+        if not answers.list_values(item, round.number):
             continue  # no answers: keep any earlier verdict
         verdict = compute_verdict(answers, item, round.number)
         is_settled = verdict is not None and delphi_verdict.is_settled(verdict, answers.rule)

@@ -70,7 +70,7 @@ class SettingsForm(forms.Form):
         required=False,
     )
     is_open_to_statements = forms.BooleanField(
-        label=gettext_lazy("People may bring their own statements"),
+        label=gettext_lazy("People may submit their own statements"),
         help_text=gettext_lazy("Each is read by a referent before it is asked. For a map, dots or a vote."),
         required=False,
     )
@@ -118,7 +118,7 @@ class CreateConsultationForm(SettingsForm):
             (Access.PANEL, gettext_lazy("The people whom I invite, each by a private link or a letter")),
             (
                 Access.MAIL,
-                gettext_lazy("Everybody who has an email address: a code by mail, one answer for each address"),
+                gettext_lazy("Everybody who has an email address: a code by email, one answer for each address"),
             ),
             (
                 Access.PUBLIC,
@@ -139,8 +139,8 @@ class CreateConsultationForm(SettingsForm):
             (
                 "no",
                 gettext_lazy(
-                    "With a key: each new letter finds somebody’s earlier answers again. Answers stay without a name on"
-                    " every page."
+                    "With a key: each new code finds somebody’s earlier answers again. Answers stay without a name on "
+                    "every page."
                 ),
             ),
         ],
@@ -196,7 +196,7 @@ class CreateConsultationForm(SettingsForm):
             self.add_error("is_fast", _("The short way is for a Delphi: untick it, or choose the Delphi."))
         return data
 
-    def explained(self) -> list[tuple[Any, Any]]:
+    def method_choices(self) -> list[tuple[Any, Any]]:
         return [(button, METHOD_DESCRIPTIONS[Method(str(button.data["value"]))]) for button in self["method"]]
 
 

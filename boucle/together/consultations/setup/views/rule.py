@@ -20,7 +20,7 @@ from boucle.together.consultations.views.facilitate import layout
 
 Rule = dict[str, Any]
 QUANTILE_CHOICES = (
-    ("linear", gettext_lazy("between two answers, in proportion (spreadsheets, R type 7)")),
+    ("linear", gettext_lazy("between two answers, in proportion (spreadballots, R type 7)")),
     ("inverted_cdf", gettext_lazy("the nearest rank: always an answer that somebody gave (R type 1)")),
     ("median_unbiased", gettext_lazy("nearly without bias whatever the distribution (R type 8)")),
 )
@@ -31,16 +31,16 @@ class RuleForm(forms.Form):
     """Base form of a rule; keys that have no field are preserved."""
 
     def __init__(self, *args: Any, rule: Mapping[str, Any], **options: Any) -> None:
-        self.former = dict(rule)
-        super().__init__(*args, **{**options, "initial": self.filled(self.former)})
+        self.current_rule = dict(rule)
+        super().__init__(*args, **{**options, "initial": self.get_initial(self.current_rule)})
 
-    def filled(self, rule: Rule) -> dict[str, Any]:
+    def get_initial(self, rule: Rule) -> dict[str, Any]:
         return {name: rule.get(name) for name in self.base_fields}
 
-    def rule(self) -> Rule:
+    def build_rule(self) -> Rule:
         """Return the rule unvalidated: the action that saves it reports errors."""
         values = {name: value for name, value in self.cleaned_data.items() if value not in (None, "")}
-        others = {name: value for name, value in self.former.items() if name not in self.fields}
+        others = {name: value for name, value in self.current_rule.items() if name not in self.fields}
         return {**others, **values}
 
 
@@ -79,7 +79,7 @@ class DelphiForm(RuleForm):
     rounds = forms.IntegerField(label=gettext_lazy("Rounds at most"), min_value=1, max_value=10)
     when_stable = forms.BooleanField(label=gettext_lazy("Stop earlier when every item is stable"), required=False)
 
-    def filled(self, rule: Rule) -> dict[str, Any]:
+    def get_initial(self, rule: Rule) -> dict[str, Any]:
         low, high = rule.get("scale", (1, 9))
         stop = rule.get("stop", {})
         share = rule.get("stability", {}).get("histogram_below", 0.15)
@@ -110,15 +110,15 @@ class DelphiForm(RuleForm):
             self.add_error("disagreement", _("“Against” lies under “for”."))
         return data
 
-    def rule(self) -> Rule:
+    def build_rule(self) -> Rule:
         data = self.cleaned_data
         stop: Rule = {"rounds_at_most": data["rounds"]} | ({"when_stable": True} if data["when_stable"] else {})
         result = {
-            **self.former,
+            **self.current_rule,
             "scale": [data["low"], data["high"]],
             "quantile": data["quantile"],
-            "consensus": {**self.former.get("consensus", {}), "iqr_at_most": _to_int_if_whole(data["iqr"])},
-            "stability": {**self.former.get("stability", {}), "histogram_below": data["stability"] / 100},
+            "consensus": {**self.current_rule.get("consensus", {}), "iqr_at_most": _to_int_if_whole(data["iqr"])},
+            "stability": {**self.current_rule.get("stability", {}), "histogram_below": data["stability"] / 100},
             "minimum_answers": data["minimum_answers"],
             "stop": stop,
         }
@@ -267,10 +267,10 @@ def edit_rule(request: HttpRequest, reference: str) -> HttpResponseBase:
     ):
         layout.flash_saved(request)
         return layout.redirect_to_route("rule", consultation)
-    context = {"form": form, "letter": json_form, "sentences": rule_text.describe_rule(consultation)}
+    context = {"form": form, "json_form": json_form, "rule_description": rule_text.describe_rule(consultation)}
     return layout.render_page(request, consultation, "facilitate/rule", context)
 
 
 def _update_rule_from_form(consultation: Consultation, user: Any, json_form: RuleJSONForm, form: RuleForm) -> None:
-    rule = json_form.cleaned_data["letter"] if json_form.is_bound else form.rule()
+    rule = json_form.cleaned_data["letter"] if json_form.is_bound else form.build_rule()
     setup_consultation.update_rule(consultation=consultation, user=user, rule=rule)

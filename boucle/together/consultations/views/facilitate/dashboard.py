@@ -19,11 +19,11 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
     current_round = opened[-1] if opened else None
     context = {
         "step": next_step.get_next_step(consultation, rounds),
-        "ready": next_step.list_setup_checks(consultation, rounds) if consultation.opened_at is None else [],
+        "setup_checks": next_step.list_setup_checks(consultation, rounds) if consultation.opened_at is None else [],
         "rounds": rounds,
-        "here": current_round,
+        "current_round": current_round,
         "people": turnout.get_display_turnout(consultation, current_round),
         "late": turnout.format_nonrespondent_count(consultation),
         "rule": rule_text.describe_rule(consultation),
     }
-    return layout.render_page(request, consultation, "facilitate/desk", context)
+    return layout.render_page(request, consultation, "facilitate/dashboard", context)

@@ -47,7 +47,7 @@ TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
     ("coding", gettext_lazy("Coding"), frozenset({Method.DELPHI})),
     ("reasons", gettext_lazy("Reasons"), frozenset({Method.DELPHI, Method.VOTE})),
     ("groups", gettext_lazy("Groups"), frozenset({Method.OPINIONS})),
-    ("paper", gettext_lazy("Paper sheets"), frozenset(Method) - {Method.CONSENT}),
+    ("paper", gettext_lazy("Paper ballots"), frozenset(Method) - {Method.CONSENT}),
     ("decision", gettext_lazy("Decision"), frozenset(Method)),
 )
 
@@ -60,13 +60,17 @@ def private_login_required(view: View) -> View:
 
 
 def get_facilitated_or_404(
-    request: HttpRequest, reference: str, check: Callable[[Consultation, Any], None] = rules.check_facilitate
+    request: HttpRequest,
+    reference: str,
+    method: Method | None = None,
+    check: Callable[[Consultation, Any], None] = rules.check_facilitate,
 ) -> tuple[Consultation, User]:
-    """Return the consultation and the user. Raise Http404 if it does not exist, or whatever `check` raises."""
+    """Return the consultation and the user. Raise Http404 if missing or not of `method`, or what `check` raises."""
     consultation = layout.get_or_404(reference)
     check(consultation, request.user)
-    assert isinstance(request.user, User)
-    return layout.set_page_context(request, consultation), request.user
+    if method is not None and consultation.method != method:
+        raise Http404
+    return layout.set_page_context(request, consultation), current_user.get_member(request)
 
 
 def render_page(

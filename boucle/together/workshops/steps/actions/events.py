@@ -18,7 +18,7 @@ def reveal_next_event(*, step: Step, user: User) -> str:
     if locked.began_at is None:
         raise NotAllowedError(_("Begin the step first: nobody would see the event."))
     if not locked.pending_events:
-        raise NotAllowedError(_("All events are told. Write another one in “Change this step”."))
+        raise NotAllowedError(_("All events are revealed. Write another one in “Change this step”."))
     event = locked.pending_events[0]
     locked.settings["told"] = len(locked.revealed_events) + 1
     locked.save(update_fields=["settings"])

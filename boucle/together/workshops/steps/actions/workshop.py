@@ -238,7 +238,7 @@ def hand_over(*, workshop: Workshop, user: User, to: User) -> Workshop:
     messages_actions.enqueue_prerendered(
         recipient=to.email,
         subject=_("You facilitate “%(title)s”") % {"title": locked.contribution.title},
-        text=_("It was handed over to you. Its desk, on any device where you sign in:") + f"\n{url}",
+        text=_("It was handed over to you. Its dashboard, on any device where you sign in:") + f"\n{url}",
     )
     return locked
 

@@ -1,0 +1,46 @@
+"""Library routes, grouped by subject."""
+
+from django.urls import path
+
+from boucle.after.library.articles.views import detail, listing, submit
+from boucle.after.library.articles.views.submit import PAGES
+from boucle.after.library.notebooks import views as notebooks_views
+from boucle.after.library.publications import views as publications_views
+from boucle.after.library.references import views as references_views
+from boucle.after.library.reports import views as reports_views
+
+app_name = "library"
+urlpatterns = [
+    # Import reports and references, and to download citations and documents
+    path("t/<slug:slug>/library/import/", reports_views.import_report, name="import"),
+    path("library/drafts/<str:key>/", reports_views.review_draft, name="draft"),
+    path("library/drafts/<str:key>/progress/", reports_views.draft_progress, name="draft_progress"),
+    path("library/drafts/<str:key>/discard/", reports_views.discard_draft, name="discard"),
+    path("t/<slug:slug>/library/references/", references_views.import_references, name="references"),
+    path("t/<slug:slug>/library/references/<str:name>/", references_views.download_citations, name="all_references"),
+    path("b/<str:reference>/cite/<str:name>/", references_views.download_citation, name="cite"),
+    path("b/<str:reference>/document/<str:name>/", publications_views.download_session, name="document"),
+    # Watch notebooks
+    path("t/<slug:slug>/library/notebooks/", notebooks_views.notebook_list, name="notebooks"),
+    path("t/<slug:slug>/library/notebooks/new/", notebooks_views.create_notebook, name="new_notebook"),
+    path("notebooks/<slug:slug>/", notebooks_views.notebook_detail, name="notebook"),
+    path("notebooks/<slug:slug>/propose/", submit.propose_for_notebook, name="propose_for_notebook"),
+    path("notebooks/<slug:slug>/edit/", notebooks_views.edit_notebook, name="edit_notebook"),
+    path("notebooks/<slug:slug>/add/", notebooks_views.add_entry, name="add_to_notebook"),
+    path("notebooks/<slug:slug>/entries/<int:entry>/", notebooks_views.move_or_remove_entry, name="arrange_notebook"),
+    path("notebooks/<slug:slug>/document/<str:name>/", notebooks_views.download_notebook, name="notebook_document"),
+    # List and read articles
+    path("t/<slug:slug>/library/", listing.article_list, name="list"),
+    path("b/<str:reference>/", detail.article_detail, name="sheet"),
+    path("b/<str:reference>/versions/", detail.article_history, name="versions"),
+    path("b/<str:reference>/images/<str:key>.webp", detail.article_image, name="picture"),
+    # Submit and follow an article
+    path("t/<slug:slug>/library/propose/", submit.create_article, name="propose"),
+    path("b/<str:reference>/reuse/", submit.create_reuse, name="reuse"),
+    path("sheet/<str:secret>/", PAGES.follow, name="follow"),
+    path("sheet/<str:secret>/revise/", PAGES.revise, name="revise"),
+    path("sheet/<str:secret>/verify/", PAGES.verify, name="verify"),
+    path("sheet/<str:secret>/withdraw/", PAGES.withdraw, name="withdraw"),
+    path("sheet/<str:secret>/restore/", PAGES.restore, name="restore"),
+    path("sheet/<str:secret>/erase/", PAGES.erase, name="erase"),
+]

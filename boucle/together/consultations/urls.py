@@ -1,0 +1,109 @@
+"""Consultation routes, grouped by audience."""
+
+from django.urls import path
+
+from boucle.together.consultations.ballots.views import answers, entry, paper, receipts
+from boucle.together.consultations.budget.views import results, voting
+from boucle.together.consultations.coding import views as coding_views
+from boucle.together.consultations.consent.views import facilitator, participant
+from boucle.together.consultations.decisions import views as decisions_views
+from boucle.together.consultations.delphi import downloads
+from boucle.together.consultations.delphi import views as delphi_views
+from boucle.together.consultations.draw import views as draw_views
+from boucle.together.consultations.opinions.views import groups, statements
+from boucle.together.consultations.opinions.views import results as opinions_results
+from boucle.together.consultations.opinions.views import voting as opinions_voting
+from boucle.together.consultations.panel import paper_letters
+from boucle.together.consultations.panel import views as panel_views
+from boucle.together.consultations.results import views as results_views
+from boucle.together.consultations.rounds import views as rounds_views
+from boucle.together.consultations.setup.views import consultation, items, rule
+from boucle.together.consultations.views import detail, listing
+from boucle.together.consultations.views.facilitate import dashboard
+
+CODING = "c/<str:reference>/facilitate/coding/"
+FACILITATE = "c/<str:reference>/facilitate/"
+
+app_name = "consultations"
+urlpatterns = [
+    # Public routes
+    path("t/<slug:slug>/consultations/", listing.consultation_list, name="list"),
+    path("c/<str:reference>/", detail.consultation_detail, name="consultation"),
+    path("statement/<str:reference>/", statements.redirect_to_consultation, name="statement"),
+    # Participants: access codes, ballots and votes
+    path("c/<str:reference>/join/", entry.join_consultation, name="join"),
+    path("statement/follow/<str:secret>/", statements.follow_statement, name="brought"),
+    path("take-part/", entry.enter_code, name="type_code"),
+    path("take-part/lost/", entry.request_new_link, name="lost"),
+    path("take-part/<str:code>/", entry.participant_home, name="take_part"),
+    path("take-part/<str:code>/link/", entry.show_access_code, name="link"),
+    path("take-part/<str:code>/former/", entry.merge_codes, name="rejoin"),
+    path("take-part/<str:code>/leave/", answers.leave_panel, name="leave"),
+    path("take-part/<str:code>/send/", answers.submit_ballot, name="send"),
+    path("take-part/<str:code>/receipt/<int:number>/", answers.download_receipt, name="receipt"),
+    path("take-part/<str:code>/ballot/", voting.fill_ballot, name="ballot"),
+    path("take-part/<str:code>/vote/", opinions_voting.vote_on_statement, name="vote"),
+    path("take-part/<str:code>/votes/", opinions_voting.own_vote_list, name="votes"),
+    path("take-part/<str:code>/finish/", opinions_voting.stop_voting, name="finish"),
+    path("take-part/<str:code>/statement/", statements.submit_statement, name="bring"),
+    path("take-part/<str:code>/<int:number>/", answers.answer_item, name="answer"),
+    # Results, data downloads and reports
+    path("c/<str:reference>/results/", results_views.results_detail, name="results"),
+    path("c/<str:reference>/results/answers.csv", downloads.download_answers_csv, name="answers_csv"),
+    path("c/<str:reference>/results/answers.json", downloads.download_answers_json, name="answers_json"),
+    path("c/<str:reference>/results/rule.json", downloads.download_rule, name="rule_json"),
+    path("c/<str:reference>/results/report/", results_views.report_detail, name="report"),
+    path("c/<str:reference>/results/report.pdf", results_views.download_report_pdf, name="report_pdf"),
+    path("c/<str:reference>/results/report.json", results_views.download_report_json, name="report_json"),
+    path("c/<str:reference>/results/<int:number>/", delphi_views.item_result, name="result"),
+    path("c/<str:reference>/results/<int:number>/verbatims/", delphi_views.item_quotes, name="verbatims"),
+    path("c/<str:reference>/votes.csv", opinions_results.download_last_votes, name="votes_csv"),
+    path("c/<str:reference>/all-votes.csv", opinions_results.download_all_votes, name="all_votes_csv"),
+    path("c/<str:reference>/statements.csv", opinions_results.download_statements, name="statements_csv"),
+    path("c/<str:reference>/map.json", opinions_results.download_map, name="map_json"),
+    path("c/<str:reference>/ballots.pb", results.download_pabulib, name="ballots_pb"),
+    path("c/<str:reference>/ballots.csv", results.download_ballots, name="ballots_csv"),
+    path("c/<str:reference>/receipts/", receipts.receipt_list, name="receipts"),
+    path("c/<str:reference>/receipts.json", receipts.download_receipts, name="receipts_json"),
+    path("take-part/<str:code>/map/", opinions_results.own_map, name="own_map"),
+    # Consent process, for participants, the public and the facilitator
+    path("take-part/<str:code>/consent/", participant.participant_step, name="consent_part"),
+    path("c/<str:reference>/consent/", participant.consent_detail, name="consent"),
+    path("c/<str:reference>/facilitate/consent/", facilitator.consent_dashboard, name="consent_desk"),
+    # Coders: codebook, answers and quotes
+    path(CODING, coding_views.codebook, name="coding"),
+    path(f"{CODING}codes/<int:number>/", coding_views.edit_code, name="code"),
+    path(f"{CODING}<int:number>/", coding_views.code_answers, name="coding_read"),
+    path(f"{CODING}items/<int:number>/", coding_views.choose_quotes, name="quotes"),
+    # Facilitators
+    path("t/<slug:slug>/consultations/new/", consultation.create_consultation, name="new"),
+    path("t/<slug:slug>/consultations/prepared/", consultation.consultation_list, name="prepared"),
+    path(FACILITATE, dashboard.dashboard, name="facilitate"),
+    path(f"{FACILITATE}settings/", consultation.edit_settings, name="settings"),
+    path(f"{FACILITATE}items/", items.item_list, name="items"),
+    path(f"{FACILITATE}items/many/", items.import_items, name="items_many"),
+    path(f"{FACILITATE}items/<int:number>/", items.edit_item, name="item"),
+    path(f"{FACILITATE}items/<int:number>/remove/", items.delete_item, name="item_remove"),
+    path(f"{FACILITATE}items/<int:number>/move/", items.move_item, name="item_move"),
+    path(f"{FACILITATE}rule/", rule.edit_rule, name="rule"),
+    path(f"{FACILITATE}panel/", panel_views.panel_list, name="panel"),
+    path(f"{FACILITATE}panel/groups/", panel_views.add_group, name="panel_group"),
+    path(f"{FACILITATE}panel/list/", panel_views.import_people, name="panel_list"),
+    path(f"{FACILITATE}panel/remind/", panel_views.remind_panel, name="panel_remind"),
+    path(f"{FACILITATE}panel/draw/", draw_views.draw_list, name="panel_draw"),
+    path(f"{FACILITATE}panel/draw/<int:number>/", draw_views.draw_detail, name="panel_drawn"),
+    path(f"{FACILITATE}panel/<int:number>/leave/", panel_views.remove_panellist, name="panel_leave"),
+    path(f"{FACILITATE}panel/<int:number>/renew/", panel_views.renew_panellist_code, name="panel_renew"),
+    path(f"{FACILITATE}groups/", groups.group_list, name="groups"),
+    path(f"{FACILITATE}groups/<int:number>/take-back/", groups.delete_group_name, name="group_take_back"),
+    path(f"{FACILITATE}letters/", paper_letters.print_letters, name="letters"),
+    path(f"{FACILITATE}sheet/", paper_letters.print_blank_ballot, name="blank_sheet"),
+    path(f"{FACILITATE}rounds/", rounds_views.round_list, name="rounds"),
+    path(f"{FACILITATE}rounds/<int:number>/open/", rounds_views.open_round, name="round_open"),
+    path(f"{FACILITATE}rounds/<int:number>/extend/", rounds_views.extend_round, name="round_extend"),
+    path(f"{FACILITATE}rounds/<int:number>/close/", rounds_views.close_round, name="round_close"),
+    path(f"{FACILITATE}close/", rounds_views.close_consultation, name="close"),
+    path(f"{FACILITATE}paper/", paper.enter_paper_ballot, name="paper"),
+    path(f"{FACILITATE}reasons/", coding_views.reason_list, name="reasons"),
+    path(f"{FACILITATE}decision/", decisions_views.decision_page, name="decision"),
+]
