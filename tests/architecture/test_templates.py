@@ -35,7 +35,10 @@ def test_every_template_is_used() -> None:
 
 
 def is_built_dynamically(name: str) -> bool:
-    """Whether the name is built from a prefix and a variable, with the folder named in code."""
+    """Whether the name is built from a prefix and a variable, with the folder or the rest of the path named in code."""
+    rest = name.partition("/")[2].removesuffix(".html")
+    if "/" in rest and any(f'"{rest}"' in source for source in SOURCES):
+        return True
     folder = name.rsplit("/", 1)[0] + "/"
     return any(f'"{folder}' in source and "{" in source for source in SOURCES if folder in source)
 

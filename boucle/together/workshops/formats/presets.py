@@ -26,9 +26,7 @@ class Format:
 FORMATS: dict[str, Format] = {
     "innovation": Format(
         _("From questions to projects"),
-        _(
-            "Two half-days. What people contribute becomes a few burning questions, then projects with a name and a date."
-        ),
+        _("Two half-days. What people raise becomes a few burning questions, then projects with a name and a date."),
         (
             FormatStep("collect"),
             FormatStep("group", 1),
