@@ -12,17 +12,7 @@ from boucle.after.lessons.testimonies.views import PAGES
 LESSONS = "t/<slug:slug>/lessons/"
 LESSON = "l/<str:reference>/"
 
-app_name = "lessons"
-urlpatterns = [
-    # Submit and follow a testimony
-    path("t/<slug:slug>/lessons/testify/", testimonies_views.create_testimony, name="testify"),
-    path("my-testimony/<str:secret>/", PAGES.follow, name="follow"),
-    path("my-testimony/<str:secret>/revise/", PAGES.revise, name="revise"),
-    path("my-testimony/<str:secret>/withdraw/", PAGES.withdraw, name="withdraw"),
-    path("my-testimony/<str:secret>/restore/", PAGES.restore, name="restore"),
-    path("my-testimony/<str:secret>/erase/", PAGES.erase, name="erase"),
-    path("testimony-became/<str:token>/", testimonies_views.testimony_outcome, name="became"),
-    # Staff routes for the lesson workflow
+staff_patterns = [
     path(f"{LESSONS}work/", dashboard.dashboard, name="kept"),
     path(f"{LESSONS}work/new/", dashboard.create_lesson, name="begin"),
     path(f"{LESSONS}work/enter/", dashboard.enter_testimony, name="enter"),
@@ -39,6 +29,19 @@ urlpatterns = [
     path(f"{LESSON}change/", steps.create_change, name="change"),
     path(f"{LESSON}finish/", steps.finish_lesson, name="finish"),
     path(f"{LESSON}check/", steps.verify_lesson, name="check"),
+]
+
+app_name = "lessons"
+urlpatterns = [
+    # Submit and follow a testimony
+    path("t/<slug:slug>/lessons/testify/", testimonies_views.create_testimony, name="testify"),
+    path("my-testimony/<str:secret>/", PAGES.follow, name="follow"),
+    path("my-testimony/<str:secret>/revise/", PAGES.revise, name="revise"),
+    path("my-testimony/<str:secret>/withdraw/", PAGES.withdraw, name="withdraw"),
+    path("my-testimony/<str:secret>/restore/", PAGES.restore, name="restore"),
+    path("my-testimony/<str:secret>/erase/", PAGES.erase, name="erase"),
+    path("testimony-became/<str:token>/", testimonies_views.testimony_outcome, name="became"),
+    *staff_patterns,
     # Public routes: lessons, the learning loop, the register of errors, reviews and debrief formats
     path(LESSONS, register_views.lesson_list, name="list"),
     path(f"{LESSONS}loop/", loop_views.loop_detail, name="loop"),

@@ -11,7 +11,7 @@ from boucle.after.library.reports import views as reports_views
 
 app_name = "library"
 urlpatterns = [
-    # Import reports and references, and to download citations and documents
+    # Import reports and references, and download citations and documents
     path("t/<slug:slug>/library/import/", reports_views.import_report, name="import"),
     path("library/drafts/<str:key>/", reports_views.review_draft, name="draft"),
     path("library/drafts/<str:key>/progress/", reports_views.draft_progress, name="draft_progress"),

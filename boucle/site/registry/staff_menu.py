@@ -74,7 +74,7 @@ STAFF_MENU = (
         "consultations:prepared",
         _is_coordinator,
         in_territory=True,
-        pages="boucle.together.consultations.urls.facilitate.patterns",
+        pages="boucle.together.consultations.urls.facilitator_patterns",
     ),
     StaffMenuItem(
         _("Workshops"),
@@ -88,7 +88,7 @@ STAFF_MENU = (
         "lessons:kept",
         _is_coordinator,
         in_territory=True,
-        pages="boucle.after.lessons.urls.staff.patterns",
+        pages="boucle.after.lessons.urls.staff_patterns",
     ),
     StaffMenuItem(
         _("Dominoes"),
