@@ -75,7 +75,7 @@ STATED: dict[str, tuple[Any, Any]] = {
         (2_000_000, 2 * MEGABYTE),
         (panel_views.MAX_FILE_BYTES, references_views.MAX_FILE_BYTES),
     ),
-    "A code has twelve letters and digits. It stands on your letter, or at the end of the link in your mail.": (
+    "A code has twelve letters and digits. It stands on your letter, or at the end of the link in your email.": (
         12,
         codes.CODE_LENGTH,
     ),

@@ -128,7 +128,7 @@ def test_an_unparsable_raw_rule_is_rejected_and_the_input_preserved(
     answer = write(row, letter=raw_rule)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
-    assert "".join(answer.context["letter"]["letter"].value().split()) == "".join(raw_rule.split())
+    assert "".join(answer.context["json_form"]["letter"].value().split()) == "".join(raw_rule.split())
     assert Consultation.objects.get().rule == DEFAULT_RULES[Method.DELPHI]
 
 

@@ -148,7 +148,7 @@ def test_where_a_code_comes_by_mail_an_address_answers_once() -> None:
     round_ = consultations_factories.open_round(row, [consultations_factories.item(row, ItemType.PROPOSAL)])
     join = f"/c/{row.contribution.reference}/join/"
     door = client_for().get(f"/c/{row.contribution.reference}/").content.decode()
-    assert f'action="{join}"' in door and "Your code comes by mail." in door
+    assert f'action="{join}"' in door and "Your code comes by email." in door
     page = client_for().post(join)  # the button of the consultation's page
     assert 'type="email"' in page.content.decode()
     for email in ("une@exemple.fr", "Une@exemple.fr", "deux@exemple.fr"):

@@ -40,7 +40,7 @@ def test_two_camps_are_two_groups_and_what_joins_them_is_found() -> None:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
     found = maps.compute_map(row)
-    assert found.found.count == 2
+    assert found.clustering.count == 2
     assert found.sizes == [8, 8]
     assert {found.statements[one.statement] for one in found.bridging} == {
         items[at].number for at in conversations.JOINING
@@ -99,8 +99,8 @@ def test_a_group_under_the_minimum_is_not_shown() -> None:
     for votes in conversations.camp(10, 1) + conversations.camp(3, -1):
         conversations.person(row, items, votes)
     found = maps.compute_map(row)
-    assert found.found.count == 0
-    assert found.found.why == Why.SMALL_GROUPS
+    assert found.clustering.count == 0
+    assert found.clustering.why == Why.SMALL_GROUPS
     assert "Pas de groupes nets" in content(row, "results")
 
 
@@ -109,7 +109,7 @@ def test_unanimous_votes_give_no_groups_and_show_what_is_shared() -> None:
     for _ in range(12):
         conversations.person(row, items, [1] * len(items))
     found = maps.compute_map(row)
-    assert found.found.why == Why.SAME_VOTES
+    assert found.clustering.why == Why.SAME_VOTES
     assert len(found.shared) > 0
     assert "Tout le monde vote de la même façon" in content(row, "results")
 

@@ -37,7 +37,7 @@ def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round() -> No
     row = consultations_factories.consultation(access=Access.PANEL)
     client = client_for(consultations_factories.facilitator(row))
     sent = {"name": "Personne inventée", "email": "un@exemple.fr"}
-    for sentence in ("the mail leaves when the next round opens", "is invited already"):
+    for sentence in ("the email is sent when the next round opens", "is invited already"):
         page = client.post(consultation_url(row, "panel"), sent, follow=True)
         assert sentence in page.content.decode()
     consultations_factories.invited(row, 1)

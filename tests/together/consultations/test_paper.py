@@ -36,7 +36,7 @@ def test_a_nameless_ballot_counts_with_the_others_and_records_who_entered_it() -
     row, round_, item = asked()
     consultations_factories.answered(round_, 3)
     page = enter_ballot(row, **{f"item_{item.number}": "8"})
-    assert "1 sheet on paper so far" in page.content.decode()
+    assert "1 paper ballot so far" in page.content.decode()
     assert {answer.value for answer in Answer.objects.all()} == {3, 8}
     participant = Participant.objects.get(is_paper=True)
     assert (participant.entered_by, Ballot.objects.get(voice=participant).is_sent) == (
@@ -96,7 +96,7 @@ def test_dots_on_paper_are_checked_like_the_others() -> None:
 @pytest.mark.parametrize(
     ("access", "form_data", "sentence"),
     [
-        (Access.PUBLIC, {}, "This sheet is empty: type one answer at least."),
+        (Access.PUBLIC, {}, "This ballot is empty: type one answer at least."),
         (Access.PUBLIC, {"item": "12"}, "Choose a whole number from 1 to 9."),
         (Access.PUBLIC, {"item": "beaucoup"}, "“beaucoup” is not a number."),
         (Access.PUBLIC, {"item": "5", "code": "trop court"}, "A code has twelve letters and digits"),
@@ -140,7 +140,7 @@ def test_nothing_is_entered_after_the_close_nor_by_a_stranger() -> None:
         consultation_url(row, "paper"), {f"item_{item.number}": "5"}
     )
     assert page.status_code == 409
-    assert "sheets of paper are taken while a round is open" in page.content.decode()
+    assert "paper ballots are taken while a round is open" in page.content.decode()
 
 
 @pytest.mark.parametrize(

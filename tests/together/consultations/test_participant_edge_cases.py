@@ -59,9 +59,9 @@ def test_without_invitees_the_dashboard_offers_no_reminder_and_promises_none() -
     page = dashboard.get(consultation_url(row, "facilitate")).content.decode()
     assert "have not answered yet" not in page and "Remind" not in page
     consultations_factories.close(row)
-    assert "Each contributor is told" not in dashboard.get(consultation_url(row, "facilitate")).content.decode()
+    assert "Each contributor is notified" not in dashboard.get(consultation_url(row, "facilitate")).content.decode()
     consultations_factories.invited(row)
-    assert "Each contributor is told" in dashboard.get(consultation_url(row, "facilitate")).content.decode()
+    assert "Each contributor is notified" in dashboard.get(consultation_url(row, "facilitate")).content.decode()
 
 
 def test_an_expired_vote_is_shown_as_ended_before_the_worker_closes_it() -> None:

@@ -88,7 +88,7 @@ def test_where_there_are_families_one_is_chosen(client: Client) -> None:
     consultations_factories.open_round(row)
     address = f"/c/{row.contribution.reference}/join/"
     assert "Secours" in post(client, address, {}, 200)
-    assert "Choose the family" in post(client, address, {"drawn": ""}, 422)
+    assert "Choose the group" in post(client, address, {"drawn": ""}, 422)
     post(client, address, {"drawn": "", "group_id": str(group.pk)})
     assert Participant.objects.get().group == group
 
@@ -136,7 +136,7 @@ def test_pages_of_a_code_are_never_cached(client: Client) -> None:
 
 def test_a_page_explains_what_forwarding_does(client: Client) -> None:
     _row, _items, page = delphi()
-    assert "If you forward it, you give your voice away." in get(client, page)
+    assert "If you forward it, you give your vote away." in get(client, page)
 
 
 def test_the_code_of_a_dropout_shows_a_notice_and_links_to_public_pages(client: Client) -> None:
@@ -336,7 +336,7 @@ def test_sending_counts_gives_a_receipt_and_explains_how_to_check_it(client: Cli
 
 def test_an_empty_ballot_is_rejected_with_a_message(client: Client) -> None:
     _row, _items, page = delphi()
-    assert "Your sheet is empty" in post(client, f"{page}send/", {}, 422)
+    assert "Your ballot is empty" in post(client, f"{page}send/", {}, 422)
 
 
 def test_a_ballot_sent_twice_counts_once(client: Client) -> None:
@@ -389,7 +389,7 @@ def test_a_vote_on_one_thing_is_one_page_and_one_press(client: Client) -> None:
     assert "Send my vote" in get(client, answer["Location"])
     post(client, answer["Location"], {"value": "1"})
     assert Ballot.objects.get().is_sent
-    assert "Your sheet counts" in get(client, page)
+    assert "Your ballot counts" in get(client, page)
 
 
 def test_query_count_does_not_grow_with_the_ballot_length(client: Client) -> None:

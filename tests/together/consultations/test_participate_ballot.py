@@ -114,7 +114,7 @@ def test_a_ballot_sent_twice_is_one(client: Client) -> None:
 
 def test_an_empty_ballot_is_not_sent(client: Client) -> None:
     _items, address = ballot(DOTS)
-    assert "Your sheet is empty" in post(client, address, {"send": "1"}, 422)
+    assert "Your ballot is empty" in post(client, address, {"send": "1"}, 422)
 
 
 def test_a_ballot_after_the_close_is_refused(client: Client) -> None:

@@ -105,9 +105,9 @@ def set_sharing(request: HttpRequest, actor: Actor, by: rules.Principal, secret:
     """Opt in to or out of open data, with immediate effect."""
     is_shared = request.POST.get("shared") == "1"
     done = (
-        _("Your page now is published as open data.")
+        _("Your page is now published as open data.")
         if is_shared
-        else _("Your page no longer is published as open data.")
+        else _("Your page is no longer published as open data.")
     )
     form_actions.run_with_message(request, done, lambda: consent.set_sharing(actor=actor, is_shared=is_shared, by=by))
     return redirect("directory:follow", secret)
