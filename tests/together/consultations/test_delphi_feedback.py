@@ -37,7 +37,7 @@ def scale() -> Item:
 def rendered(found: Feedback) -> str:
     """What the page of the question says of it."""
     names = ("feedback_figure", "quotes")
-    known = {"feedback": found, "picture": charts.build_feedback_figure(found)}
+    known = {"feedback": found, "figure": charts.build_feedback_figure(found)}
     return "".join(render_to_string(f"consultations/results/{name}.html", known) for name in names)
 
 
