@@ -1,5 +1,6 @@
 """What staff must still act on: open needs, reports, callbacks and welfare calls."""
 
+from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -35,7 +36,14 @@ ALL_ROWS = Q(pk__isnull=False)
 
 
 def list_item_sources() -> list[ItemSource]:
-    return [_need_source(), _report_source(), _callback_source(), _welfare_call_source(), _idle_campaign_source()]
+    return [
+        _need_source(),
+        _report_source(),
+        _note_source(),
+        _callback_source(),
+        _welfare_call_source(),
+        _idle_campaign_source(),
+    ]
 
 
 def select_open_needs() -> QuerySet[Need]:
@@ -205,6 +213,32 @@ def _build_report_item(match: Match) -> OpenItem:
         since=since,
         is_urgent=True,
         unattended_since=if_past(acknowledged + SNOOZE) if acknowledged and acknowledged > since else since,
+    )
+
+
+def _note_source() -> ItemSource:
+    """One item per match: its unread message that is due first."""
+    unread = Note.objects.filter(review_by__isnull=False).order_by("review_by", "pk")
+    first = unread.filter(match=OuterRef("match")).values("pk")[:1]
+    return ItemSource(
+        kind="note",
+        label=_("Unread messages between neighbours"),
+        rows=unread.filter(pk=Subquery(first)).select_related("match__need__contribution", "match__need__owner"),
+        build=lambda note: replace(
+            _build_need_item(
+                note.match.need,
+                key=f"note:{note.match_id}",
+                status=_("unread"),
+                since=note.at,
+                due_at=note.review_by,
+                unattended_since=if_past(note.review_by),
+            ),
+            title=Truncator(note.text).chars(120),
+        ),
+        territory_field="match__need__contribution__territory",
+        situation_field="match__need__contribution__situation",
+        shared=ALL_ROWS,
+        unattended=Q(review_by__lte=clock.now()),
     )
 
 

@@ -62,7 +62,7 @@ def test_staff_see_the_invalid_details_of_an_emergency(place: Territory, client:
 
 def test_an_agent_can_enter_an_incomplete_emergency(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
-    assert "Appelez la personne maintenant" in read(client, f"/t/{place.slug}/neighbours/board/new/", text=GRAVE)
+    assert "Envoyez quelqu’un à l’adresse" in read(client, f"/t/{place.slug}/neighbours/board/new/", text=GRAVE)
 
 
 @pytest.mark.parametrize(("country", "shown", "hidden"), [("FR", "tel:15", "tel:101"), ("BE", "tel:101", "tel:15")])

@@ -17,7 +17,7 @@ def test_a_second_detector_raises_urgency_but_never_overrules_a_person(place: Te
     since = need.contribution.created_at
     [(key, text)] = queries.list_recent_texts(since)
     actions.flag_danger(key)
-    assert [len(source.rows) for source in queries.list_item_sources()] == [1, 0, 0, 0, 0]
+    assert [len(source.rows) for source in queries.list_item_sources()] == [1, 0, 0, 0, 0, 0]
     assert exchange_factories.items("need", unattended=True)[0].is_urgent and text not in alarms[0]
     actions.lower_urgency(need=need, user=accounts.coordinator(place))
     actions.flag_danger(key)

@@ -20,7 +20,7 @@ from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 # These record a fact, and do not mean that the dispatcher has read the request.
-NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write")
+NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write", "read")
 
 
 class DeadlineForm(forms.Form):
@@ -137,8 +137,9 @@ COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "happened": lambda data, need, user: _record_outcome(data, need, happened=True),
     "missed": lambda data, need, user: _record_outcome(data, need, happened=False),
     "write": lambda data, need, user: notes.send_note(
-        match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
+        match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", ""), is_by_staff=True
     ),
+    "read": lambda data, need, user: notes.mark_notes_read(need=need, last_id=parse_int(data.get("last_note"), 0)),
     "report": lambda data, need, user: reports.report_match(
         match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
     ),

@@ -163,6 +163,8 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         "row": need.contribution,
         "running": running,
         "reported": reported,
+        "notes": sorted((note for match in matches for note in match.notes.all()), key=lambda note: note.pk),
+        "has_unread_notes": any(note.review_by for match in matches for note in match.notes.all()),
         "past": [match for match in matches if match.ended_at],
         "notifications": notifications,
         "callbacks": prepare_callbacks([each for each in notifications if each.is_callback], user),

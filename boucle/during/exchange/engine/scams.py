@@ -30,13 +30,16 @@ _ABUSE = re.compile(
     r"|je (?:vais |viens )?(?:te|vous) (?:tuer?|crever?|frapper?|cogner?|buter?|faire (?:du mal|la peau))"
     r"|vieille (?:peau|bique|folle|sorciere|conne)|vieux (?:con|fou|debris)|sale (?:vieux|vieille|con|conne|race)"
     r"|conna(?:rd|sse)|salope|salaud|pute|enculee?|abrutie?|(?:va te|allez vous) faire (?:foutre|voir)"
+    r"|(?:quelle tenue|toute? nue?|sous.vetements?|photos? de (?:vous|toi))|tu me (?:fatigues|saoules|soules)"
     r"|(?:kill|hurt) you|you.?(?:ll| will) (?:regret|be sorry)|fuck you|bitch|old (?:hag|cow))\b"
 )
 _CASH = re.compile(
     r"\b(?:(?:en|du|argent) liquide(?! vaisselle)|(?:en|des) especes|cash|(?:vos|des) billets(?! d)"
     r"|(?:votre|de l.) ?argent|(?:vos|tes) (?:economies|bijoux)|transcash|coupons? pcs)\b"
 )
-_DEMAND = re.compile(r"\b(?:prepare[rz]?|prevoyez|donne[rz]?|prete[rz]|retire[rz]|avancez|virez|faudra|faut|give)\b")
+_DEMAND = re.compile(
+    r"\b(?:prepare[rz]?|prevoyez|donne[rz]?|prete[rz]|retire[rz]|avancez|virez|d.avance|faudra|faut|give)\b"
+)
 _REFUND = re.compile(r"\b(?:rembours\w+|tickets?|monnaie|j.ai (?:paye|avance)|receipt|pay me back)\b")
 _AMOUNT = re.compile(r"(\d+(?:[ .]\d{3})*)(?:[,.]\d\d?)? ?(?:€|eur(?:os?)?\b|balles\b)")
 

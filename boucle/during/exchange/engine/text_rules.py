@@ -17,6 +17,8 @@ _HINTS = {
         r"\b(?:cp|ce[12]|cm[12]|(?:petite|moyenne|grande) section|maternelle|primaire|ecole|college|lycee|school)\b",
         r"\ben (?:[3-6] ?(?:e|eme)|sixieme|cinquieme|quatrieme|troisieme)\b",
         r"\b(?:centre (?:aere|de loisirs)|garderie|periscolaire|cantine|devoirs|mineure?s?|ados?|nourrisson)\b",
+        r"\b(?:rehausseur|siege.auto|poussette|biberons?|doudou|cartable|pediatre|catechisme|scouts?|booster seat)\b",
+        r"\b(?:a|de) (?:son|leur) (?:cours|club|entrainement|match|stage)\b",
     ),
     "money": (
         r"\b(?:argent|especes|cheques?|chequier|cb|carte (?:bancaire|bleue)|distributeur|bancontact|money|cash)\b",

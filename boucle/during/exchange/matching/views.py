@@ -31,7 +31,7 @@ COMMANDS: dict[str, Command] = {
         match=match, is_helper=is_helper, happened=False
     ),
     "write": lambda request, match, is_helper: notes.send_note(
-        match=match, is_helper=is_helper, text=request.POST.get("text", "")
+        match=match, is_helper=is_helper, text=request.POST.get("text", ""), declares_danger="danger" in request.POST
     ),
     "report": lambda request, match, is_helper: reports.report_match(
         match=match, is_helper=is_helper, text=request.POST.get("text", "")
@@ -48,7 +48,8 @@ def _run_match_command(request: HttpRequest, secret: str, kind: str) -> HttpResp
     command = COMMANDS.get(request.POST.get("do", ""))
     if match is None or command is None:
         raise Http404
-    if (text := request.POST.get("text")) and detector.may_be_in_danger(text):
+    text = request.POST.get("text", "")
+    if "danger" in request.POST or detector.may_be_in_danger(text):
         messages.warning(request, _("If anyone is in danger, call 112 now: your message may not be read in time."))
     path = request.path.removesuffix("match/")
     try:

@@ -295,6 +295,7 @@ class Note(models.Model):
     is_of_helper = models.BooleanField()
     text = models.CharField(max_length=1000)
     at = models.DateTimeField()
+    review_by = models.DateTimeField(null=True, blank=True)  # null once a dispatcher has read it
 
     class Meta:
         ordering = ["id"]

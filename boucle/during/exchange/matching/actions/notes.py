@@ -1,5 +1,7 @@
 """Relay or withhold messages between the two sides of a match."""
 
+from datetime import timedelta
+
 from django.db import transaction
 from django.utils.translation import gettext as _
 
@@ -7,25 +9,31 @@ from boucle.during.exchange.actions import flag_need
 from boucle.during.exchange.engine import scams
 from boucle.during.exchange.enums import Event, MatchStatus
 from boucle.during.exchange.matching.actions import notifications, reports, workflow
-from boucle.during.exchange.models import Match, Note
+from boucle.during.exchange.models import Match, Need, Note
 from boucle.during.exchange.policy.queries import get_required_trust_for_text
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.danger import detector
+from boucle.foundation.danger.detector import Grade
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_NOTE_LENGTH = 1000
+# The detector and the word lists miss some emergencies and some abuse, so a dispatcher reads every message.
+READ_WITHIN = timedelta(hours=2)
 
 
 class WithheldNoteError(NotAllowedError):
     """The requester's message needs a higher verification level than the volunteer has."""
 
 
-def send_note(*, match: Match, is_helper: bool, text: str) -> Note:
+def send_note(
+    *, match: Match, is_helper: bool, text: str, declares_danger: bool = False, is_by_staff: bool = False
+) -> Note:
     """Relay a message. A possible emergency reaches staff even if the message is then refused."""
     cleaned = core_text.clean(text)
-    if detector.may_be_in_danger(cleaned):
-        flag_need(need=match.need, text=cleaned)
+    grade = detector.grade_text(cleaned)
+    if declares_danger or grade == Grade.DANGER:
+        flag_need(need=match.need, text=cleaned or _("Somebody is in danger (no details given)."))
     if is_helper and match.agreed_at and scams.is_suspicious(core_text.fold(cleaned[:MAX_NOTE_LENGTH])):
         reports.report_note(match=match, text=cleaned[:MAX_NOTE_LENGTH])
         raise NotAllowedError(
@@ -47,6 +55,14 @@ def send_note(*, match: Match, is_helper: bool, text: str) -> Note:
                     "money or medicines, and this volunteer is not verified enough for that."
                 )
             )
-        note = Note.objects.create(match=locked, is_of_helper=is_helper, text=cleaned, at=clock.now())
+        review_by = None if is_by_staff else clock.now() + (READ_WITHIN if grade == Grade.CALM else timedelta())
+        note = Note.objects.create(
+            match=locked, is_of_helper=is_helper, text=cleaned, at=clock.now(), review_by=review_by
+        )
         notifications.notify_match(locked, Event.NOTE, to_helper=not is_helper, mark=str(note.pk), text=cleaned)
     return note
+
+
+def mark_notes_read(*, need: Need, last_id: int) -> None:
+    """`last_id` is the last message that the dispatcher's page showed."""
+    Note.objects.filter(match__need=need, pk__lte=last_id).update(review_by=None)

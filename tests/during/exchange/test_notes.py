@@ -1,0 +1,50 @@
+"""A dispatcher reads every message between neighbours, since no detector catches everything."""
+
+from datetime import timedelta
+
+import pytest
+
+from boucle.during.exchange.engine import scams, text_rules
+from boucle.during.exchange.matching.actions import notes
+from boucle.foundation.core import clock
+from tests.factories import accounts, exchange
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def pair():
+    place = exchange.place()
+    need, secret = exchange.need(place)
+    return exchange.agreed(need, exchange.offer(place)[0]), f"/neighbours/need/{secret}/match/"
+
+
+def test_an_unread_message_is_an_open_item_until_its_page_was_read(pair, client):
+    match, _url = pair
+    first = notes.send_note(match=match, is_helper=True, text="Je passe jeudi avec le pain")
+    notes.send_note(match=match, is_helper=False, text="Merci, à jeudi")
+    assert [item.title for item in exchange.items("note")] == [first.text]
+    with clock.freeze(clock.now() + timedelta(hours=3)):
+        assert exchange.items("note", unattended=True)
+    client.force_login(accounts.coordinator(match.need.contribution.territory))
+    page = client.get(exchange.staff_path(match.need))
+    assert first.text in page.text and "Merci, à jeudi" in page.text
+    client.post(page.context["press"], {"do": "read", "last_note": first.pk})
+    assert [item.title for item in exchange.items("note")] == ["Merci, à jeudi"]
+
+
+def test_a_neighbour_can_declare_danger_in_any_words(pair, client):
+    match, url = pair
+    page = client.post(url, {"match": match.pk, "do": "write", "text": "Venez voir", "danger": "1"}, follow=True)
+    match.need.refresh_from_db()
+    assert match.need.is_urgent and "appelez le 112" in page.text
+
+
+@pytest.mark.parametrize("text", ["vous dormez dans quelle tenue ?", "80 euros a regler d'avance par wero"])
+def test_harassment_and_advance_payment_are_withheld(text):
+    assert scams.is_suspicious(text)
+
+
+@pytest.mark.parametrize("text", ["conduire lea a son cours de judo", "elle a son rehausseur"])
+def test_a_lift_for_a_child_is_recognised(text):
+    assert "children" in text_rules.infer_cares(text)
