@@ -1,7 +1,6 @@
 """Export columns and field labels of initiatives. The columns follow the shared ones."""
 
 from operator import attrgetter
-from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
@@ -9,24 +8,21 @@ from boucle.during.initiatives import enums
 from boucle.during.initiatives.engine import semantics
 from boucle.foundation.lifecycle.registry import Column
 
-
-def _get_audiences(record: Any) -> list[str]:
-    return enums.audience_names(record.initiative.audiences)
-
-
-def _get_hours(record: Any) -> str:
-    return semantics.add_explicit_unknown(record.initiative.hours)
-
-
 COLUMNS = (
     Column("variety", _("initiative, or practical resource"), attrgetter("initiative.variety")),
     Column(
         "side", _("need: for whoever needs help; give: for whoever wants to help; both"), attrgetter("initiative.side")
     ),
-    Column("audiences", _("for whom; empty: for everybody"), _get_audiences),
+    Column(
+        "audiences", _("for whom; empty: for everybody"), lambda row: enums.audience_names(row.initiative.audiences)
+    ),
     Column("starts_on", _("first day"), attrgetter("initiative.starts_on")),
     Column("ends_on", _("last day"), attrgetter("initiative.ends_on")),
-    Column("hours", _("opening hours, OpenStreetMap syntax"), _get_hours),
+    Column(
+        "hours",
+        _("opening hours, OpenStreetMap syntax"),
+        lambda row: semantics.add_explicit_unknown(row.initiative.hours),
+    ),
     Column("access", _("how to come in: steps, doors, parking"), attrgetter("initiative.access")),
     Column("organisation", _("who holds it, when it is an organisation"), attrgetter("initiative.organisation")),
     Column("phone", _("public telephone"), attrgetter("initiative.public_phone")),

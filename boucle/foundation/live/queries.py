@@ -94,9 +94,5 @@ def _refresh_buffer(buffer: EventBuffer, channel: str, after: int) -> None:
             rows = cursor.fetchall()
         if rows and last and rows[-1][0] > last + 1:  # more arrived than the buffer holds
             buffer.events.clear()
-        buffer.events.extend((number, _format_event(number, text)) for number, text in reversed(rows))
+        buffer.events.extend((number, f"id: {number}\ndata: {text}\n\n".encode()) for number, text in reversed(rows))
         buffer.read_at = time.monotonic()
-
-
-def _format_event(number: int, text: str) -> bytes:
-    return f"id: {number}\ndata: {text}\n\n".encode()

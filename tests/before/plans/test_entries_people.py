@@ -9,7 +9,7 @@ from django.urls import reverse
 from boucle.before.plans.entries import access, types
 from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Section
+from boucle.before.plans.models import Person, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -110,7 +110,7 @@ def test_exporting_people_requires_the_export_right_and_is_logged(db: None) -> N
     section = plan_entries.section(Content.DIRECTORY)
     plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     with pytest.raises(ForbiddenError):
-        access.export_people(plan=section.plan, reader=accounts.referent(section.plan.territory))
+        access.export_entries(model=Person, plan=section.plan, reader=accounts.referent(section.plan.territory))
     keeper = plans.manager(section.plan)
-    assert len(access.export_people(plan=section.plan, reader=keeper)) == 1
+    assert len(access.export_entries(model=Person, plan=section.plan, reader=keeper)) == 1
     assert [reading.reader for reading in ContactReading.objects.all()] == [keeper]

@@ -76,7 +76,7 @@ class ActivateForm(forms.Form):
         return [(button, NATURE_HELP_TEXTS[Nature(str(button.data["value"]))]) for button in self["nature"]]
 
 
-class TaskIdsField(forms.MultipleChoiceField):
+class TaskIdsField(forms.TypedMultipleChoiceField):
     """Accept any task id: a task completed since the form was shown is not an error, and stays done."""
 
     def valid_value(self, value: Any) -> bool:
@@ -84,7 +84,7 @@ class TaskIdsField(forms.MultipleChoiceField):
 
 
 class EndActivationForm(forms.Form):
-    dropped = TaskIdsField(label=gettext_lazy("Drop"), required=False, widget=forms.CheckboxSelectMultiple)
+    dropped = TaskIdsField(coerce=int, label=gettext_lazy("Drop"), required=False, widget=forms.CheckboxSelectMultiple)
     reason = forms.CharField(
         label=gettext_lazy("Why they are dropped"),
         help_text=gettext_lazy("One sentence for all those that are ticked."),

@@ -1,11 +1,13 @@
 """Permissions on entries, and reads that record access to personal data in the audit log."""
 
+from typing import Any
+
 from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules
 from boucle.before.plans.entries import queries, types
-from boucle.before.plans.models import Entry, Means, Person, Plan, Section
+from boucle.before.plans.models import Entry, Plan, Section
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -82,20 +84,10 @@ def log_contact_access(*, entry: Entry, reader: User) -> None:
 
 
 @transaction.atomic
-def export_people(*, plan: Plan, reader: User) -> list[Person]:
-    """Return the plan's whole directory for export, and log access to each contact."""
+def export_entries(*, model: type[Entry], plan: Plan, reader: User) -> list[Any]:
+    """Return all of the plan's people or means for export, and log access to each contact."""
     check_export(plan, reader)
-    people = list(queries.list_people(plan))
-    lifecycle_actions.log_contact_access(
-        contacts=[person.contact for person in people if person.contact], reader=reader
-    )
-    return people
-
-
-@transaction.atomic
-def export_means(*, plan: Plan, reader: User) -> list[Means]:
-    """Return the plan's whole inventory for export, and log access to each contact."""
-    check_export(plan, reader)
-    means = list(queries.list_means(plan))
-    lifecycle_actions.log_contact_access(contacts=[row.contact for row in means if row.contact], reader=reader)
-    return means
+    entries = queries.list_all_entries(model, plan)
+    rows: list[Any] = list(queries.select_related_columns(entries, types.BY_MODEL[model], is_staff=True))
+    lifecycle_actions.log_contact_access(contacts=[row.contact for row in rows if row.contact], reader=reader)
+    return rows

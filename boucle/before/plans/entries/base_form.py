@@ -108,7 +108,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
     def get_entry_values(self) -> dict[str, Any]:
         data = self.cleaned_data
         names = [*self.type.labels, *(["is_open"] if "is_open" in self.fields else [])]
-        fields = {name: _clean_value(data[name]) for name in names}
+        fields = {name: (text.clean(data[name]) if isinstance(data[name], str) else data[name]) for name in names}
         if "point" in self.fields:
             fields["lat"], fields["lon"] = data["point"] or (None, None)
         return fields
@@ -122,10 +122,6 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
 
 def _get_empty_label(is_required: bool) -> str:
     return pgettext("entry", "to be chosen") if is_required else pgettext("entry", "none")
-
-
-def _clean_value(value: Any) -> Any:
-    return text.clean(value) if isinstance(value, str) else value
 
 
 def _build_point_field() -> forms.CharField:

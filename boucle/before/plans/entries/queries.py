@@ -207,20 +207,6 @@ def list_all_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
     return entries.select_related("section__contribution").order_by(*SECTION_ORDERING, *_get_ordering(model))
 
 
-def list_people(plan: Plan) -> QuerySet[Person]:
-    """Return the plan's directory with contacts. For crisis staff only."""
-    people = Person.objects.filter(section__plan=plan).select_related(
-        "section__contribution", "stands_in_for", "contact"
-    )
-    return people.order_by(*SECTION_ORDERING, *_get_ordering(Person))
-
-
-def list_means(plan: Plan) -> QuerySet[Means]:
-    """Return the plan's means with contacts. For crisis staff only."""
-    means = Means.objects.filter(section__plan=plan).select_related("section__contribution", "contact")
-    return means.order_by(*SECTION_ORDERING, *_get_ordering(Means))
-
-
 @dataclass(frozen=True)
 class Lender:
     plan: Plan

@@ -251,15 +251,11 @@ def _list_errors(regime: LegalRegime, vocabulary: Vocabulary) -> Iterable[str]:
     yield from _list_overlap_errors(points)
     yield from _list_overlap_errors(regime.clocks)
     titles = [(point.code, point.title) for point in points] + [(clock.code, clock.title) for clock in regime.clocks]
-    yield from (f"{code} has no words" for code, title in titles if not _has_both_languages(title))
+    yield from (f"{code} has no words" for code, title in titles if not bool(title.fr.strip() and title.en.strip()))
     for point in points:
         yield from _list_point_errors(point, vocabulary)
     for clock in regime.clocks:
         yield from _list_clock_errors(clock, vocabulary)
-
-
-def _has_both_languages(title: BilingualText) -> bool:
-    return bool(title.fr.strip() and title.en.strip())
 
 
 def _list_code_errors(codes: Iterable[str], max_length: int) -> Iterable[str]:

@@ -43,13 +43,9 @@ def build_section_document(whole_plan: PlanContent, placed: NumberedSection) -> 
     return Paper(
         "pages",
         title=f"{part.number} {part.title}",
-        parts=(_remove_title(part),),
+        parts=(Part("", marks=part.marks, facts=part.facts, blocks=part.blocks, is_draft=part.is_draft),),
         **_get_plan_metadata(whole_plan, url),
     )
-
-
-def _remove_title(part: Part) -> Part:
-    return Part("", marks=part.marks, facts=part.facts, blocks=part.blocks, is_draft=part.is_draft)
 
 
 def build_card_document(whole_plan: PlanContent, placed: NumberedSection, card: Card) -> Paper:

@@ -1,16 +1,15 @@
 """A plan's tree of numbered sections with their review status, and each section's published versions."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
-from typing import Any
+from datetime import date, timedelta
 
 from boucle.before.plans import queries
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import engine
-from boucle.commons.moderation.queries import changes
+from boucle.commons.moderation.queries.versions import Change, Version, build_change
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
@@ -24,7 +23,6 @@ STYLES = {
     Mark.GONE: "archived",
 }
 REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)
-RECENT_CHANGE_PERIOD = timedelta(days=60)  # readers may not have seen the change yet
 
 
 @dataclass(eq=False)
@@ -99,44 +97,13 @@ def build_tree(plan: Plan, *, is_staff: bool) -> PlanTree:
         if not is_staff and not section.contribution.is_public:
             continue
         node = SectionNode(section, place.number, place.depth, get_review_status(section.contribution, today))
-        above = _find_visible_parent(place.ancestors, nodes)
+        above = next((nodes[each] for each in reversed(tuple(place.ancestors)) if each in nodes), None)
         (above.children if above else roots).append(node)
         nodes[place.id] = node
     return PlanTree(list(nodes.values()), roots)
 
 
-def _find_visible_parent(above: Iterable[int], nodes: dict[int, SectionNode]) -> SectionNode | None:
-    return next((nodes[each] for each in reversed(tuple(above)) if each in nodes), None)
-
-
-@dataclass(frozen=True)
-class SectionVersion:
-    number: int
-    content: dict[str, Any]
-    at: datetime
-    why: str
-
-    @property
-    def is_recent(self) -> bool:
-        return clock.now() - self.at < RECENT_CHANGE_PERIOD
-
-
-@dataclass(frozen=True)
-class VersionChange:
-    before: SectionVersion
-    after: SectionVersion
-    fields: Sequence[changes.FieldDiff]
-
-    @property
-    def is_empty(self) -> bool:
-        return not any(each.pieces for each in self.fields)
-
-    @property
-    def changed(self) -> list[changes.FieldDiff]:
-        return [each for each in self.fields if each.pieces]
-
-
-def list_versions(section: Section) -> list[SectionVersion]:
+def list_versions(section: Section) -> list[Version]:
     """Return published versions, newest first, in two queries. Pending and rejected revisions are excluded."""
     transitions = {
         transition.number: transition
@@ -146,19 +113,14 @@ def list_versions(section: Section) -> list[SectionVersion]:
         engine.HistoryStep(transition.number, transition.verb, transition.note) for transition in transitions.values()
     )
     contents = dict(section.contribution.revisions.values_list("number", "content"))
-    section_versions: dict[int, SectionVersion] = {}
+    section_versions: dict[int, Version] = {}
     for step in steps:
         if step.revision in contents and step.revision not in section_versions:
-            section_versions[step.revision] = SectionVersion(
-                step.revision, contents[step.revision], transitions[step.step].at, step.why
+            section_versions[step.revision] = Version(
+                step.revision, "section", contents[step.revision], transitions[step.step].at, step.why
             )
     return list(reversed(section_versions.values()))
 
 
-def compare_versions(before: SectionVersion, after: SectionVersion) -> VersionChange:
-    fields = changes.diff_contents("section", before.content, after.content)
-    return VersionChange(before, after, tuple(fields))
-
-
-def find_last_change(section_versions: Sequence[SectionVersion]) -> VersionChange | None:
-    return compare_versions(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None
+def find_last_change(section_versions: Sequence[Version]) -> Change | None:
+    return build_change(section_versions[1], section_versions[0]) if len(section_versions) > 1 else None

@@ -3,21 +3,26 @@
 from django.urls import URLPattern, path
 
 from boucle.before.plans.printing.views import documents, offline
+from boucle.foundation.accounts.views.current_user import require_sign_in
 
 PLAN, SECTION = "plans/<slug:slug>/", "s/<str:reference>/"
+
+STAFF = {"is_staff": True}
 
 patterns: list[URLPattern] = [
     path("plans/offline.js", offline.service_worker, name="offline_worker"),
     path(f"{PLAN}paper/", documents.document_list, name="papers"),
-    path(f"{PLAN}plan.pdf", documents.download_public_plan, name="plan_pdf"),
-    path(f"{PLAN}role.pdf", documents.download_public_pack, name="role_pdf"),
-    path(f"{SECTION}sheet.pdf", documents.download_public_section, name="sheet_pdf"),
-    path(f"{SECTION}cards/<int:number>.pdf", documents.download_public_card, name="card_pdf"),
-    path(f"{PLAN}staff/plan.pdf", documents.download_staff_plan, name="staff_plan_pdf"),
-    path(f"{PLAN}staff/role.pdf", documents.download_staff_pack, name="staff_role_pdf"),
+    path(f"{PLAN}plan.pdf", documents.download_plan, name="plan_pdf"),
+    path(f"{PLAN}role.pdf", documents.download_pack, name="role_pdf"),
+    path(f"{SECTION}sheet.pdf", documents.download_section, name="sheet_pdf"),
+    path(f"{SECTION}cards/<int:number>.pdf", documents.download_card, name="card_pdf"),
+    path(f"{PLAN}staff/plan.pdf", require_sign_in(documents.download_plan), STAFF, name="staff_plan_pdf"),
+    path(f"{PLAN}staff/role.pdf", require_sign_in(documents.download_pack), STAFF, name="staff_role_pdf"),
     path(f"{PLAN}staff/directory.pdf", documents.download_directory, name="directory_pdf"),
-    path(f"{SECTION}staff/sheet.pdf", documents.download_staff_section, name="staff_sheet_pdf"),
-    path(f"{SECTION}staff/cards/<int:number>.pdf", documents.download_staff_card, name="staff_card_pdf"),
+    path(f"{SECTION}staff/sheet.pdf", require_sign_in(documents.download_section), STAFF, name="staff_sheet_pdf"),
+    path(
+        f"{SECTION}staff/cards/<int:number>.pdf", require_sign_in(documents.download_card), STAFF, name="staff_card_pdf"
+    ),
     path("activations/<int:number>/debrief/empty.pdf", documents.download_blank_debrief, name="debrief_pdf"),
     path(f"{PLAN}offline/", offline.offline_settings, name="offline"),
     path(f"{PLAN}offline/copy/", offline.offline_copy, name="offline_copy"),

@@ -86,7 +86,7 @@ def build_list_map(
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
     pins = _place_pins(page.rows, points, view, start, labels)
     groups = _place_clusters(search_filter, page.rows, box, view, labels)
-    here = _first(background.project_points(view, [search_filter.point])) if search_filter.point else None
+    here = background.project_points(view, [search_filter.point])[0] if search_filter.point else None
     drawn = background.build_background(search_filter.territory, box, WIDTH, HEIGHT)
     return StaticMap(WIDTH, HEIGHT, drawn.borders, pins, groups, drawn.towns, here)
 
@@ -107,10 +107,6 @@ def _choose_box(search_filter: filters.Filter, points: Sequence[tuple[float | No
     if search_filter.point is not None and placed:
         return background.compute_padded_box([*placed, search_filter.point])
     return territory_box or (background.compute_padded_box(placed) if placed else None)
-
-
-def _first(points: Sequence[Point]) -> Point | None:
-    return points[0] if points else None
 
 
 def _is_in_view(view: outlines.Viewport, x: float, y: float) -> bool:

@@ -2,14 +2,16 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from boucle.commons.moderation.queries import changes
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
 REVISION_VERBS = {Verb.PROPOSE, Verb.REVISE}
+RECENT_CHANGE_PERIOD = timedelta(days=60)  # readers may not have seen the change yet
 
 
 @dataclass(frozen=True)
@@ -19,6 +21,10 @@ class Version:
     content: dict[str, Any]
     at: datetime
     why: str
+
+    @property
+    def is_recent(self) -> bool:
+        return clock.now() - self.at < RECENT_CHANGE_PERIOD
 
 
 @dataclass(frozen=True)

@@ -84,7 +84,6 @@ def search_appeal(request: HttpRequest, slug: str) -> HttpResponse:
     if not searched:
         return redirect("moderation:dashboard", territory.slug)
     context = {
-        "searched": searched,
         **dashboard_labels.build_appeal(searched, territory),
         **situation_context.set_situation_context(request, None),
     }

@@ -43,7 +43,10 @@ def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, 
     if seen is not None and not isinstance(seen, int):
         raise InvalidInputError({"seen": [_("The number of a step.")]})
     form = inputs.build_valid_form(
-        contribution.kind, content, _get_form_territory(contribution), contribution.situation
+        contribution.kind,
+        content,
+        contribution.situation.territory if contribution.situation else contribution.territory,
+        contribution.situation,
     )
     by = rules.Principal(secret=secret)
     revised = lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, note=note, seen=seen)
@@ -71,11 +74,6 @@ def withdraw(request: HttpRequest, erase: bool = False) -> dict[str, Any]:
         lifecycle_actions.erase(contribution=contribution, by=by)
         return {"id": str(contribution.uid), "reference": contribution.reference, "state": "erased"}
     return _serialize_status(lifecycle_actions.withdraw(contribution=contribution, by=by))
-
-
-def _get_form_territory(contribution: Contribution) -> Any:
-    """Return the situation's territory, else the fiche's own."""
-    return contribution.situation.territory if contribution.situation else contribution.territory
 
 
 def _serialize_status(contribution: Contribution) -> dict[str, Any]:

@@ -208,7 +208,9 @@ class Filter(BaseFilter):
             "distance": str(self.distance or 0) if self.is_distance_chosen else "",
             "depuis": self.days,
             "situation": self.situation.slug if self.situation else "",
-            "zone": ",".join(f"{side:.5f}" for side in _to_geojson_bbox(self.box)) if self.box else "",
+            "zone": ",".join(f"{side:.5f}" for side in (self.box.west, self.box.south, self.box.east, self.box.north))
+            if self.box
+            else "",
             "tri": self.sort if self.is_sort_chosen else "",
             "vue": self.view,
         }
@@ -218,7 +220,3 @@ class Filter(BaseFilter):
         together = {"lat": {"lat": "", "lon": ""}, "lon": {"lat": "", "lon": ""}}
         names = self.parameters(vue="", tri="", apres="")
         return {name: self.to_query(**together.get(name, {name: ""})) for name in names}
-
-
-def _to_geojson_bbox(box: tiles.Box) -> tuple[float, float, float, float]:
-    return box.west, box.south, box.east, box.north

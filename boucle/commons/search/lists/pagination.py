@@ -164,17 +164,13 @@ class NumberedPage:
 
 
 def number_page(page: ListPage, query: QueryParams) -> NumberedPage:
-    first = _parse_first_number(query) if page.filter.after else 1
+    first = max(1, parse_int(str(query.get("rang", "")), 1, MAX_OFFSET_DIGITS)) if page.filter.after else 1
     before = first - page.filter.size
     return NumberedPage(
         first,
         next=f"{page.next}&rang={first + len(page.rows)}" if page.next else "",
         previous=f"{page.previous}&rang={before}" if page.previous and before > 1 else page.previous,
     )
-
-
-def _parse_first_number(query: QueryParams) -> int:
-    return max(1, parse_int(str(query.get("rang", "")), 1, MAX_OFFSET_DIGITS))
 
 
 @dataclass(frozen=True)

@@ -151,7 +151,15 @@ class FilterParser:
             return {"distance": chosen, "is_distance_chosen": True}
         if place is not None and point is not None:
             return {
-                "distance": _round_up_distance((place.radius or DEFAULT_RADIUS_M) + BORDER_MARGIN_M) or DISTANCES_KM[-1]
+                "distance": next(
+                    (
+                        value
+                        for value in DISTANCES_KM
+                        if value >= math.ceil(((place.radius or DEFAULT_RADIUS_M) + BORDER_MARGIN_M) / 1000)
+                    ),
+                    None,
+                )
+                or DISTANCES_KM[-1]
             }
         return {"distance": AROUND_ME_KM} if point and fields["q"] else {}
 
@@ -195,7 +203,3 @@ class FilterParser:
             self.warn(_("This page is no longer there: here is the first one."))
             return None
         return cursor
-
-
-def _round_up_distance(metres: float) -> int | None:
-    return next((value for value in DISTANCES_KM if value >= math.ceil(metres / 1000)), None)

@@ -77,10 +77,6 @@ class ListRow:
         return str(self.value("t.name"))
 
     @property
-    def territory_slug(self) -> str:
-        return str(self.value("t.slug"))
-
-    @property
     def territory_code(self) -> str:
         return str(self.value("t.code"))
 

@@ -63,8 +63,7 @@ def invitation_detail(request: HttpRequest, secret: str) -> HttpResponse:
         return _accept_as_member(request, invitation)
     has_account = User.objects.filter(email=invitation.email).exists()
     if request.user.is_authenticated or has_account:
-        context = {"invitation": invitation, "has_account": has_account}
-        return render(request, "accounts/invitation_sign_in.html", context)
+        return render(request, "accounts/invitation_sign_in.html", {"invitation": invitation})
     return sign_up(request, invitation, needs_password=queries.is_fallback_secret(secret))
 
 

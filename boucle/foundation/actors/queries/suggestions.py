@@ -109,15 +109,15 @@ def _load_profiles(ids: Sequence[int], close: frozenset[int]) -> dict[int, Profi
     ):
         themes_by_side.setdefault(pk, {side: set() for side in Side})[Side(side)].add(theme)
         where[pk] = (role, place)
-    near = _filter_nearby_territories({place for _role, place in where.values()}, close)
+    near = set(
+        Within.objects.filter(
+            inside__in=list({place for _role, place in where.values()}), outside__in=close
+        ).values_list("inside", flat=True)
+    )
     return {
         pk: _build_profile(pk, *where[pk], themes_by_side[pk], close if where[pk][1] in near else frozenset())
         for pk in themes_by_side
     }
-
-
-def _filter_nearby_territories(places: Iterable[int], close: frozenset[int]) -> set[int]:
-    return set(Within.objects.filter(inside__in=list(places), outside__in=close).values_list("inside", flat=True))
 
 
 def _build_profile(

@@ -64,7 +64,9 @@ def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = Fal
     has_groups = GROUPED_NUMBER.fullmatch(number) is not None
     is_certain = not has_groups or bool(decimal_separator) or bool(_infer_decimal_separator(number))
     sign = (
-        _infer_decimal_separator(number) or decimal_separator or (_find_first_separator(number) if not is_whole else "")
+        _infer_decimal_separator(number)
+        or decimal_separator
+        or (next((sign for sign in number if sign in ".,"), "") if not is_whole else "")
     )
     plain = "".join("." if each == sign else "" if each in ".," else each for each in number)
     value = float(plain)
@@ -82,10 +84,6 @@ def _normalize_cell(cell: str) -> str:
     if cell.isdigit() and cell.isascii():
         return cell
     return THOUSANDS_SPACE.sub("", text.fold(cell.translate(SUPERSCRIPTS)).strip())
-
-
-def _find_first_separator(number: str) -> str:
-    return next((sign for sign in number if sign in ".,"), "")
 
 
 def _format_number(value: float) -> str:

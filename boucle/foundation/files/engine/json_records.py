@@ -80,10 +80,14 @@ def _iter_values(record: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
             inner = _iter_values(value)
             yield from inner if name.lower() in UNPREFIXED_KEYS else ((f"{name} {each}", held) for each, held in inner)
         elif isinstance(value, list):
-            yield name, [_get_label(each) if isinstance(each, dict) else each for each in value]
+            yield (
+                name,
+                [
+                    next((each[name] for name in LABEL_KEYS if each.get(name)), None)
+                    if isinstance(each, dict)
+                    else each
+                    for each in value
+                ],
+            )
         else:
             yield name, value
-
-
-def _get_label(item: Mapping[str, Any]) -> Any:
-    return next((item[name] for name in LABEL_KEYS if item.get(name)), None)

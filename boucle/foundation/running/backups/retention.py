@@ -50,12 +50,14 @@ def list_backups() -> list[Backup]:
     if directory is None or not directory.is_dir():
         return []
     found = [(path, FILE_NAME.fullmatch(path.name)) for path in directory.iterdir()]
-    backups = [Backup(path, name[1], _parse_timestamp(name[2])) for path, name in found if name]
+    backups = [
+        Backup(
+            path, name[1], datetime.strptime(name[2], TIMESTAMP_FORMAT).replace(tzinfo=timezone.get_default_timezone())
+        )
+        for path, name in found
+        if name
+    ]
     return sorted(backups, key=lambda backup: backup.made_at, reverse=True)
-
-
-def _parse_timestamp(text: str) -> datetime:
-    return datetime.strptime(text, TIMESTAMP_FORMAT).replace(tzinfo=timezone.get_default_timezone())
 
 
 def build_backup_path(reason: str) -> Path:

@@ -39,14 +39,12 @@ def standing(task: Task, now: datetime | None = None) -> Badge:
     labels = {
         TaskStatus.TO_DO: pgettext("task", "to do"),
         TaskStatus.UNDER_WAY: pgettext("task", "under way"),
-        TaskStatus.DONE: _get_done_label(task),
+        TaskStatus.DONE: pgettext("task", "done late")
+        if engine.is_past_deadline(task, task.ended_at)
+        else pgettext("task", "done"),
         TaskStatus.DROPPED: pgettext("task", "dropped"),
     }
     return Badge(STATUS_CLASSES[TaskStatus(task.standing)], labels[TaskStatus(task.standing)])
-
-
-def _get_done_label(task: Task) -> str:
-    return pgettext("task", "done late") if engine.is_past_deadline(task, task.ended_at) else pgettext("task", "done")
 
 
 @register.simple_tag

@@ -37,12 +37,6 @@ def is_within(territory_id: int, outside_id: int) -> bool:
     return Within.objects.filter(inside=territory_id, outside=outside_id).exists()
 
 
-def list_children(territory: Territory) -> QuerySet[Territory]:
-    if territory.level == Level.BASIN:
-        return list_communes(territory)
-    return territory.children.order_by("name", "code")
-
-
 def list_communes(territory: Territory) -> QuerySet[Territory]:
     inside = Territory.objects.filter(outward__outside=territory, level=Level.COMMUNE)
     return inside.order_by("name", "code")

@@ -168,15 +168,15 @@ def _list_fuzzy_matches(
     sized = postal_names.annotate(size=Length("folded")).filter(
         size__gte=len(query.name) - 1, size__lte=len(query.name) + 1
     )
-    similar = {name for name in set(sized.values_list("folded", flat=True)) if _is_within_one_typo(name, query.name)}
+    similar = {
+        name
+        for name in set(sized.values_list("folded", flat=True))
+        if bool(OSA.distance(name, query.name, score_cutoff=1) <= 1)
+    }
     if not similar:
         return []
     ordered = _order_matches(postal_names.filter(folded__in=similar), Value(FUZZY), inside)
     return [(row["territory"], FUZZY) for row in ordered]
-
-
-def _is_within_one_typo(name: str, entered: str) -> bool:
-    return bool(OSA.distance(name, entered, score_cutoff=1) <= 1)
 
 
 def _build_candidates(ranked: list[tuple[int, int]], inside: Territory | None) -> tuple[Candidate, ...]:

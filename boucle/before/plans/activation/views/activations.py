@@ -110,19 +110,15 @@ def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
     open_tasks = list(tasks_queries.list_situation_tasks(activation.situation).open())
     is_exercise = activation.situation.nature == Nature.EXERCISE
     form = EndActivationForm(form_actions.get_post_data(request), tasks=open_tasks, is_exercise=is_exercise)
-    if form_actions.run_form_action(form, lambda: _finish_activation(request, activation, form.cleaned_data)):
+    user = current_user.get_member(request)
+    if form_actions.run_form_action(
+        form, lambda: activations.end_activation(activation=activation, user=user, **form.cleaned_data)
+    ):
         messages.success(request, _("It has ended. Write its debrief while everybody remembers."))
         return redirect("plans:debrief_write", activation.pk)
     context = {"activation": activation, "plan": activation.scenario.plan, "form": form, "left": open_tasks}
     context["to_call"] = [each for each in activation.recipients.select_related("user", "email") if each.needs_call]
     return render_activation_page(request, "end", context, status=form_actions.get_form_status(form))
-
-
-def _finish_activation(request: HttpRequest, activation: Activation, data: dict[str, Any]) -> None:
-    dropped = [int(each) for each in data["dropped"]]
-    activations.end_activation(
-        activation=activation, user=current_user.get_member(request), dropped=dropped, reason=data["reason"]
-    )
 
 
 @require_safe

@@ -79,7 +79,7 @@ def download_directory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the directory as CSV, with private numbers. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
     return _build_csv_response(
-        request, plan, "directory", _list_directory_rows(access.export_people(plan=plan, reader=user))
+        request, plan, "directory", _list_directory_rows(access.export_entries(model=Person, plan=plan, reader=user))
     )
 
 
@@ -89,7 +89,7 @@ def download_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the inventory of means as CSV. Access to each contact is logged."""
     plan, user = _get_exportable_plan(request, slug)
     return _build_csv_response(
-        request, plan, "means", _list_inventory_rows(access.export_means(plan=plan, reader=user))
+        request, plan, "means", _list_inventory_rows(access.export_entries(model=Means, plan=plan, reader=user))
     )
 
 

@@ -95,7 +95,8 @@ def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
         button=_("Take it up"),
         back=reverse("plans:note", args=[reference]),
     )
-    context = {**_build_note_context(note), **_build_diff_context(into, form), "targets": targets, "into": into}
+    pieces = moderation_engine.diff_texts(into.contribution.text, str(form["text"].value() or ""))
+    context = {**_build_note_context(note), "pieces": pieces, "targets": targets, "into": into}
     return views.render_form(request, form, form_page, context, "take")
 
 
@@ -122,11 +123,6 @@ def _get_revision_initial(note: Note, into: Section) -> dict[str, Any]:
     if note.variety == NoteType.CHANGE and into == note.section:
         fields["text"] = note.proposed
     return {**fields, "why": _("After a note: “%(title)s”") % {"title": note.contribution.title}}
-
-
-def _build_diff_context(into: Section, form: AcceptNoteForm) -> dict[str, Any]:
-    text = str(form["text"].value() or "")
-    return {"pieces": moderation_engine.diff_texts(into.contribution.text, text)}
 
 
 def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Section) -> Note:

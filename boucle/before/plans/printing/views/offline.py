@@ -51,7 +51,8 @@ def offline_settings(request: HttpRequest, slug: str) -> HttpResponseBase:
 def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Serve the whole plan as one page, with the directory. Access to each contact is logged."""
     plan = detail.get_plan_or_404(slug)
-    whole_plan, reader = printing_documents.load_staff_plan(request, plan)
+    reader = current_user.get_member(request)
+    whole_plan = printing_documents.load_readable_plan(request, plan, is_staff=True)
     printing_documents.log_exported_contacts(plan=plan, contacts=whole_plan.contacts, reader=reader)
     response = _render_offline_copy(request, whole_plan, has_people=True)
     response["X-Contacts-Until"] = (clock.now() + CONTACTS_TTL).isoformat()
@@ -63,7 +64,7 @@ def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
 def offline_copy_without_contacts(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Serve the offline copy without personal data, which stays on the device after the contacts expire."""
     plan = detail.get_plan_or_404(slug)
-    whole_plan, _reader = printing_documents.load_staff_plan(request, plan)
+    whole_plan = printing_documents.load_readable_plan(request, plan, is_staff=True)
     return _render_offline_copy(request, content.strip_personal_data(whole_plan), has_people=False)
 
 

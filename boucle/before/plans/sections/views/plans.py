@@ -47,8 +47,11 @@ def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create an empty plan, visible to its staff only."""
     place = _get_coordinated_territory(request, slug)
     form = PlanForm(form_actions.get_post_data(request))
+    user = current_user.get_member(request)
     created: list[Plan] = []
-    if form_actions.run_form_action(form, lambda: created.append(_save_new_plan(request, place, form))):
+    if form_actions.run_form_action(
+        form, lambda: created.append(actions.create_plan(territory=place, user=user, **form.cleaned_data))
+    ):
         messages.success(request, _("The plan is there. Only its staff sees it, until you open it to the public."))
         return redirect("plans:plan", created[0].slug)
     form_page = views.FormPage(
@@ -58,13 +61,6 @@ def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
         back=reverse("plans:kept", args=[place.slug]),
     )
     return views.render_form(request, form, form_page, {"place": place})
-
-
-def _save_new_plan(request: HttpRequest, place: Territory, form: PlanForm) -> Plan:
-    fields = form.get_plan_fields()
-    return actions.create_plan(
-        territory=place, user=current_user.get_member(request), form_key=form.cleaned_data["form_key"], **fields
-    )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
