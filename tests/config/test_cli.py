@@ -71,10 +71,12 @@ def test_the_version_is_that_of_boucle(monkeypatch: pytest.MonkeyPatch, capsys: 
     assert capsys.readouterr().out == f"{metadata.version('boucle')}\n"
 
 
-@pytest.mark.parametrize(("typed", "meant"), [("backpu", "boucle backup"), ("sauvegarde", "boucle help")])
+@pytest.mark.parametrize(("entered", "meant"), [("backpu", "boucle backup"), ("sauvegarde", "boucle help")])
 def test_an_unknown_command_suggests_an_existing_one(
-    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], typed: str, meant: str
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], entered: str, meant: str
 ) -> None:
-    assert get_exit_code(monkeypatch, typed) == 1
-    said = capsys.readouterr().err
-    assert insert_no_break_spaces(f"La commande « {typed} » n’existe pas.") in said and said.endswith(f"{meant}\n")
+    assert get_exit_code(monkeypatch, entered) == 1
+    output = capsys.readouterr().err
+    assert insert_no_break_spaces(f"La commande « {entered} » n’existe pas.") in output and output.endswith(
+        f"{meant}\n"
+    )

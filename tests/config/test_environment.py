@@ -99,10 +99,10 @@ def test_the_port_determines_mail_encryption(tmp_path: Path) -> None:
         ({}, "False False"),
     ):
         surroundings = {**os.environ, **given, "BOUCLE_DATA": str(tmp_path), "PYTHONPATH": str(environment.ROOT)}
-        said = subprocess.run(
+        output = subprocess.run(
             [sys.executable, "-c", asked], env=surroundings, capture_output=True, text=True, check=True
         )
-        assert said.stdout.strip() == expected
+        assert output.stdout.strip() == expected
 
 
 @pytest.mark.parametrize(

@@ -41,7 +41,7 @@ def service(of: Inventory, code: str, kind: str = "other", **fields: Any) -> Ser
 
 def need(service: Service, *suppliers: Service, likely: int = 0, **fields: Any) -> Dependency:
     values: dict[str, Any] = {"low": likely, "likely": likely, "high": likely, **fields}
-    made = inventory_actions.save_gate(
+    made = inventory_actions.save_dependencies(
         inventory=service.inventory,
         user=manager(service.inventory),
         service=service,

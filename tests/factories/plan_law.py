@@ -22,7 +22,7 @@ def plan_with_checklist(plan: Plan | None = None, code: str = "pgui", version: d
 def tagged(section: Section, *points: str, part: tuple[str, ...] = (), code: str = "pgui") -> Section:
     """A section that answers these points."""
     answered = {**dict.fromkeys(points, False), **dict.fromkeys(part, True)}
-    adoption.tag_section(section=section, user=plans.manager(section.plan), code=code, points=answered)
+    adoption.set_section_points(section=section, user=plans.manager(section.plan), code=code, points=answered)
     return section
 
 

@@ -111,7 +111,7 @@ def queue_member_emails(territory: Territory, coordinator: User) -> None:
     offer = accounts_rules.ScopeOffer(territory=territory)
     accounts_actions.invite(by=coordinator, email="invitee@boucle.example", offer=offer)
     Situation.objects.filter(closed_at__isnull=True).update(end_review_on=clock.today())
-    situation_review.remind_all()
+    situation_review.send_end_review_reminders()
 
 
 def queue_panel_emails(territory: Territory) -> None:

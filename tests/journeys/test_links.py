@@ -94,7 +94,7 @@ def crisis_room() -> Reader:
     return user, [reverse("watch:board", args=[Signal.objects.latest("pk").room_id])]
 
 
-ROOM_LETTERS = {Template.SIGNAL_CHECKED, Template.SITUATION_REPORT, Template.OPEN_ITEMS}
+ROOM_EMAILS = {Template.SIGNAL_CHECKED, Template.SITUATION_REPORT, Template.OPEN_ITEMS}
 ROLES = (visitor, referent, coordinator, plan_manager, service, staff)
 
 
@@ -133,18 +133,18 @@ def sign_in(page: Page, live_server: LiveServer, user: User | None) -> None:
         page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
-def follow(page: Page, letter: str, address: str) -> Iterator[str]:
+def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
     """Open an email's link, press the page's main button, and yield any problem."""
     if address.endswith((".ics", ".pdf")):  # another program takes it
         if not page.request.get(address).ok:
-            yield f"{letter}: {address} gives no file"
+            yield f"{sent_email}: {address} gives no file"
         return
     answer = page.goto(address)
     if answer is None or not answer.ok:
-        yield f"{letter}: {address} answers {answer and answer.status}"
+        yield f"{sent_email}: {address} answers {answer and answer.status}"
         return
     if page.locator("[hidden]:visible").count():
-        yield f"{letter}: {address} shows what is hidden"
+        yield f"{sent_email}: {address} shows what is hidden"
     main_buttons = page.locator("main .button:not(.quiet, [href^='tel:']):visible")
     button = main_buttons.or_(page.locator("main button:visible")).first
     if not button.count():
@@ -160,10 +160,10 @@ def follow(page: Page, letter: str, address: str) -> Iterator[str]:
         button.click()
     page.wait_for_load_state()
     if not answers and not page.locator(":invalid").count():
-        yield f"{letter}: “{words}” on {address} does nothing"
+        yield f"{sent_email}: “{words}” on {address} does nothing"
     wrong = [each.status for each in answers if each.status >= 400 and each.status not in INCOMPLETE]
     if wrong:
-        yield f"{letter}: “{words}” on {address} answers {wrong}"
+        yield f"{sent_email}: “{words}” on {address} answers {wrong}"
 
 
 @pytest.mark.usefixtures("own_demo")
@@ -174,7 +174,7 @@ def test_every_link_of_every_email_opens_and_its_main_button_works(
     found: dict[tuple[str, ...], emails.ReceivedEmail] = {}
     for one in emails.send_sample_emails():
         found.setdefault((one.kind, *sorted(map(get_view_name, one.links))), one)
-    assert {one.kind for one in found.values()} == set(Template.values) - ROOM_LETTERS
+    assert {one.kind for one in found.values()} == set(Template.values) - ROOM_EMAILS
     problems: list[str] = []
     opened: set[tuple[User | None, str]] = set()
     for one in found.values():
@@ -190,7 +190,7 @@ def test_every_link_of_every_email_opens_and_its_main_button_works(
 def test_every_link_of_every_crisis_room_email_works(page: Page, live_server: LiveServer, settings: Settings) -> None:
     settings.ORIGIN = live_server.url
     written = list(emails.send_room_emails())
-    assert {one.kind for one in written} >= ROOM_LETTERS
+    assert {one.kind for one in written} >= ROOM_EMAILS
     assert [problem for one in written for link in one.links for problem in follow(page, one.kind, link)] == []
 
 

@@ -56,7 +56,7 @@ def visitor() -> Client:
 
 
 @pytest.mark.parametrize(
-    ("address", "status", "said"),
+    ("address", "status", "output"),
     [
         ("/damaged/", 400, "Cette demande n’a pas pu être lue"),
         ("/closed/", 403, "Cette page est pour les coordinateurs."),
@@ -67,10 +67,10 @@ def visitor() -> Client:
         ("/locked/", 503, "Beaucoup de monde en ce moment"),
     ],
 )
-def test_each_error_has_its_page(db: None, visitor: Client, address: str, status: int, said: str) -> None:
+def test_each_error_has_its_page(db: None, visitor: Client, address: str, status: int, output: str) -> None:
     answer = visitor.get(address)
     assert (answer.status_code, answer.headers["Content-Language"]) == (status, "fr")
-    assert said in answer.content.decode()
+    assert output in answer.content.decode()
     assert f"({status}) · Boucle</title>" in answer.content.decode()
     assert "a secret detail" not in answer.content.decode()
 
@@ -151,7 +151,7 @@ def test_a_crash_is_recorded_and_the_administrator_can_find_it(visitor: Client) 
     for _ in range(2):
         assert "notée pour qui tient le site" in visitor.get("/broken/").content.decode()
     counters.flush()
-    told = diagnostics.diagnose_server_errors()
-    assert told.level == "advice"
-    assert "RuntimeError at test_errors.py:" in told.what and "(× 2)" in told.what
-    assert "secret" not in told.what
+    result = diagnostics.diagnose_server_errors()
+    assert result.level == "advice"
+    assert "RuntimeError at test_errors.py:" in result.what and "(× 2)" in result.what
+    assert "secret" not in result.what

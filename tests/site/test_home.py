@@ -64,12 +64,12 @@ def test_several_territories_are_chosen_by_name_or_postal_code(db: None, client:
 
 
 @pytest.mark.parametrize(
-    "typed", ["nulle part", "%", "x" * 5000, "🚑", "\u202etfel", "<script>alert(1)</script>", "\x00"]
+    "entered", ["nulle part", "%", "x" * 5000, "🚑", "\u202etfel", "<script>alert(1)</script>", "\x00"]
 )
-def test_an_unknown_place_is_reported(db: None, client: Client, typed: str) -> None:
+def test_an_unknown_place_is_reported(db: None, client: Client, entered: str) -> None:
     places.only("Bron")
     places.opened(contributions.commune("Oullins"))
-    answer = client.get("/", {"ou": typed}, headers={"accept-language": "fr"})
+    answer = client.get("/", {"ou": entered}, headers={"accept-language": "fr"})
     assert answer.status_code == 200
     assert b"<script>alert" not in answer.content
 

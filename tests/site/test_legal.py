@@ -103,7 +103,7 @@ def test_the_page_names_third_party_services_and_the_data_protection_officer(
 
 
 @pytest.mark.parametrize(
-    ("audit", "said"),
+    ("audit", "output"),
     [
         ("", "non conforme"),
         ("presque tout", "non conforme"),
@@ -113,9 +113,9 @@ def test_the_page_names_third_party_services_and_the_data_protection_officer(
         ("100% Atelier Accès, mars 2027", "totalement conforme"),
     ],
 )
-def test_only_an_audit_makes_the_site_conform(client: Client, settings: Settings, audit: str, said: str) -> None:
+def test_only_an_audit_makes_the_site_conform(client: Client, settings: Settings, audit: str, output: str) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "AUDIT": audit}
     page = read(client, "/accessibility/")
-    assert f"<strong>{said}</strong>" in page
-    assert f"Accessibilité : {said}</a>" in page
+    assert f"<strong>{output}</strong>" in page
+    assert f"Accessibilité : {output}</a>" in page
     assert ("d’après cet audit : Atelier Accès" in page) == ("Atelier" in audit)

@@ -106,4 +106,4 @@ def _register_activations() -> None:
     from boucle.foundation.tasks import registry as tasks_registry
 
     registry.register_facts("plans", board.list_facts)
-    tasks_registry.ROLE_CHECKS.append(activation_rules.fills_role)
+    tasks_registry.ROLE_CHECKS.append(activation_rules.can_act_for_role)

@@ -30,7 +30,10 @@ STAFF_ONLY_TABS = ("scenarios",)
 
 
 def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
-    """An unpublished plan is a 404 to non-staff, which hides its existence."""
+    """Return the plan and set the page context.
+
+    An unpublished plan is a 404 to non-staff, which hides its existence.
+    """
     plan = queries.find_plan(slug)
     if plan is None or not rules.can_read(plan, request.user):
         raise Http404
@@ -39,7 +42,7 @@ def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
 
 
 def get_readable_section(request: HttpRequest, reference: str) -> Section:
-    """Also returns an archived section, so that its page can say that it is gone."""
+    """Return a section that the user may see, or an archived one so that its page can answer 410."""
     section = queries.find_section(reference)
     if section is None or not (rules.can_see(section, request.user) or _is_gone(section)):
         raise Http404
@@ -114,7 +117,7 @@ def render_form(
 ) -> HttpResponse:
     status = form_actions.get_form_status(form)
     return render_plan_page(
-        request, f"plans/work/{template}.html", {"form": form, "sheet": labels, **context}, status=status
+        request, f"plans/work/{template}.html", {"form": form, "form_page": labels, **context}, status=status
     )
 
 

@@ -14,5 +14,7 @@ class ModerationConfig(AppConfig):
         registry.register_facts("moderation", situation_facts.list_situation_facts)
         registry.register_periodic(registry.PeriodicTask("escalation", 60, jobs.run_escalation))
         registry.register_periodic(registry.PeriodicTask("reviews", 3600, jobs.run_reviews, is_irreversible=True))
-        registry.register_periodic(registry.PeriodicTask("situations_closing", 5, close.process_pending))
-        registry.register_periodic(registry.PeriodicTask("situations_due", 3600, situation_review.remind_all))
+        registry.register_periodic(registry.PeriodicTask("situations_closing", 5, close.resume_closings_and_reopenings))
+        registry.register_periodic(
+            registry.PeriodicTask("situations_due", 3600, situation_review.send_end_review_reminders)
+        )

@@ -83,7 +83,7 @@ class MappingForm(files_forms.ColumnMappingForm):
 
     def __init__(self, *args: Any, run: ImportRun, **options: Any) -> None:
         mapping = {column: run.mapping.get(column, "") for column in run.columns}
-        targets = {"": _("left out, never shown"), **imports.get_targets(run.kind)}
+        targets = {"": _("left out, never shown"), **imports.get_column_targets(run.kind)}
         super().__init__(*args, mapping=mapping, targets=targets, **options)
         self.run = run
         if run.stage != Stage.DRY_RUN_DONE or not run.rows.filter(has_personal_data=True).exists():
@@ -123,7 +123,7 @@ class MappingForm(files_forms.ColumnMappingForm):
             self.add_error("publishes_personal_data", _("The columns have changed: run the trial again first."))
         return cleaned
 
-    def choices(self) -> ImportChoices:
+    def get_import_choices(self) -> ImportChoices:
         cleaned = self.cleaned_data
         return ImportChoices(
             columns=self.get_mapping(),

@@ -25,7 +25,7 @@ def list_steps(context: SeedContext) -> Iterator[SeedStep]:
         place = partial(
             approaches_actions.save_placements,
             plan=context.plan,
-            voice=f"personne inventée {number}",
+            token=f"personne inventée {number}",
             points=points,
         )
         yield SeedStep(days_ago(rng.uniform(*PLACED_DAYS_AGO_RANGE)), place)

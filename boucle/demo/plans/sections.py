@@ -62,7 +62,7 @@ def _create_section(cast: SeedContext, number: str, content: dict[str, Any]) -> 
         **{name: content[name] for name in SECTION_FIELDS if name in content},
     )
     points = {**dict.fromkeys(content.get("points", ()), False), **dict.fromkeys(content.get("part", ()), True)}
-    adoption.tag_section(section=section, user=user, code=CHECKLIST_CODE, points=points)
+    adoption.set_section_points(section=section, user=user, code=CHECKLIST_CODE, points=points)
     for measure in content.get("measures", ()):
         sections_actions.add_measure(section=section, user=user, **measure)
     if "staff" in content:

@@ -32,17 +32,17 @@ class Audience(models.IntegerChoices):
     CARERS = 128, _("Carers and health workers")
 
 
-def audience_names(bits: int) -> list[str]:
+def decode_audiences(bits: int) -> list[str]:
     """Return the names used in content, exports and URLs: `["families", "elderly"]` for 3."""
-    return list(_cached_audience_names(bits)) if bits else []
+    return list(_decode_audiences_cached(bits)) if bits else []
 
 
 @cache
-def _cached_audience_names(bits: int) -> tuple[str, ...]:
+def _decode_audiences_cached(bits: int) -> tuple[str, ...]:
     """Cached: there are only 256 bitmasks, and an export may look up a million."""
     return tuple(audience.name.lower() for audience in Audience if bits & audience)
 
 
-def audience_bits(names: list[str]) -> int:
+def encode_audiences(names: list[str]) -> int:
     """Inverse of `audience_names`; unknown names are ignored."""
     return sum(audience for audience in Audience if audience.name.lower() in names)

@@ -14,7 +14,7 @@ COLUMNS = (
         "side", _("need: for whoever needs help; give: for whoever wants to help; both"), attrgetter("initiative.side")
     ),
     Column(
-        "audiences", _("for whom; empty: for everybody"), lambda row: enums.audience_names(row.initiative.audiences)
+        "audiences", _("for whom; empty: for everybody"), lambda row: enums.decode_audiences(row.initiative.audiences)
     ),
     Column("starts_on", _("first day"), attrgetter("initiative.starts_on")),
     Column("ends_on", _("last day"), attrgetter("initiative.ends_on")),

@@ -164,12 +164,12 @@ class InviteForm(PhoneForm, RightsForm):
             self.add_error("theme", _("A coordinator has every theme of the territory."))
         if not self.errors:
             try:
-                rules.check_offer(self.user, self.offer())
+                rules.check_offer(self.user, self.build_offer())
             except PermissionDenied as error:
                 self.add_error("rights", str(error))
         return data
 
-    def offer(self) -> rules.ScopeOffer:
+    def build_offer(self) -> rules.ScopeOffer:
         data = self.cleaned_data
         return rules.ScopeOffer(
             data["territory"],

@@ -271,7 +271,7 @@ def _send_task_assigned(task: Task, by: User | None, step: int) -> None:
         events.task_assigned.send(Task, task=task, step=step)
 
 
-def screen_note(*, task: Task, note: str) -> bool:
+def forward_alarming_note(*, task: Task, note: str) -> bool:
     """Pass an alarming note to the crisis room, whether or not the task can still change. Return whether it was one.
 
     For a team in the field, this is often the only text field at hand.

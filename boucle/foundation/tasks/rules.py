@@ -30,7 +30,7 @@ def is_owner(task: Task, user: AnyUser) -> bool:
     return user.is_authenticated and user.is_active and task.owner_id == user.pk
 
 
-def fills_role(task: Task, user: AnyUser) -> bool:
+def can_act_for_role(task: Task, user: AnyUser) -> bool:
     if not task.role or not (user.is_authenticated and user.is_active):
         return False
     sees = accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
@@ -38,7 +38,7 @@ def fills_role(task: Task, user: AnyUser) -> bool:
 
 
 def can_perform(task: Task, user: AnyUser) -> bool:
-    return is_owner(task, user) or fills_role(task, user) or can_manage(task, user)
+    return is_owner(task, user) or can_act_for_role(task, user) or can_manage(task, user)
 
 
 def check_perform(task: Task, user: AnyUser) -> None:
@@ -61,7 +61,7 @@ def check_drop(task: Task, user: AnyUser) -> None:
 
 def check_assign(task: Task, user: User, to: User | None) -> None:
     """Owners may pass a task on, role holders may take it, and coordinators may assign it to anybody."""
-    if is_owner(task, user) or (to == user and fills_role(task, user)) or can_manage(task, user):
+    if is_owner(task, user) or (to == user and can_act_for_role(task, user)) or can_manage(task, user):
         return
     raise ForbiddenError(_("A task is given by its owner, or by whoever coordinates the territory."))
 

@@ -75,7 +75,7 @@ def task_detail(request: HttpRequest, uid: UUID) -> HttpResponse:
 def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     """Start, finish, drop, reopen or assign a task, then redirect back."""
     task = _get_visible_task_or_404(request, uid)
-    _screen_note(request, task)
+    _forward_alarming_note(request, task)
     wanted = request.POST.get("do", "")
     if wanted not in TASK_ACTIONS:
         messages.error(request, _("This button is not known: go back to the task and try again."))
@@ -127,7 +127,7 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
         if task is None:
             raise NotAllowedError(_("This button is not known: go back to the task and try again."))
         if wanted != "fail" or not task.is_open:  # a failure on an open task reaches the crisis room in any case
-            _screen_note(request, task)
+            _forward_alarming_note(request, task)
         if wanted == "fail":
             actions.report_failure(task=task, contact=contact, note=note)
         else:
@@ -147,8 +147,8 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     return redirect(request.path)
 
 
-def _screen_note(request: HttpRequest, task: Task) -> None:
-    if actions.screen_note(task=task, note=request.POST.get("evidence") or request.POST.get("reason", "")):
+def _forward_alarming_note(request: HttpRequest, task: Task) -> None:
+    if actions.forward_alarming_note(task=task, note=request.POST.get("evidence") or request.POST.get("reason", "")):
         messages.warning(request, _("If anyone is in danger, call 112 now. Your note is passed to the crisis room."))
 
 
@@ -170,7 +170,7 @@ def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wan
         "origin_url": _build_origin_url(task),
         "may_do": rules.can_perform(task, user),
         "may_drop": rules.can_drop(task, user),
-        "may_take": task.is_open and task.owner_id != user.pk and rules.fills_role(task, user),
+        "may_take": task.is_open and task.owner_id != user.pk and rules.can_act_for_role(task, user),
         "may_give": rules.is_owner(task, user) or rules.can_manage(task, user),
         "evidence": _build_action_form("finish", task),
         "reason": _build_action_form("drop", task),

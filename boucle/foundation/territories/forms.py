@@ -26,11 +26,11 @@ class GeocodingMixin(forms.BaseForm):
     addresses: tuple[geocoder.Address, ...] = ()  # matches, best first
     asks_address = False
 
-    def geocode_address(self, field: str, typed: str, around: Territory, chosen: str) -> geocoder.Address | None:
+    def geocode_address(self, field: str, entered: str, around: Territory, chosen: str) -> geocoder.Address | None:
         """Return the chosen or unambiguous match; add a field error if the user must choose."""
         if not geocoder.has_addresses(around):
             return None
-        result = geocoder.geocode(typed, inside=around)
+        result = geocoder.geocode(entered, inside=around)
         self.addresses = result.addresses
         if chosen == NO_MATCH_CHOICE:
             return None
@@ -73,13 +73,15 @@ class PlaceForm(GeocodingMixin, forms.Form):
 
     def resolve_place(self) -> tuple[float | None, float | None]:
         """Set `place` and return the point, adding any error to its field."""
-        typed = self.cleaned_data
-        point = self.resolve_point(typed)
-        commune = self.resolve_commune(typed.get("territory") or "", typed.get("commune") or "", point)
-        if typed.get("address") and not self.errors and (point is None or self.has_stale_point(typed)):
-            address = self.geocode_address("address", typed["address"], commune or self.home, typed.get("spot") or "")
-            if address is not None and address.label == typed.get("spot") and not address.has_more:
-                typed["address"] = address.line
+        entered = self.cleaned_data
+        point = self.resolve_point(entered)
+        commune = self.resolve_commune(entered.get("territory") or "", entered.get("commune") or "", point)
+        if entered.get("address") and not self.errors and (point is None or self.has_stale_point(entered)):
+            address = self.geocode_address(
+                "address", entered["address"], commune or self.home, entered.get("spot") or ""
+            )
+            if address is not None and address.label == entered.get("spot") and not address.has_more:
+                entered["address"] = address.line
             if address is not None:
                 point, commune = (
                     (address.lat, address.lon),
@@ -91,19 +93,19 @@ class PlaceForm(GeocodingMixin, forms.Form):
         self.place = commune or self.home
         return point if point is not None else (None, None)
 
-    def has_stale_point(self, typed: dict[str, Any]) -> bool:
+    def has_stale_point(self, entered: dict[str, Any]) -> bool:
         point, address = self.initial.get("point"), self.initial.get("address")
-        return bool(point) and typed.get("point") == point and typed["address"] != address
+        return bool(point) and entered.get("point") == point and entered["address"] != address
 
-    def resolve_point(self, typed: dict[str, Any]) -> tuple[float, float] | None:
+    def resolve_point(self, entered: dict[str, Any]) -> tuple[float, float] | None:
         field, point = "point", None
-        if typed.get("point"):
-            point = geocoder.find_point(typed["point"], inside=self.home)
+        if entered.get("point"):
+            point = geocoder.find_point(entered["point"], inside=self.home)
             if point is None:
                 self.add_error("point", _("Write the latitude, then the longitude, such as 45.7712, 4.8803."))
-        elif typed.get("lat") is not None and typed.get("lon") is not None:
-            field, point = "lat", (typed["lat"], typed["lon"])
-        elif (typed.get("lat") is None) != (typed.get("lon") is None) and not {"lat", "lon"} & set(self.errors):
+        elif entered.get("lat") is not None and entered.get("lon") is not None:
+            field, point = "lat", (entered["lat"], entered["lon"])
+        elif (entered.get("lat") is None) != (entered.get("lon") is None) and not {"lat", "lon"} & set(self.errors):
             self.add_error("lat", _("Give the latitude and the longitude, both in degrees."))
         if point is not None and not queries.contains_point(self.home, *point):
             self.add_error(

@@ -19,11 +19,11 @@ RETRY_SECONDS = 60
 def _render_error(request: HttpRequest, status: int, detail: str = "") -> HttpResponse:
     """Render an error page with an optional user-facing message, or RFC 9457 JSON for the API."""
     if request.path.startswith(API_PREFIX):
-        return _problem_response(status, detail)
-    return render(request, f"site/errors/{status}.html", {"said": detail}, status=status)
+        return _build_problem_response(status, detail)
+    return render(request, f"site/errors/{status}.html", {"detail": detail}, status=status)
 
 
-def _problem_response(status: int, detail: str = "") -> HttpResponse:
+def _build_problem_response(status: int, detail: str = "") -> HttpResponse:
     body = {"type": "about:blank", "status": status, "title": HTTPStatus(status).phrase}
     if detail:
         body["detail"] = detail
@@ -44,7 +44,7 @@ def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 def csrf_failure(request: HttpRequest, reason: str = "") -> HttpResponse:
     if request.path.startswith(API_PREFIX):
-        return _problem_response(403, reason)
+        return _build_problem_response(403, reason)
     return render(request, "site/errors/forged.html", status=403)
 
 
@@ -68,7 +68,7 @@ def service_unavailable(request: HttpRequest, is_maintenance: bool = False) -> H
 
 def _render_standalone(request: HttpRequest, status: int, **detail: object) -> HttpResponse:
     if request.path.startswith(API_PREFIX):
-        return _problem_response(status)
+        return _build_problem_response(status)
     territory = getattr(request, "territory", None)
     country = territory.country.lower() if territory else settings.BOUCLE["EMERGENCY"]
     context = {"emergency": country, "page_date": clock.now(), "address": request.get_full_path()}

@@ -42,7 +42,7 @@ def _render_chooser(request: HttpRequest, open_territories: list[Territory]) -> 
     query = request.GET.get("ou", "").strip()[:MAX_SEARCH_LENGTH]
     context = {
         "opened": open_territories,
-        "typed": {"ou": query},
+        "search_terms": {"ou": query},
         "places": queries.find_open_places(query) if query else [],
     }
     return render(request, "site/choose.html", context)
@@ -63,10 +63,10 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
         "shows_alerts": True,  # shown in full on this page, so the layout omits its banner
         "menu_folder": "boucle.during",
         "figures": counts_queries.count_totals(place, situation),
-        "themes": counts_queries.count_themes(place, situation),
+        "themes": counts_queries.list_theme_counts(place, situation),
         "latest": listing.number_rows(counts_queries.list_latest(place, situation, limit=LATEST_COUNT)),
         "checked": [] if is_exercise else notices_queries.list_latest(place, LATEST_COUNT),
-        "kept": situation.slug if situation and slug else "",
+        "situation_slug": situation.slug if situation and slug else "",
         "others": [] if is_exercise else [each for each in ongoing if each != situation],
         "accepts_reports": bool(ongoing),
         "coverage": coverage.get_coverage(place),

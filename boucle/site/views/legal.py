@@ -23,7 +23,11 @@ LOCAL_HOSTS = {"", "localhost", "127.0.0.1", "::1"}
 @require_safe
 def privacy_notice(request: HttpRequest) -> HttpResponse:
     """Show the privacy notice: retention periods, third parties and data rights."""
-    context = {"kept": get_retention_days(), "outside": _list_third_parties(), "officer": settings.BOUCLE["OFFICER"]}
+    context = {
+        "retention": get_retention_days(),
+        "outside": _get_third_parties(),
+        "officer": settings.BOUCLE["OFFICER"],
+    }
     return pages.render_text_page(request, "rights", _("Your details, your rights"), **context)
 
 
@@ -47,7 +51,7 @@ def get_retention_days() -> dict[str, int]:
     return {name: delay.days for name, delay in delays.items()}
 
 
-def _list_third_parties() -> dict[str, str]:
+def _get_third_parties() -> dict[str, str]:
     is_mailed = settings.EMAIL_BACKEND == settings.SMTP and settings.EMAIL_HOST not in LOCAL_HOSTS
     apps = settings.SOCIALACCOUNT_PROVIDERS.get("openid_connect", {}).get("APPS", [])
     return {

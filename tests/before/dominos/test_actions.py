@@ -170,8 +170,8 @@ def test_reimporting_the_same_files_changes_nothing(made: Inventory) -> None:
 def test_a_figure_absent_from_the_files_gets_no_source(made: Inventory) -> None:
     services, needs = SERVICES + "b,Courant,feeder,200,,,,\n", "service,supplier,autonomy\na,b,0:30\n"
     files_actions.import_files(inventory=made, user=dominos.manager(made), parsed=read(made, services, needs))
-    told = {(one.service_id is None, one.figure): one for one in Provenance.objects.exclude(service__code="a")}
-    sure = {key: (one.confidence, one.source == "fichier.csv") for key, one in told.items()}
+    result = {(one.service_id is None, one.figure): one for one in Provenance.objects.exclude(service__code="a")}
+    sure = {key: (one.confidence, one.source == "fichier.csv") for key, one in result.items()}
     assert sure == {
         (False, "people"): ("declared", True),
         (False, "restart"): ("assumed", False),
@@ -279,12 +279,12 @@ def test_every_rule_of_the_library_names_its_source_and_likely_lies_between_its_
 
 def contested(made: Inventory) -> Challenge:
     row = Dependency.objects.select_related("service__inventory", "supplier").get(service__code="mast")
-    brought = challenges_actions.submit_challenge(
+    submitted = challenges_actions.submit_challenge(
         row=row, figure="autonomy", value="10/15/20", text="Un quart d’heure.", source="J’y étais"
     )
     by = lifecycle_rules.Principal(user=dominos.manager(made))
-    lifecycle_actions.publish(contribution=brought.contribution, by=by)
-    return Challenge.objects.select_related("contribution", "service__inventory").get(pk=brought.contribution.pk)
+    lifecycle_actions.publish(contribution=submitted.contribution, by=by)
+    return Challenge.objects.select_related("contribution", "service__inventory").get(pk=submitted.contribution.pk)
 
 
 def test_an_accepted_challenge_sets_the_value_and_credits_its_author_as_source(town: Inventory) -> None:

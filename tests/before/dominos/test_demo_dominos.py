@@ -21,7 +21,7 @@ PLACES = {
 
 
 @scenes.scene
-def told() -> Inventory:
+def result() -> Inventory:
     territories_actions.load_territories(
         places=[
             Place(code, name, "commune", lat=lat, lon=lon, radius=5000) for code, (name, lat, lon) in PLACES.items()
@@ -34,18 +34,18 @@ def told() -> Inventory:
     return made
 
 
-def test_the_demo_inventory_has_the_expected_contents(told: Inventory) -> None:
-    public, whole = (inventory_queries.get_town(told, is_whole=is_whole) for is_whole in (False, True))
+def test_the_demo_inventory_has_the_expected_contents(result: Inventory) -> None:
+    public, whole = (inventory_queries.get_town(result, is_whole=is_whole) for is_whole in (False, True))
     assert (len(public.services), len(whole.services), len(whole.needs)) == (65, 68, 118)
-    assert (told.schedules.count(), told.measures.count()) == (9, 6)
-    assert told.schedules.filter(name__endswith="tranche 4 de nouveau", cuts__start=1020, cuts__end=1200).count() == 2
+    assert (result.schedules.count(), result.measures.count()) == (9, 6)
+    assert result.schedules.filter(name__endswith="tranche 4 de nouveau", cuts__start=1020, cuts__end=1200).count() == 2
     assert list(Part.objects.exclude(start=0).values_list("service__code", "start")) == [("m-ry", 1080)]
     assert sorted(Challenge.objects.values_list("fate", flat=True)) == ["changed", "waiting"]
 
 
-def test_the_evening_of_tranche_4_is_the_one_of_the_reference_page(told: Inventory) -> None:
-    schedule = told.schedules.get(slug="20-novembre-2026-tranche-4")
-    schedule.inventory = told
+def test_the_evening_of_tranche_4_is_the_one_of_the_reference_page(result: Inventory) -> None:
+    schedule = result.schedules.get(slug="20-novembre-2026-tranche-4")
+    schedule.inventory = result
     found = simulation.run_schedule(schedule, is_whole=False)
     rows = {one.code: row for row, one in enumerate(found.town.services)}
     spans = {

@@ -19,7 +19,7 @@ def run() -> str:
     made = dominos.town()
     territories_actions.open_territory(territory=made.territory)
     schedule = dominos.schedule(made)
-    runs_actions.queue_missing()
+    runs_actions.queue_missing_computations()
     for pk in Computed.objects.values_list("pk", flat=True):
         runs_actions.run_computation(pk)
     return f"/dominos/{made.slug}/{schedule.slug}/"

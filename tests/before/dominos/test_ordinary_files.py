@@ -74,7 +74,7 @@ def test_a_service_without_an_identifier_is_identified_by_its_name(made: Invento
 def test_an_unknown_kind_is_imported_as_private_and_reported(made: Inventory) -> None:
     contents = read(made, "id;type;personnes\nx;fusée;1\n")
     assert [(one.kind, one.is_open) for one in contents.services] == [(Kind.OTHER, False)]
-    assert [(line, is_kept) for line, _said, is_kept in list_problems(contents)] == [(2, True)]
+    assert [(line, is_kept) for line, _text, is_kept in list_problems(contents)] == [(2, True)]
 
 
 def test_an_export_can_be_reimported_after_a_spreadsheet_saved_it(made: Inventory) -> None:

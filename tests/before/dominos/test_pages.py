@@ -135,8 +135,8 @@ def test_the_services_of_a_page_are_read_in_few_queries(
 
 def test_a_minute_outside_the_chart_is_clamped_to_its_edge(client: Client, made: Inventory, schedule: Schedule) -> None:
     page = url("run", made.slug, schedule.slug)
-    for typed in ("99999", "-5", "abc", "9" * 20, "²"):
-        assert client.get(page, {"t": typed}).status_code == 200
+    for entered in ("99999", "-5", "abc", "9" * 20, "²"):
+        assert client.get(page, {"t": entered}).status_code == 200
 
 
 def test_a_run_page_is_light(client: Client, made: Inventory, schedule: Schedule) -> None:
@@ -147,9 +147,9 @@ def test_a_run_page_is_light(client: Client, made: Inventory, schedule: Schedule
 
 
 def contest(client: Client, made: Inventory, **changes: str) -> tuple[int, str]:
-    said = {"text": "Un quart d’heure, pas plus.", "source": "J’habite en face", "likely": "0:15"}
-    typed = dominos.guarded(**{**said, **changes})
-    answer = client.post(url("contest", made.slug, "mast") + "?figure=autonomy&supplier=feeder", typed)
+    output = {"text": "Un quart d’heure, pas plus.", "source": "J’habite en face", "likely": "0:15"}
+    entered = dominos.guarded(**{**output, **changes})
+    answer = client.post(url("contest", made.slug, "mast") + "?figure=autonomy&supplier=feeder", entered)
     return answer.status_code, answer.content.decode()
 
 
@@ -217,10 +217,10 @@ def manager_client(made: Inventory) -> Client:
     return log_in(Client(), dominos.manager(made))
 
 
-KEPT = ("keep", "keep_services", "new_service", "import", "library", "schedules", "measures", "challenges")
+STORED = ("keep", "keep_services", "new_service", "import", "library", "schedules", "measures", "challenges")
 
 
-@pytest.mark.parametrize("name", KEPT)
+@pytest.mark.parametrize("name", STORED)
 def test_management_pages_are_for_the_manager_only(client: Client, made: Inventory, name: str) -> None:
     page = url(name, made.slug)
     assert client.get(page).status_code == 302
@@ -236,11 +236,11 @@ def test_an_inventory_is_created_by_a_form(made: Inventory) -> None:
 
 def test_a_service_is_added_and_its_needs_too(made: Inventory) -> None:
     client = manager_client(made)
-    typed = {
+    entered = {
         "code": "lift", "name": "Ascenseur", "kind": "lift", "people": "40", "vulnerability": "disabled",
         "restart": "0:05", "point": "45.7334, 4.9117", "source": "visite", "confidence": "measured",
     }  # fmt: skip
-    answer = client.post(url("new_service", made.slug), typed)
+    answer = client.post(url("new_service", made.slug), entered)
     assert answer["Location"] == url("needs", made.slug, "lift")
     need = {
         "suppliers": ["feeder"], "gate": "all", "likely": "0:30", "source": "visite", "confidence": "measured",
@@ -251,9 +251,9 @@ def test_a_service_is_added_and_its_needs_too(made: Inventory) -> None:
 
 
 def test_a_service_located_elsewhere_is_rejected_with_a_message(made: Inventory) -> None:
-    typed = {"code": "x", "name": "X", "kind": "lift", "people": "1", "vulnerability": "everybody"}
-    typed |= {"point": "48.85, 2.35", "source": "v", "confidence": "measured"}
-    answer = manager_client(made).post(url("new_service", made.slug), typed)
+    entered = {"code": "x", "name": "X", "kind": "lift", "people": "1", "vulnerability": "everybody"}
+    entered |= {"point": "48.85, 2.35", "source": "v", "confidence": "measured"}
+    answer = manager_client(made).post(url("new_service", made.slug), entered)
     assert (answer.status_code, "hors du territoire" in answer.content.decode()) == (422, True)
 
 
@@ -264,16 +264,16 @@ def test_the_point_of_a_service_may_be_its_address(made: Inventory) -> None:
         ("3", "", "Rue de la République", *place, 45.7334, 4.9117),
         ("3", "", "Place de la République", *place, 45.735, 4.915),
     ])  # fmt: skip
-    typed = {"code": "x", "name": "X", "kind": "lift", "people": "20", "vulnerability": "everybody"}
-    typed |= {"restart": "0:05", "source": "v", "confidence": "measured"}
-    unknown = manager_client(made).post(url("new_service", made.slug), {**typed, "point": "99 rue de nulle part"})
+    entered = {"code": "x", "name": "X", "kind": "lift", "people": "20", "vulnerability": "everybody"}
+    entered |= {"restart": "0:05", "source": "v", "confidence": "measured"}
+    unknown = manager_client(made).post(url("new_service", made.slug), {**entered, "point": "99 rue de nulle part"})
     assert unknown.status_code == 422
     assert 'value="99 rue de nulle part"' in unknown.content.decode()
     unsure = (
-        manager_client(made).post(url("new_service", made.slug), {**typed, "point": "3 république"}).content.decode()
+        manager_client(made).post(url("new_service", made.slug), {**entered, "point": "3 république"}).content.decode()
     )
     assert (unsure.count('name="spot"'), "choisissez la bonne" in unsure) == (2, True)
-    manager_client(made).post(url("new_service", made.slug), {**typed, "point": "3 r de la republique"})
+    manager_client(made).post(url("new_service", made.slug), {**entered, "point": "3 r de la republique"})
     service = made.services.get(code="x")
     assert (service.lat, service.lon) == (45.7334, 4.9117)
     listed = manager_client(made).get(url("services", made.slug)).content.decode()
@@ -314,8 +314,8 @@ def test_a_schedule_gets_its_cuts_and_is_deleted(made: Inventory) -> None:
 
 def test_a_measure_is_written_and_removed(made: Inventory) -> None:
     client = manager_client(made)
-    typed = {"name": "Groupe", "service": "pump", "change": "autonomy", "value": "6", "supplier": "feeder"}
-    client.post(url("measures", made.slug), typed)
+    entered = {"name": "Groupe", "service": "pump", "change": "autonomy", "value": "6", "supplier": "feeder"}
+    client.post(url("measures", made.slug), entered)
     row = made.measures.get(name="Groupe")
     assert [(one.service.code, one.value) for one in row.parts.all()] == [("pump", 6.0)]
     client.post(url("remove_measure", made.slug, row.pk))
@@ -324,14 +324,14 @@ def test_a_measure_is_written_and_removed(made: Inventory) -> None:
 
 def test_a_measure_may_have_a_start_time_which_every_page_displays(made: Inventory, schedule: Schedule) -> None:
     client = manager_client(made)
-    typed = {"name": "Groupe", "service": "mast", "change": "autonomy", "value": "6", "supplier": "feeder"}
-    client.post(url("measures", made.slug), {**typed, "start": "18:00"})
+    entered = {"name": "Groupe", "service": "mast", "change": "autonomy", "value": "6", "supplier": "feeder"}
+    client.post(url("measures", made.slug), {**entered, "start": "18:00"})
     row = made.measures.get(name="Groupe")
     assert [(one.value, one.start) for one in row.parts.all()] == [(6.0, 1080)]
     pages = [url("measures", made.slug), url("run", made.slug, schedule.slug)]
     assert ["dès 18\xa0h" in client.get(page).content.decode() for page in pages] == [True, True]
     assert "Groupe,mast,feeder,autonomy,6:00,18:00,," in client.get(url("measures_csv", made.slug)).content.decode()
-    assert client.post(url("measures", made.slug), {**typed, "start": "le soir"}).status_code == 422
+    assert client.post(url("measures", made.slug), {**entered, "start": "le soir"}).status_code == 422
 
 
 # The plan
@@ -372,8 +372,8 @@ def test_a_secondary_risk_is_noted_once_on_an_existing_section(made: Inventory, 
         client.post(page, {"note": "Eau du Thier", "section": other.pk})
     row = Note.objects.get()
     assert (row.section, row.contribution.state, row.fate) == (other, "published", "waiting")
-    said = ("Eau du Thier", "18\xa0h\xa010", f"/dominos/{made.slug}/{schedule.slug}/")
-    assert [one in row.contribution.text for one in said] == [True] * 3
+    output = ("Eau du Thier", "18\xa0h\xa010", f"/dominos/{made.slug}/{schedule.slug}/")
+    assert [one in row.contribution.text for one in output] == [True] * 3
     text = client.get(page).content.decode()
     assert ("Noté sur « Eau potable »" in text.replace("\xa0", " "), text.count("<option")) == (True, 3)
 
@@ -381,8 +381,8 @@ def test_a_secondary_risk_is_noted_once_on_an_existing_section(made: Inventory, 
 def test_an_unknown_risk_or_section_creates_no_note(made: Inventory, schedule: Schedule) -> None:
     page, section, _other = attached(made, schedule)
     elsewhere = plans.section(plans.plan(made.territory, user=dominos.manager(made)), title="Ailleurs")
-    for typed in ({"note": "Rien", "section": section.pk}, {"note": "Eau du Thier", "section": elsewhere.pk}):
-        assert manager_client(made).post(page, typed, follow=True).status_code == 200
+    for entered in ({"note": "Rien", "section": section.pk}, {"note": "Eau du Thier", "section": elsewhere.pk}):
+        assert manager_client(made).post(page, entered, follow=True).status_code == 200
     assert (
         log_in(Client(), accounts.stranger()).post(page, {"note": "Eau du Thier", "section": section.pk}).status_code
         == 403

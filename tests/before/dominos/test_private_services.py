@@ -106,13 +106,13 @@ def test_a_home_entered_by_hand_is_private_or_rejected_with_one_message(client: 
     made = dominos.inventory()
     client.force_login(dominos.manager(made))
     page = reverse("dominos:new_service", args=[made.slug])
-    typed = {
+    entered = {
         "code": "home", "name": "Respirateur", "kind": "devices", "people": "1", "vulnerability": "devices",
         "source": "visite", "confidence": "declared",
     }  # fmt: skip
-    answer = client.post(page, typed)
+    answer = client.post(page, entered)
     assert answer.status_code == 422 and "ne sont jamais montrés" in answer.content.decode()
-    assert client.post(page, {**typed, "is_closed": "on"}).status_code == 302
+    assert client.post(page, {**entered, "is_closed": "on"}).status_code == 302
     assert not made.services.get().is_open
 
 
@@ -128,14 +128,14 @@ def test_an_inventory_is_published_after_confirmation_and_unpublished_again(clie
     client.post(opening)
     made.refresh_from_db()
     assert Client().get(page).status_code == 200
-    brought = challenges_actions.submit_challenge(
+    submitted = challenges_actions.submit_challenge(
         row=made.services.get(code="mast"), figure="people", value="12", text=f"{SECRET} dit douze.", source="Voisin"
     )
     by = lifecycle_rules.Principal(user=dominos.manager(made))
-    lifecycle_actions.publish(contribution=brought.contribution, by=by)
+    lifecycle_actions.publish(contribution=submitted.contribution, by=by)
     while jobs.process_outbox():
         pass
-    found = (f"/t/{made.territory.slug}/search/?q=douze", f"/contest/{brought.contribution.reference}/")
+    found = (f"/t/{made.territory.slug}/search/?q=douze", f"/contest/{submitted.contribution.reference}/")
     assert [SECRET in Client().get(each).content.decode() for each in found] == [True] * 2
     client.post(reverse("dominos:close", args=[made.slug]))
     assert Client().get(page).status_code == 404

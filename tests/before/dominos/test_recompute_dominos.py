@@ -142,12 +142,12 @@ def test_an_unreadable_file_is_reported_in_one_message(files: dict[str, Path], t
 
 def test_a_file_that_lacks_a_column_is_named(files: dict[str, Path]) -> None:
     files["dependencies"].write_text("service,other\nmast,2\n", encoding="utf-8")
-    said = f"“{files['dependencies']}”: The column “supplier” is missing from the first line."
-    assert get_error(*three(files)) == said
+    output = f"“{files['dependencies']}”: The column “supplier” is missing from the first line."
+    assert get_error(*three(files)) == output
 
 
 @pytest.mark.parametrize(
-    ("words", "said"),
+    ("words", "output"),
     [
         (("--hours", "soon"), "“soon” is no number of hours, from a minute to ten years."),
         (("--hours", "0"), "“0” is no number of hours, from a minute to ten years."),
@@ -156,11 +156,11 @@ def test_a_file_that_lacks_a_column_is_named(files: dict[str, Path]) -> None:
     ],
 )
 def test_invalid_options_are_reported(
-    files: dict[str, Path], capsys: pytest.CaptureFixture[str], words: tuple[str, str], said: str
+    files: dict[str, Path], capsys: pytest.CaptureFixture[str], words: tuple[str, str], output: str
 ) -> None:
     with pytest.raises(SystemExit):
         recompute(*three(files), *words)
-    assert said in capsys.readouterr().err
+    assert output in capsys.readouterr().err
 
 
 def test_a_chain_for_an_unknown_service_is_rejected(files: dict[str, Path]) -> None:

@@ -134,8 +134,14 @@ def test_the_page_previews_what_the_file_would_add() -> None:
     client.force_login(dominos.manager(made))
     checked = send(client, made, WINTER + "Lundi soir,2026-12-07,,8,,21:00,22:00\n")
     page = client.get(checked).content.decode()
-    said = ("2 nouveaux horaires", "3 nouvelles coupures", "1 ligne est mise de côté", "dans la tranche", "Mardi soir")
-    assert [one in page for one in said] == [True] * len(said)
+    output = (
+        "2 nouveaux horaires",
+        "3 nouvelles coupures",
+        "1 ligne est mise de côté",
+        "dans la tranche",
+        "Mardi soir",
+    )
+    assert [one in page for one in output] == [True] * len(output)
     assert Schedule.objects.count() == 0
     client.post(checked)
     assert cuts(made) == EVENINGS

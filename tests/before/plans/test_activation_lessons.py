@@ -19,8 +19,13 @@ def used() -> tuple[Scenario, Activation]:
     """A scenario used once, with a debrief listing next steps, and activated again today."""
     row = plan_active_factories.scenario()
     before = plan_active_factories.ended(plan_active_factories.activation(row))
-    told = {"expected": "Une heure", "happened": "Trois heures", "next": "Essayer la veille.", "held_on": clock.today()}
-    activations.save_debrief(activation=before, user=plans.manager(row.plan), **told)
+    result = {
+        "expected": "Une heure",
+        "happened": "Trois heures",
+        "next": "Essayer la veille.",
+        "held_on": clock.today(),
+    }
+    activations.save_debrief(activation=before, user=plans.manager(row.plan), **result)
     return row, plan_active_factories.activation(row)
 
 

@@ -108,7 +108,7 @@ PAGES = {
     "debrief": lambda row: plan_url("debrief", row.pk),
     "debrief_empty": lambda row: plan_url("debrief_empty", row.pk),
 }
-KEPT = {
+STORED = {
     "scenario_new": lambda row: plan_url("scenario_new", row.scenario.plan.slug),
     "scenario_change": lambda row: scenario_url("scenario_change", row.scenario),
     "activate": lambda row: scenario_url("activate", row.scenario),
@@ -118,11 +118,11 @@ KEPT = {
 }
 
 
-@pytest.mark.parametrize("name", [*PAGES, *KEPT])
+@pytest.mark.parametrize("name", [*PAGES, *STORED])
 def test_each_page_opens_for_its_people_and_for_nobody_else(activation: Activation, name: str) -> None:
     row = activation
     plan = row.scenario.plan
-    address = (PAGES | KEPT)[name](row)
+    address = (PAGES | STORED)[name](row)
     may_staff = 200 if name in PAGES else 403
     people = (plans.manager(plan), staff(plan), accounts.stranger())
     assert [client_for(user).get(address).status_code for user in people] == [200, may_staff, 403]
@@ -164,7 +164,7 @@ def test_the_same_form_again_leads_to_the_same_board(row: Scenario) -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "field"),
+    ("entered", "field"),
     [
         ({"nature": ""}, "nature"),
         ({"nature": "test"}, "nature"),
@@ -175,8 +175,8 @@ def test_the_same_form_again_leads_to_the_same_board(row: Scenario) -> None:
         ({"starts_at": "2012-01-01T10:00"}, "__all__"),
     ],
 )
-def test_an_invalid_form_shows_errors_and_activates_nothing(row: Scenario, typed: dict[str, str], field: str) -> None:
-    page = activate(manager_client(row), row, **typed)
+def test_an_invalid_form_shows_errors_and_activates_nothing(row: Scenario, entered: dict[str, str], field: str) -> None:
+    page = activate(manager_client(row), row, **entered)
     assert (page.status_code, list(page.context["form"].errors)) == (422, [field])
     assert not Situation.objects.exists()
 
@@ -372,11 +372,11 @@ def test_a_task_that_somebody_ticked_meanwhile_does_not_stop_the_end(activation:
     assert [task.standing for task in plan_active_factories.tasks(row)] == ["done", "dropped", "dropped", "dropped"]
 
 
-SAID = {"format": "debrief", "people": 12, "expected": "Une heure.", "happened": "Deux heures.", "why": "", "next": ""}
+TEXT = {"format": "debrief", "people": 12, "expected": "Une heure.", "happened": "Deux heures.", "why": "", "next": ""}
 
 
 def post_debrief(client: Client, row: Activation, **changes: Any) -> Any:
-    return client.post(plan_url("debrief_write", row.pk), {**SAID, "held_on": clock.today(), "seen": "", **changes})
+    return client.post(plan_url("debrief_write", row.pk), {**TEXT, "held_on": clock.today(), "seen": "", **changes})
 
 
 def test_a_debrief_is_asked_after_the_end_only(activation: Activation) -> None:
@@ -408,8 +408,8 @@ def test_the_public_debrief_reveals_no_names_or_injects(activation: Activation) 
     plan_active_factories.ended(row)
     post_debrief(manager_client(row), row, is_open="on")
     html = text(client_for().get(plan_url("debrief", row.pk)))
-    said = (str(keeper), "Vu par Léa.", "La sirène", "Personne n’a bougé.")
-    assert [words in html for words in said] == [False] * 4
+    output = (str(keeper), "Vu par Léa.", "La sirène", "Personne n’a bougé.")
+    assert [words in html for words in output] == [False] * 4
 
 
 @pytest.mark.parametrize(

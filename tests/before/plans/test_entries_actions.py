@@ -181,9 +181,9 @@ def test_the_history_never_contains_personal_data(db: None) -> None:
     other = plan_entries.SOMEBODY.__class__(name="Bob SECRET")
     entry = entries_actions.update_entry(entry=entry, user=keeper, fields={}, contact=other)
     entries_actions.remove_entry(entry=entry, user=keeper)
-    kept = str(list(section.entry_changes.values_list("name", "changed")))
-    assert "SECR" not in kept.upper()
-    assert "Anne" not in kept
+    stored = str(list(section.entry_changes.values_list("name", "changed")))
+    assert "SECR" not in stored.upper()
+    assert "Anne" not in stored
     assert [set(change.changed) for change in section.entry_changes.order_by("id")][1:3] == [{"address"}, {"contact"}]
 
 

@@ -47,11 +47,11 @@ def outcomes(report: ImportReport) -> list[str]:
 
 
 def test_columns_are_guessed_from_their_names() -> None:
-    guessed = engine.guess_fields(DIRECTORY.splitlines()[0].split(";"), "directory")
+    guessed = engine.guess_column_mapping(DIRECTORY.splitlines()[0].split(";"), "directory")
     assert list(guessed.values()) == [
         "rank", "function", "organisation", "contact_name", "contact_phone", "contact_email", "",
     ]  # fmt: skip
-    guessed = engine.guess_fields(MEANS.splitlines()[0].split(","), "means")
+    guessed = engine.guess_column_mapping(MEANS.splitlines()[0].split(","), "means")
     assert list(guessed.values()) == ["name", "variety", "quantity", "ownership", "holder", "place", "minutes"]
 
 
@@ -161,7 +161,7 @@ def test_cards_are_written_one_by_one(db: None) -> None:
 
 def test_means_without_numbers_or_kinds_are_all_imported(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
-    typed = (
+    entered = (
         "matériel;type;quantité;propriété;détenteur\n"
         "Groupe électrogène 20 kVA;électricité, chauffage;2;;Service des travaux\n"
         "Pompe à eau;eau;;à la commune;Service des travaux\n"
@@ -173,7 +173,7 @@ def test_means_without_numbers_or_kinds_are_all_imported(db: None) -> None:
         "Tracteur avec benne;1;Ferme des Saules;GAEC des Saules;06 12 34 56 20\n"
         "Lits de camp;20;Salle des fêtes;commune;\n"
     )
-    assert outcomes(run_import(section, typed)) == ["taken"] * 2
+    assert outcomes(run_import(section, entered)) == ["taken"] * 2
     assert outcomes(run_import(section, untyped)) == ["taken"] * 4
     assert list(Means.objects.order_by("position").values_list("variety", "quantity", "ownership")) == [
         ("energy", 2, "own"),

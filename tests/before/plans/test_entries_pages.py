@@ -172,11 +172,11 @@ def test_an_edit_conflict_shows_both_versions_then_allows_saving(db: None) -> No
         entry=entry, user=plans.manager(section.plan), fields={"service": "Voirie, depuis hier"}
     )
     sent = {"title": "Analyser l’eau du robinet", "service": "Laboratoire", "seen": "1"}
-    told = client.post(section_url(section, "entry", entry.pk), sent)
-    assert told.status_code == 422
-    assert [word for word in ("Voirie, depuis hier", "entre-temps") if word not in page_text(told)] == []
-    assert 'value="Laboratoire"' in told.content.decode()
-    version = re.search(r'name="seen" value="(\d+)"', told.content.decode())
+    result = client.post(section_url(section, "entry", entry.pk), sent)
+    assert result.status_code == 422
+    assert [word for word in ("Voirie, depuis hier", "entre-temps") if word not in page_text(result)] == []
+    assert 'value="Laboratoire"' in result.content.decode()
+    version = re.search(r'name="seen" value="(\d+)"', result.content.decode())
     assert version is not None
     assert client.post(section_url(section, "entry", entry.pk), {**sent, "seen": version[1]}).status_code == 302
     assert get_only_entry(section).version == 3
@@ -221,7 +221,7 @@ def test_a_draft_is_visible_to_staff_only(db: None) -> None:
     assert Client().get(section_url(section)).status_code == 404
     assert signed_in(accounts.stranger()).get(section_url(section)).status_code == 404
     assert "Salle des fêtes" in page_text(manager_client(section).get(section_url(section)))
-    assert access.get_visible_entries(section=section, reader=accounts.stranger()) is not None
+    assert access.access_entries(section=section, reader=accounts.stranger()) is not None
 
 
 def test_refuges_add_up_and_means_are_counted_by_kind(db: None) -> None:
@@ -234,7 +234,7 @@ def test_refuges_add_up_and_means_are_counted_by_kind(db: None) -> None:
     plan_entries.entry(means)
     plan_entries.entry(means, name="Groupe de 3 kVA", quantity=1)
     plan_entries.entry(means, name="Tonne à eau", variety="water", ownership="private", quantity=1)
-    listed = access.get_visible_entries(section=means, reader=plans.manager(means.plan))
+    listed = access.access_entries(section=means, reader=plans.manager(means.plan))
     assert listed is not None
     assert [[count for _kind, count in group.totals] for group in listed.groups] == [[3], [1]]
 
@@ -246,7 +246,7 @@ def test_the_alert_order_is_a_chain_with_deputies(db: None) -> None:
     plan_entries.entry(section, function="Directeur", stands_in_for=deputy)
     plan_entries.entry(section, function="Pompiers", rank=2)
     plan_entries.entry(section, function="Archives")
-    listed = access.get_visible_entries(section=section, reader=plans.manager(section.plan))
+    listed = access.access_entries(section=section, reader=plans.manager(section.plan))
     assert listed is not None
     chain = [(str(link.row.entry), [str(row.entry) for row in link.deputies]) for link in listed.chain]
     assert chain == [("Bourgmestre", ["Échevine", "Directeur"]), ("Pompiers", [])]

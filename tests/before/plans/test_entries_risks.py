@@ -60,9 +60,9 @@ def list_stored_risks() -> list[tuple[str, str, str]]:
 
 
 def test_each_row_is_imported_already_present_or_skipped(section: Section) -> None:
-    told = run_import(section)
+    result = run_import(section)
     aside, taken, there = "aside", "taken", "known"
-    assert told == [(2, taken), (3, taken), (4, aside), (5, aside), (6, aside), (7, aside), (8, there)]
+    assert result == [(2, taken), (3, taken), (4, aside), (5, aside), (6, aside), (7, aside), (8, there)]
     assert list_stored_risks() == [("01001", "11", "flood"), ("01001", "112", "flood")]
     assert Risk.objects.get(code="112").label == "Par une crue à débordement lent de cours d’eau"
     assert set(Risk.objects.values_list("source", flat=True)) == {"Géorisques, GASPAR"}
@@ -170,11 +170,11 @@ def path(tmp_path: Path) -> Path:
 
 
 def test_the_command_reports_row_by_row(section: Section, path: Path) -> None:
-    told = run(path, section.plan, "--dry-run")
-    assert "5\tL'Abergement-Clémenciat, 999\t" in told
+    result = run(path, section.plan, "--dry-run")
+    assert "5\tL'Abergement-Clémenciat, 999\t" in result
     assert Risk.objects.count() == 0
-    told = json.loads(run(path, section.plan, "--json"))
-    assert (told["dry_run"], told["total"], told["counts"]) == (False, 7, {"taken": 2, "known": 1, "aside": 4})
+    result = json.loads(run(path, section.plan, "--json"))
+    assert (result["dry_run"], result["total"], result["counts"]) == (False, 7, {"taken": 2, "known": 1, "aside": 4})
     assert [change.by for change in EntryChange.objects.all()] == [None, None]
     assert json.loads(run(path, section.plan, "--json"))["counts"] == {"taken": 0, "known": 3, "aside": 4}
 

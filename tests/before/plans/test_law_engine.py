@@ -25,14 +25,14 @@ TODAY = date(2027, 1, 21)
 SINCE = date(2019, 7, 7)
 A_DAY = timedelta(days=1)
 FRESH, PAST = TODAY, TODAY - A_DAY
-SAID = BilingualText("dit", "said")
+TEXT = BilingualText("dit", "said")
 SHORT = settings(max_examples=80)
 
 
 def checklist(*codes: str) -> Checklist:
-    version = Version(SINCE, [LegalText(SAID, SINCE, "")])
-    chapters = [Chapter("one", SAID, [Point(code, SAID, "1", SINCE) for code in codes])]
-    return Checklist(LegalRegime("small", "BE", SAID, [version], chapters, []), version, chapters, [])
+    version = Version(SINCE, [LegalText(TEXT, SINCE, "")])
+    chapters = [Chapter("one", TEXT, [Point(code, TEXT, "1", SINCE) for code in codes])]
+    return Checklist(LegalRegime("small", "BE", TEXT, [version], chapters, []), version, chapters, [])
 
 
 def whole(review_on: date | None = FRESH) -> Answer:
@@ -110,7 +110,7 @@ def test_the_order_of_answers_does_not_matter(answers: list[Answer]) -> None:
 
 def clock(kind: str = "again", months: int = 6, due_on: date | None = None) -> Clock:
     return Clock(
-        "c", SAID, kind, "law", "1", SINCE, months=months, due_on=due_on, counts_from=["adopted"], done_by=["contacts"]
+        "c", TEXT, kind, "law", "1", SINCE, months=months, due_on=due_on, counts_from=["adopted"], done_by=["contacts"]
     )
 
 
@@ -126,8 +126,8 @@ def test_a_point_proven_by_a_date_is_covered_while_that_date_is_valid(
     verified: list[date], verdict: Verdict, lacks: list[str]
 ) -> None:
     made = checklist()
-    point = Point("a", SAID, "1", SINCE, proved_by=["contacts"])
-    asked = Checklist(made.regime, made.version, [Chapter("one", SAID, [point])], [clock()])
+    point = Point("a", TEXT, "1", SINCE, proved_by=["contacts"])
+    asked = Checklist(made.regime, made.version, [Chapter("one", TEXT, [point])], [clock()])
     (line,) = engine.evaluate_checklist(
         asked, [whole()], TODAY, [DatedMilestone("contacts", day) for day in verified]
     ).lines
@@ -242,13 +242,13 @@ def test_months_keep_the_day_or_take_the_last_one(day: date, months: int) -> Non
 
 def test_each_point_has_its_square_and_eleven_need_a_second_line() -> None:
     verdicts = [Verdict.COVERED] * 8 + [Verdict.PARTIAL, Verdict.LATE, Verdict.MISSING]
-    picture = WaffleChart(
+    image = WaffleChart(
         [WaffleRow("Contacts", "8 of 11", verdicts), WaffleRow("Risks", "0 of 0", [])], dict.fromkeys(Verdict, "w")
     )
-    drawn = ElementTree.fromstring(figure.render_svg("k", picture, "title", "description"))
+    drawn = ElementTree.fromstring(figure.render_svg("k", image, "title", "description"))
     assert [len(drawn.findall(f"./{tag}")) for tag in ("rect", "line", "svg", "text")] == [8 + 2 + 1 + 1, 1, 1, 4]
-    assert max(float(rect.get("y", 0)) + 12 for rect in drawn.findall("./rect")) <= picture.height
-    assert len(picture.legend) == 4
+    assert max(float(rect.get("y", 0)) + 12 for rect in drawn.findall("./rect")) <= image.height
+    assert len(image.legend) == 4
 
 
 def test_the_chart_is_as_high_as_the_reference() -> None:

@@ -201,12 +201,12 @@ def test_a_clock_without_its_date_shows_which_one_it_needs() -> None:
 
 
 def test_in_belgium_the_yearly_exercise_is_mandatory_and_the_debrief_date_advised(plan: Plan) -> None:
-    def said(title: str) -> str:
+    def output(title: str) -> str:
         return read(plan).partition(f"<strong>{title}</strong>")[2].partition("</li>")[0]
 
-    assert "arrêté royal du 22 mai 2019" in said("S’exercer, chaque année")
-    assert "recommandé" not in said("S’exercer, chaque année")
-    assert "recommandé" in said("Tirer les leçons de l’exercice dans le plan")
+    assert "arrêté royal du 22 mai 2019" in output("S’exercer, chaque année")
+    assert "recommandé" not in output("S’exercer, chaque année")
+    assert "recommandé" in output("Tirer les leçons de l’exercice dans le plan")
 
 
 # lists

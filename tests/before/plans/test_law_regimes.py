@@ -60,7 +60,7 @@ def test_every_file_of_a_regime_is_read() -> None:
 def test_each_version_asks_something_and_has_a_clock(code: str) -> None:
     regime = checklists.load_regimes()[code]
     for version in regime.versions:
-        checklist = regime.at(version)
+        checklist = regime.build_checklist(version)
         codes = [point.code for point in checklist.points]
         assert codes and len(codes) == len(set(codes))
         assert checklist.clocks
@@ -69,11 +69,11 @@ def test_each_version_asks_something_and_has_a_clock(code: str) -> None:
 @pytest.mark.parametrize("code", ["dicrim", "pcs", "pics", "pgui", "ppui"])
 def test_texts_and_notes_exist_in_both_languages(code: str) -> None:
     regime = checklists.load_regimes()[code]
-    said = [regime.name, *(chapter.title for chapter in regime.chapters)]
-    said += [point.title for chapter in regime.chapters for point in chapter.points]
-    said += [clock.title for clock in regime.clocks] + [clock.note for clock in regime.clocks if clock.note]
-    said += [text.name for version in regime.versions for text in version.texts]
-    assert [words for words in said if not (words.fr.strip() and words.en.strip() and words.fr != words.en)] == []
+    output = [regime.name, *(chapter.title for chapter in regime.chapters)]
+    output += [point.title for chapter in regime.chapters for point in chapter.points]
+    output += [clock.title for clock in regime.clocks] + [clock.note for clock in regime.clocks if clock.note]
+    output += [text.name for version in regime.versions for text in version.texts]
+    assert [words for words in output if not (words.fr.strip() and words.en.strip() and words.fr != words.en)] == []
 
 
 @pytest.mark.parametrize("path", sorted(checklists.REGIMES_DIR.glob("*.json")), ids=lambda path: str(path.stem))
@@ -93,7 +93,7 @@ def test_the_intermunicipal_plan_is_due_five_years_after_the_law() -> None:
 
 def test_a_version_holds_the_wordings_of_its_day() -> None:
     regime = read(small())
-    old, new = (regime.at(version) for version in regime.versions)
+    old, new = (regime.build_checklist(version) for version in regime.versions)
     assert [point.title.fr for point in old.points] == ["A", "B", "C"]
     assert [point.title.fr for point in new.points] == ["B bis", "C", "D"]
     assert ([clock.code for clock in old.clocks], [clock.code for clock in new.clocks]) == ([], ["exercise"])
@@ -101,7 +101,7 @@ def test_a_version_holds_the_wordings_of_its_day() -> None:
 
 def test_what_changes_between_versions_is_added_removed_or_reworded() -> None:
     regime = read(small())
-    old, new = (regime.at(version) for version in regime.versions)
+    old, new = (regime.build_checklist(version) for version in regime.versions)
     found = regimes.compare_checklists(old, new)
     assert [point.code for point in found.added] == ["new"]
     assert [point.code for point in found.removed] == ["gone"]

@@ -52,20 +52,20 @@ def moment() -> Any:
     [(61, None), (60, Stage.AHEAD), (15, Stage.AHEAD), (14, Stage.CLOSE), (0, Stage.CLOSE), (-1, Stage.LATE)],
 )
 def test_reminders_are_sent_two_months_before_two_weeks_before_and_once_late(days: int, stage: Stage | None) -> None:
-    assert reminders.find_stage(days) == stage
+    assert reminders.get_reminder_stage(days) == stage
 
 
 @pytest.mark.django_db
 def test_each_stage_is_notified_once(moment: datetime) -> None:
     plan = plan_due()
-    told = []
+    result = []
     for day in (date(2026, 12, 30), date(2026, 12, 31), date(2027, 1, 15), date(2027, 2, 15), date(2027, 2, 20)):
         with on(day):
-            told.append(reminders.send_reminders())
+            result.append(reminders.send_reminders())
     for day in (date(2027, 3, 1), date(2027, 3, 2), date(2027, 3, 3), date(2027, 6, 1)):
         with on(day):
-            told.append(reminders.send_reminders())
-    assert told == [0, 1, 0, 1, 0, 0, 1, 0, 0]
+            result.append(reminders.send_reminders())
+    assert result == [0, 1, 0, 1, 0, 0, 1, 0, 0]
     rows = Reminder.objects.order_by("sent_at").values_list("plan", "regime", "clock", "due_on", "stage")
     assert list(rows) == [(plan.pk, "pgui", "contacts", DUE, stage) for stage in ("ahead", "close", "late")]
 

@@ -33,7 +33,7 @@ def approaches_url(plan: Plan) -> str:
 def people(plan: Plan, number: int) -> None:
     for rank in range(number):
         approaches_actions.save_placements(
-            plan=plan, voice=f"voix {rank}", points={"norms": (-80 + 10 * rank, -50), "": (0, 30)}
+            plan=plan, token=f"voix {rank}", points={"norms": (-80 + 10 * rank, -50), "": (0, 30)}
         )
 
 
@@ -58,8 +58,8 @@ def test_a_person_places_what_they_know_and_changes_their_mind(plan: Plan) -> No
     assert list(Placement.objects.values_list("model", "x", "y")) == [("lab", 0, 0), ("norms", -80, -60)]
     cookie = client.cookies[COOKIE_NAME]
     assert (bool(cookie["httponly"]), cookie["samesite"], cookie["path"]) == (True, "Lax", approaches_url(plan))
-    voice = cookie.value.split(":")[0]
-    assert not Placement.objects.filter(voice_hash__contains=voice).exists()
+    token = cookie.value.split(":")[0]
+    assert not Placement.objects.filter(voice_hash__contains=token).exists()
     html = plan_pages.page(client, approaches_url(plan))
     assert 'name="x-norms" value="-80"' in html
     client.post(approaches_url(plan), {"box-norms": "on", "x-norms": -70, "y-norms": -60, "x-lab": 0, "y-lab": 0})
@@ -100,9 +100,9 @@ def test_a_placement_outside_the_axes_is_rejected(plan: Plan, value: str) -> Non
     answer = plan_pages.client_for().post(approaches_url(plan), {"x-norms": value, "y-norms": 0})
     assert (answer.status_code, Placement.objects.count()) == (422, 0)
     with pytest.raises(NotAllowedError):
-        approaches_actions.save_placements(plan=plan, voice="voix", points={"norms": (101, 0)})
+        approaches_actions.save_placements(plan=plan, token="voix", points={"norms": (101, 0)})
     with pytest.raises(NotAllowedError):
-        approaches_actions.save_placements(plan=plan, voice="voix", points={"rien": (1, 0)})
+        approaches_actions.save_placements(plan=plan, token="voix", points={"rien": (1, 0)})
 
 
 def test_a_network_that_sends_too_much_is_throttled(plan: Plan) -> None:

@@ -58,13 +58,13 @@ def test_the_reason_for_a_version_falls_back_to_the_note_given_when_editing() ->
         [HistoryStep(1, "propose", ""), HistoryStep(2, "publish", ""), HistoryStep(3, "revise", "Un exercice.")]
     )
     assert found == [PublishedVersion(1, 2, "")]
-    told = [
+    result = [
         HistoryStep(1, "propose", ""),
         HistoryStep(2, "revise", "Un exercice."),
         HistoryStep(3, "verify", "x"),
         HistoryStep(4, "publish", ""),
     ]
-    assert sections_engine.list_published_versions(told) == [PublishedVersion(2, 4, "Un exercice.")]
+    assert sections_engine.list_published_versions(result) == [PublishedVersion(2, 4, "Un exercice.")]
 
 
 def test_four_people_have_no_summary_and_five_have_one() -> None:
@@ -96,9 +96,9 @@ def test_the_four_approaches_have_the_same_rows_in_both_languages(language: str)
     models = json.loads(text)["models"]
     assert [each["code"] for each in models] == ["norms", "outreach", "strategic", "lab"]
     for each in models:
-        told = each[language]
-        assert all(told[row] for row in ("stakes", "actors", "principles", "dynamics", "pluses", "minuses"))
-        assert len(told["steps"]) == 4
+        result = each[language]
+        assert all(result[row] for row in ("stakes", "actors", "principles", "dynamics", "pluses", "minuses"))
+        assert len(result["steps"]) == 4
         assert {row: len(each["fr"][row]) for row in each["fr"]} | {"name": 0, "summary": 0} == {
             row: len(each["en"][row]) for row in each["en"]
         } | {"name": 0, "summary": 0}

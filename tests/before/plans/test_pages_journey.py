@@ -117,7 +117,7 @@ def test_the_pages_are_accessible_and_fit_a_phone(page: Page, section: Section) 
         section=section, user=plans.manager(section.plan), content={"text": plan_pages.OTHER_TEXT}
     )
     for rank in range(5):
-        approaches_actions.save_placements(plan=section.plan, voice=f"voix {rank}", points={"norms": (-80, 5 * rank)})
+        approaches_actions.save_placements(plan=section.plan, token=f"voix {rank}", points={"norms": (-80, 5 * rank)})
     reference = section.contribution.reference
     for path in (
         f"/t/{section.plan.territory.slug}/plans/",

@@ -286,13 +286,13 @@ def test_a_note_is_adopted_into_another_section_and_both_pages_show_it(section: 
     stranger = plan_pages.client_for()
     own = plan_pages.page(stranger, f"/s/{section.contribution.reference}/").replace("\xa0", " ")
     there = plan_pages.page(stranger, f"/s/{other.contribution.reference}/").replace("\xa0", " ")
-    said = plan_pages.page(stranger, f"/n/{note.contribution.reference}/").replace("\xa0", " ")
+    output = plan_pages.page(stranger, f"/n/{note.contribution.reference}/").replace("\xa0", " ")
     assert "reprise dans « Ravitaillement »" in own
     assert ("Repris d’ailleurs" in there, f"Écrite à propos de « {section.contribution.title} »" in there) == (
         True,
         True,
     )
-    assert f"(écrite à propos de « {section.contribution.title} »)" in said
+    assert f"(écrite à propos de « {section.contribution.title} »)" in output
 
 
 def test_a_section_owner_cannot_adopt_a_note_into_a_section_they_cannot_edit(section: Section) -> None:

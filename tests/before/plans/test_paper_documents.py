@@ -133,10 +133,10 @@ def test_user_input_is_never_executed(client: Client, plan: Plan) -> None:
     plan_entries.entry(get_section(plan, Content.CARDS), title=HOSTILE, steps=[HOSTILE], trigger=HOSTILE, is_open=True)
     printed = client.get(f"/plans/{plan.slug}/plan.pdf")
     assert printed.content.startswith(b"%PDF-")
-    told = blocks.build_typst_data(
+    result = blocks.build_typst_data(
         documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False))
     )["paper"]["parts"]
-    assert [part["title"] for part in told if part["title"].startswith("#")] == [HOSTILE]
+    assert [part["title"] for part in result if part["title"].startswith("#")] == [HOSTILE]
 
 
 @pytest.mark.parametrize(
@@ -180,8 +180,8 @@ def test_a_pack_lists_measures_in_chronological_order(plan: Plan) -> None:
     whole = printing_content.load_plan_content(plan, is_staff=True)
     made = packs.build_pack(whole, "LOGISTIQUE")
     assert made is not None
-    told = documents.build_pack_document(whole, made)
-    first = told.parts[0].blocks[0]
+    result = documents.build_pack_document(whole, made)
+    first = result.parts[0].blocks[0]
     assert isinstance(first, blocks.Table)
     assert [row[1] for row in first.rows] == [
         "Amener et essayer le groupe n° 2",

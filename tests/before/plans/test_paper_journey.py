@@ -65,8 +65,8 @@ def test_the_offline_copy_is_refreshed_when_online(page: Page, live_server: Live
     plan_entries.entry(plan.sections.get(content=Content.REFUGES), name="Gymnase des Peupliers")
     page.goto(f"/plans/{plan.slug}/offline/copy/")
     expect(page.get_by_role("main")).to_contain_text("Gymnase des Peupliers")
-    kept = f"caches.match('/plans/{plan.slug}/offline/copy/').then(found => found.text())"
-    assert becomes_true(page, f"{kept}.then(text => text.includes('Peupliers'))")
+    stored = f"caches.match('/plans/{plan.slug}/offline/copy/').then(found => found.text())"
+    assert becomes_true(page, f"{stored}.then(text => text.includes('Peupliers'))")
     go_offline(page)
     page.reload()
     expect(page.get_by_role("main")).to_contain_text("Gymnase des Peupliers")

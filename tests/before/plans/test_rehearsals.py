@@ -75,8 +75,8 @@ def test_one_click_on_the_defaults_creates_the_scenario_injects_and_date(plan: P
     assert (row.on, row.title) == (DAY, "À l’épreuve : Ce que nous avons appris")
     assert set(row.lessons.all()) == {first.contribution, second.contribution}
     assert row.scenario is not None
-    told = list(row.scenario.injects.values_list("minutes", "text", "expected"))
-    assert told == [(minutes, lessons.ANALYSIS["happened"], lessons.ANALYSIS["next"]) for minutes in (15, 35)]
+    result = list(row.scenario.injects.values_list("minutes", "text", "expected"))
+    assert result == [(minutes, lessons.ANALYSIS["happened"], lessons.ANALYSIS["next"]) for minutes in (15, 35)]
     assert first.contribution.title in row.scenario.introduction
     assert client.post(path(plan), sent).status_code == 302
     assert (Exercise.objects.count(), Scenario.objects.count()) == (1, 1)

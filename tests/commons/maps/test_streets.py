@@ -21,7 +21,7 @@ HERE = (45.7344, 4.9117)
 def loaded(db: None, settings: Settings, tmp_path: Path) -> Iterator[None]:
     settings.DATA = tmp_path
     extract = streets.write_extract(tmp_path / "bron.osm", south=HERE[0] - 0.003, west=HERE[1] - 0.008)
-    loader.load_basemap(extract, lambda *said: None)
+    loader.load_basemap(extract, lambda *output: None)
     yield
     tilefile.clear_basemap_cache()
 

@@ -54,10 +54,10 @@ def board(territory: Territory, situation: Situation | None = None) -> dashboard
 
 
 def test_a_percentile_is_a_value_that_was_measured() -> None:
-    assert delays.percentile([], 0.5) is None
-    assert delays.percentile([7], 0.9) == 7
-    assert delays.percentile([4, 1, 3, 2], 0.5) == 2
-    assert delays.percentile(range(1, 11), 0.9) == 9
+    assert delays.compute_percentile([], 0.5) is None
+    assert delays.compute_percentile([7], 0.9) == 7
+    assert delays.compute_percentile([4, 1, 3, 2], 0.5) == 2
+    assert delays.compute_percentile(range(1, 11), 0.9) == 9
 
 
 def test_nothing_gives_no_figure_instead_of_zero() -> None:

@@ -75,7 +75,7 @@ def test_after_a_decision_the_next_item_opens_in_the_same_tab(bron: Territory, s
 
 
 @pytest.mark.parametrize(
-    ("contact", "told", "said"),
+    ("contact", "result", "output"),
     [
         ({"email": "awa@bron.example"}, True, "Your question is on its way to the author"),
         ({"phone": "06 11 22 33 44"}, False, "only a telephone number. Call its author."),
@@ -83,15 +83,15 @@ def test_after_a_decision_the_next_item_opens_in_the_same_tab(bron: Territory, s
     ],
 )
 def test_an_email_is_promised_only_when_one_can_be_sent(
-    bron: Territory, signed_in: SignedIn, contact: dict[str, str], told: bool, said: str
+    bron: Territory, signed_in: SignedIn, contact: dict[str, str], result: bool, output: str
 ) -> None:
     row = contributions.contribution(territory=bron, contact=lifecycle_actions.ContactDetails(**contact))
     client = signed_in(accounts.coordinator(bron))
     page = client.get(item_url(row, "")).content.decode()
-    assert ("Its author is told by mail." in page) is told
-    assert ("The author left no email: no letter tells them." in page) is not told
+    assert ("Its author is told by mail." in page) is result
+    assert ("The author left no email: no letter tells them." in page) is not result
     form = {"verb": "return", "question": "À quelle heure ?", "seen": get_last_transition_number(row)}
-    assert said in client.post(item_url(row), form, follow=True).content.decode()
+    assert output in client.post(item_url(row), form, follow=True).content.decode()
 
 
 def test_a_question_that_is_missing_is_asked_for_at_its_field(row: Contribution, signed_in: SignedIn) -> None:
@@ -192,13 +192,13 @@ def merge_form(row: Contribution, other: Contribution, stays: Contribution) -> d
 def test_merging_keeps_the_one_that_is_chosen(signed_in: SignedIn, stays: int) -> None:
     coordinator = accounts.coordinator(contributions.commune())
     pair = [contributions.contribution(State.PUBLISHED, decider=coordinator) for _ in range(2)]
-    kept, gone = pair[stays], pair[1 - stays]
+    stored, gone = pair[stays], pair[1 - stays]
     client, url = signed_in(coordinator), item_url(pair[0], f"merge/{pair[1].reference}/")
     assert client.get(url).status_code == 200
-    answer = client.post(url, merge_form(pair[0], pair[1], kept))
-    assert answer["Location"] == f"/moderation/{kept.reference}/"
+    answer = client.post(url, merge_form(pair[0], pair[1], stored))
+    assert answer["Location"] == f"/moderation/{stored.reference}/"
     gone.refresh_from_db()
-    assert (gone.merged_into, gone.state, state(kept)) == (kept, State.ARCHIVED, State.PUBLISHED)
+    assert (gone.merged_into, gone.state, state(stored)) == (stored, State.ARCHIVED, State.PUBLISHED)
 
 
 def test_merging_asks_which_one_stays(signed_in: SignedIn) -> None:
@@ -275,7 +275,7 @@ def test_an_invalid_or_stale_edit_preserves_the_input(signed_in: SignedIn, edita
 
 
 @pytest.mark.parametrize(
-    ("contact", "said"),
+    ("contact", "output"),
     [
         ({"email": "awa@bron.example"}, "Your question is on its way to the author"),
         ({"phone": "04 65 71 08 21"}, "Call its author"),
@@ -283,10 +283,10 @@ def test_an_invalid_or_stale_edit_preserves_the_input(signed_in: SignedIn, edita
     ],
 )
 def test_a_question_is_reported_as_sent_only_when_an_email_carries_it(
-    signed_in: SignedIn, contact: dict[str, str], said: str
+    signed_in: SignedIn, contact: dict[str, str], output: str
 ) -> None:
     details = lifecycle_actions.ContactDetails(**contact) if contact else None
     row = contributions.proposed(contact=details).contribution
     form = {"verb": "return", "question": "À quelle heure ?", "seen": get_last_transition_number(row)}
     answer = signed_in(accounts.coordinator(row.territory)).post(item_url(row), form, follow=True)
-    assert said in answer.content.decode()
+    assert output in answer.content.decode()

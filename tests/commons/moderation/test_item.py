@@ -78,12 +78,12 @@ def test_after_a_question_what_the_author_changed_is_shown(db: None) -> None:
 def test_values_are_displayed_as_labels(db: None) -> None:
     row = contributions.contribution(theme=contributions.theme("soins").slug, lat=45.733, lon=4.913)
     with translation.override("fr"):
-        said = {field.name: field.value for field in changes.compute_changes(row).fields}
-    assert said["theme"] == contributions.theme("soins").name_fr
-    assert said["territory"] == "Bron"
-    assert said["point"] == "45.73300, 4.91300"
-    assert said["language"] == "français"
-    assert "lat" not in said
+        output = {field.name: field.value for field in changes.compute_changes(row).fields}
+    assert output["theme"] == contributions.theme("soins").name_fr
+    assert output["territory"] == "Bron"
+    assert output["point"] == "45.73300, 4.91300"
+    assert output["language"] == "français"
+    assert "lat" not in output
 
 
 def test_hostile_text_is_shown_as_text(signed_in: SignedIn) -> None:

@@ -80,33 +80,33 @@ def test_a_situation_closed_without_fiches_claims_none_and_invites_testimonies(m
 
 
 def test_a_chosen_theme_stays_with_everything_below_it(made: Situation) -> None:
-    kept = published(made, theme=contributions.theme("repas-chauds").slug)
+    stored = published(made, theme=contributions.theme("repas-chauds").slug)
     gone = published(made, theme="soins")
     done = closed(made, theme_ids=frozenset({contributions.theme("manger").pk}))
-    kept.refresh_from_db()
+    stored.refresh_from_db()
     gone.refresh_from_db()
-    assert (kept.state, kept.situation) == (State.PUBLISHED, None)
-    assert kept.review_on == clock.today() + timedelta(days=180)
+    assert (stored.state, stored.situation) == (State.PUBLISHED, None)
+    assert stored.review_on == clock.today() + timedelta(days=180)
     assert (gone.state, gone.situation) == (State.ARCHIVED, done)
     assert (done.report["kept"], done.report["live"]) == (1, 2)
 
 
 def test_a_chosen_fiche_stays_alone(made: Situation) -> None:
-    kept, gone = published(made), published(made)
-    closed(made, contribution_ids=frozenset({kept.pk}))
-    assert Contribution.objects.get(pk=kept.pk).situation is None
+    stored, gone = published(made), published(made)
+    closed(made, contribution_ids=frozenset({stored.pk}))
+    assert Contribution.objects.get(pk=stored.pk).situation is None
     assert Contribution.objects.get(pk=gone.pk).state == State.ARCHIVED
 
 
 def test_handed_over_fiches_are_reprocessed_by_jobs_and_stay_active(made: Situation) -> None:
-    kept = published(made)
+    stored = published(made)
     jobs.process_outbox(500)
-    closed(made, contribution_ids=frozenset({kept.pk}))
-    assert kept.transitions.last().deliveries.exists()
+    closed(made, contribution_ids=frozenset({stored.pk}))
+    assert stored.transitions.last().deliveries.exists()
     jobs.process_outbox(500)
-    kept.refresh_from_db()
-    by = rules.Principal(user=accounts.coordinator(kept.territory))
-    assert lifecycle_actions.verify(contribution=kept, by=by).state == State.PUBLISHED
+    stored.refresh_from_db()
+    by = rules.Principal(user=accounts.coordinator(stored.territory))
+    assert lifecycle_actions.verify(contribution=stored, by=by).state == State.PUBLISHED
 
 
 def test_an_exercise_hands_nothing_over_and_leaves_no_archive() -> None:
@@ -120,10 +120,10 @@ def test_an_exercise_hands_nothing_over_and_leaves_no_archive() -> None:
 
 
 def test_personal_details_end_ninety_days_after(made: Situation) -> None:
-    gone, kept = published(made), published(made)
-    closed(made, contribution_ids=frozenset({kept.pk}))
+    gone, stored = published(made), published(made)
+    closed(made, contribution_ids=frozenset({stored.pk}))
     assert gone.contacts.get().keep_until == clock.today() + timedelta(days=90)
-    assert kept.contacts.get().keep_until > clock.today() + timedelta(days=300)
+    assert stored.contacts.get().keep_until > clock.today() + timedelta(days=300)
 
 
 def test_a_closed_situation_is_frozen(made: Situation) -> None:
@@ -152,8 +152,8 @@ def test_the_worker_finishes_an_interrupted_closing(made: Situation) -> None:
     assert close.process_closing(situation=done, limit=1) == 1
     assert moderation_situation.count_remaining(done) == 2
     assert Situation.objects.get(pk=done.pk).settled_at is None
-    assert close.process_pending() == 2
-    assert close.process_pending() == 0
+    assert close.resume_closings_and_reopenings() == 2
+    assert close.resume_closings_and_reopenings() == 0
     assert Situation.objects.get(pk=done.pk).settled_at is not None
     assert Contribution.objects.get(pk=rows[2].pk).situation is None
     assert ArchiveRow.objects.count() == 3
@@ -176,25 +176,25 @@ def test_referents_and_strangers_cannot_close(made: Situation) -> None:
 
 def test_an_open_situation_is_not_finished_by_the_worker() -> None:
     published(situations.situation())
-    assert close.process_pending() == 0
+    assert close.resume_closings_and_reopenings() == 0
 
 
 def test_the_preview_shows_what_will_happen_and_writes_nothing(made: Situation, signed_in: SignedIn) -> None:
-    kept, _gone = published(made), published(made, theme="soins")
+    stored, _gone = published(made), published(made, theme="soins")
     contributions.proposed(made.territory, situation=made)
     client = signed_in(accounts.coordinator(made.territory))
-    answer = client.post(page(made, "situation_close"), {"step": "preview", "fiches": [kept.pk, 0, "x"]})
+    answer = client.post(page(made, "situation_close"), {"step": "preview", "fiches": [stored.pk, 0, "x"]})
     assert answer.context["preview"] == moderation_situation.ClosingPreview(kept=1, archived=2, published=2)
     assert not Situation.objects.get(pk=made.pk).is_closed
-    again = client.post(page(made, "situation_close"), {"step": "choose", "fiches": [kept.pk]})
-    assert f'value="{kept.pk}" checked' in again.content.decode()
+    again = client.post(page(made, "situation_close"), {"step": "choose", "fiches": [stored.pk]})
+    assert f'value="{stored.pk}" checked' in again.content.decode()
 
 
 def test_the_whole_closing_by_the_pages(made: Situation, signed_in: SignedIn) -> None:
-    kept, gone = published(made), published(made, theme="soins")
+    stored, gone = published(made), published(made, theme="soins")
     client = signed_in(accounts.coordinator(made.territory))
     assert client.get(page(made, "situation_close")).status_code == 200
-    answer = client.post(page(made, "situation_close"), {"step": "close", "fiches": [kept.pk]}, follow=True)
+    answer = client.post(page(made, "situation_close"), {"step": "close", "fiches": [stored.pk]}, follow=True)
     text = answer.content.decode()
     assert answer.redirect_chain == [(page(made), 302)]
     assert "Closed and archived" in text
@@ -244,13 +244,13 @@ def test_the_archive_holds_no_personal_detail(made: Situation, signed_in: Signed
 
 def test_a_fiche_withdrawn_by_its_author_is_removed_from_the_archive(made: Situation, signed_in: SignedIn) -> None:
     proposal = contributions.proposed(made.territory, situation=made)
-    kept = published(made)
+    stored = published(made)
     author = rules.Principal(secret=proposal.secret)
     contributions.advance_to_state(proposal.contribution, State.PUBLISHED, author)
     closed(made)
     lifecycle_actions.erase(contribution=proposal.contribution, by=author)
     plain = json.loads(b"".join(signed_in().get(page(made, "situation_archive", "json"))))
-    assert [item["reference"] for item in plain["items"]] == [kept.reference]
+    assert [item["reference"] for item in plain["items"]] == [stored.reference]
 
 
 def test_an_open_situation_or_an_exercise_has_no_archive_export(signed_in: SignedIn) -> None:

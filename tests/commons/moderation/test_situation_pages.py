@@ -235,8 +235,8 @@ def test_coordinators_are_emailed_once_when_the_end_review_is_due(place: Territo
     coordinator = accounts.coordinator(place, email="camille@bron.example")
     made = situations.situation(place, by=coordinator, end_review_on=clock.today())
     situations.situation(place, by=coordinator)
-    assert situation_review.remind_all() == 1
-    assert situation_review.remind_all() == 0
+    assert situation_review.send_end_review_reminders() == 1
+    assert situation_review.send_end_review_reminders() == 0
     assert [email.to for email in mail.outbox] == [["camille@bron.example"]]
     assert made.name in mail.outbox[0].subject
     assert reverse("moderation:situation", args=[place.slug, made.slug]) in str(mail.outbox[0].body)
@@ -246,10 +246,10 @@ def test_parent_coordinators_are_emailed_when_the_territory_has_none() -> None:
     outer, inner = contributions.metropole(), contributions.commune()
     coordinator = accounts.coordinator(outer, email="camille@bron.example")
     situations.situation(inner, by=coordinator, end_review_on=clock.today())
-    situation_review.remind_all()
+    situation_review.send_end_review_reminders()
     assert [email.to for email in mail.outbox] == [["camille@bron.example"]]
 
 
 def test_looking_for_reminders_takes_one_query(django_assert_num_queries: DjangoAssertNumQueries) -> None:
     with django_assert_num_queries(1):
-        assert situation_review.remind_all() == 0
+        assert situation_review.send_end_review_reminders() == 0

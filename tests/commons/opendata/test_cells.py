@@ -20,7 +20,7 @@ def import_cells(bron: Territory, *cells: str) -> tuple[list[Initiative], list[s
 
 
 def test_days_and_hours_are_read_as_one_writes_them(bron: Territory) -> None:
-    fiches, said = import_cells(
+    fiches, output = import_cells(
         bron,
         "3-déc.-26;9h-12h;",
         "3 décembre 2026;du lundi au vendredi de 9h à 12h;",
@@ -33,13 +33,13 @@ def test_days_and_hours_are_read_as_one_writes_them(bron: Territory) -> None:
         (THIRD, "Mo 09:00-12:00; Tu 14:00-17:00"),
         (THIRD, "08:30-12:00"),
     ]
-    assert said == [""] * 4
+    assert output == [""] * 4
 
 
 def test_the_interpretation_is_reported_on_its_row(bron: Territory) -> None:
-    fiches, said = import_cells(bron, "46359;;", "déc-26;;", "dès maintenant;;", ";sur rendez-vous;")
+    fiches, output = import_cells(bron, "46359;;", "déc-26;;", "dès maintenant;;", ";sur rendez-vous;")
     assert [fiche.starts_on for fiche in fiches] == [THIRD, date(2026, 12, 1), None, None]
-    assert said == [
+    assert output == [
         "«\u00a046359\u00a0» est un jour compté par un tableur\u00a0: lu comme le 3 décembre 2026.",
         "«\u00a0déc-26\u00a0» ne donne pas de jour\u00a0: lu comme le 1 décembre 2026.",
         "«\u00a0dès maintenant\u00a0» n’est pas une date\u00a0: aucune n’est gardée.",
@@ -51,5 +51,5 @@ def test_the_interpretation_is_reported_on_its_row(bron: Territory) -> None:
 
 
 def test_two_telephones_stay_two_and_get_their_zero_back(bron: Territory) -> None:
-    fiches, _said = import_cells(bron, ";;04 74 00 00 01 / 06 00 00 00 01", ";;474000001")
+    fiches, _text = import_cells(bron, ";;04 74 00 00 01 / 06 00 00 00 01", ";;474000001")
     assert [fiche.public_phone for fiche in fiches] == ["04 74 00 00 01, 06 00 00 00 01", "04 74 00 00 01"]

@@ -9,7 +9,7 @@ from boucle.foundation.situations import actions as situations_actions
 
 @pytest.fixture
 def targets() -> frozenset[str]:
-    return frozenset(imports.get_targets("initiative"))
+    return frozenset(imports.get_column_targets("initiative"))
 
 
 @pytest.mark.parametrize(

@@ -214,8 +214,8 @@ def test_every_column_has_a_meaning_and_one_name() -> None:
 def test_timestamps_are_in_utc(bron: Territory, fiches: list[Contribution], client: Client) -> None:
     newest = json.loads(fetch(client, bron, "json"))["items"][0]
     row = Contribution.objects.get(uid=newest["id"])
-    said = row.published_at.strftime("%Y-%m-%dT%H:%M:%SZ") if row.published_at else ""
+    output = row.published_at.strftime("%Y-%m-%dT%H:%M:%SZ") if row.published_at else ""
     (line,) = [
         each for each in csv.DictReader(io.StringIO(fetch(client, bron, "csv").decode())) if each["id"] == newest["id"]
     ]
-    assert (newest["published_at"], line["published_at"]) == (said, said)
+    assert (newest["published_at"], line["published_at"]) == (output, output)

@@ -174,12 +174,12 @@ def test_rejected_rows_have_a_reason(bron: Territory) -> None:
     ]
     run = read(bron, "\n".join([HEADER, *rows]))
     assert run_import(run) == {"aside": 6, "taken": 2, "known": 1}
-    said = list_row_messages(run)
-    assert "Donnez-lui un titre court" in said[0] or "title" in said[0]
-    assert all(said[:7])
-    assert "nord" in said[5], "taken without its point, which is said"
-    assert "chronobiologie" in said[4]
-    assert "Brest" in said[3]
+    output = list_row_messages(run)
+    assert "Donnez-lui un titre court" in output[0] or "title" in output[0]
+    assert all(output[:7])
+    assert "nord" in output[5], "taken without its point, which is said"
+    assert "chronobiologie" in output[4]
+    assert "Brest" in output[3]
 
 
 def test_a_long_title_is_cut_and_the_whole_of_it_opens_the_text(bron: Territory) -> None:

@@ -38,15 +38,15 @@ def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> N
     answer = upload(office, bron)
     assert answer.status_code == 302
     address = answer["Location"]
-    typed = get_default_mapping(office, address)
-    assert (typed["column_0"], typed["column_2"], typed["theme_0"]) == ("title", "theme", "manger")
-    assert office.post(address, {**typed, "try": "1"}).status_code == 302
+    entered = get_default_mapping(office, address)
+    assert (entered["column_0"], entered["column_2"], entered["theme_0"]) == ("title", "theme", "manger")
+    assert office.post(address, {**entered, "try": "1"}).status_code == 302
     assert b"<progress" in office.get(address).content
     jobs.process_imports()
     assert Contribution.objects.count() == 0
     tried = office.get(address)
     assert "chronobiologie" in tried.content.decode()
-    office.post(address, {**typed, "theme_1": "soins", "go": "1"})
+    office.post(address, {**entered, "theme_1": "soins", "go": "1"})
     jobs.process_imports()
     report = office.get(address)
     assert report.status_code == 200

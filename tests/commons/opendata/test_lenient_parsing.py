@@ -90,7 +90,7 @@ def test_an_identifier_shared_by_several_rows_matches_none_of_them_on_its_own(br
     assert run_import(read(bron, text)) == {"taken": 3}
     assert run_import(read(bron, text)) == {"known": 3}
     found = Contribution.objects.order_by("pk").values_list("title", "text", "source_key", "initiative__starts_on")
-    assert [(title, said, key, str(day)) for title, said, key, day in found] == [
+    assert [(title, output, key, str(day)) for title, output, key, day in found] == [
         ("masques", "- quantité : 30", "d1 masques", "2026-12-03"),
         ("gants", "- quantité : 12", "d1 gants", "2026-12-03"),
         ("gants", "- quantité : 5", "d2", "2026-12-04"),

@@ -38,8 +38,8 @@ def place() -> Territory:
     return library.place()
 
 
-def saved(place: Territory, email: str = "awa@bron.example", **typed: object) -> Subscription:
-    asked, sentences = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, place)
+def saved(place: Territory, email: str = "awa@bron.example", **entered: object) -> Subscription:
+    asked, sentences = filters.parse_global_filter({name: str(value) for name, value in entered.items()}, place)
     assert sentences == []
     made = global_search_actions.save_search(search_filter=asked, email=email, rhythm=Frequency.HOURLY, language="fr")
     assert made is not None
@@ -106,7 +106,7 @@ def test_an_alert_never_names_the_same_thing_twice(place: Territory) -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "told"),
+    ("entered", "result"),
     [
         ({}, {"Soupe de Bron", "Fontaine", "Repas"}),
         ({"q": "soupes"}, {"Soupe de Bron"}),
@@ -119,21 +119,23 @@ def test_an_alert_never_names_the_same_thing_twice(place: Territory) -> None:
         ({"situation": "crue"}, {"Repas"}),
     ],
 )
-def test_an_alert_matches_what_its_search_would_show(place: Territory, typed: dict[str, Any], told: set[str]) -> None:
+def test_an_alert_matches_what_its_search_would_show(
+    place: Territory, entered: dict[str, Any], result: set[str]
+) -> None:
     around = territories_actions.open_territory(territory=contributions.metropole())
     flood = contributions.situation(around)
     flood.slug = "crue"
     flood.save()
-    saved(around, **typed)
+    saved(around, **entered)
     contributions.contribution(State.PUBLISHED, territory=place, title="Soupe de Bron", lat=45.76, lon=4.95)
     library.article(territory=place, title="Fontaine", text="Rien.", theme="", phase="before")
     contributions.contribution(
         State.PUBLISHED, territory=place, title="Repas", text="Rien.", theme="repas-chauds", situation=flood
     )
-    assert {title for digest in send_digests() for title in digest} == told
-    asked, _ = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, around)
+    assert {title for digest in send_digests() for title in digest} == result
+    asked, _ = filters.parse_global_filter({name: str(value) for name, value in entered.items()}, around)
     shown = {row.title for row in results.get_global_page(asked).rows}
-    assert told <= shown, "what is told is on the page of the search"
+    assert result <= shown, "what is told is on the page of the search"
 
 
 def test_exercises_other_places_and_earlier_fiches_are_never_notified(place: Territory) -> None:
@@ -212,27 +214,27 @@ def test_a_new_fiche_loads_no_alert_of_another_kind_phase_theme_or_situation(pla
     flood = contributions.situation(place)
     others = [{"quoi": "sheet"}, {"moment": "after"}, {"theme": "soins"}, {"situation": flood.slug}]
     own = [{}, {"quoi": "initiative"}, {"moment": "during"}, {"theme": "manger"}, {"q": "soupe"}]
-    for typed in [*others, *own]:
-        saved(place, **typed)
+    for entered in [*others, *own]:
+        saved(place, **entered)
     row = search.published(title="Soupe du soir", text="Rien.", territory=place, theme="repas-chauds")
     met = alerts.list_candidate_alerts(alerts.build_new_contribution(row), clock.now())
-    asked = [filters.parse_global_filter(typed, place)[0].to_query() for typed in own]
+    asked = [filters.parse_global_filter(entered, place)[0].to_query() for entered in own]
     assert [each.subscription.search for each in met] == asked
     assert AlertHit.objects.count() == len(own)
 
 
 def test_notification_records_are_purged_after_three_months(place: Territory) -> None:
     saved(place)
-    told = search.published(title="Soupe", territory=place)
+    result = search.published(title="Soupe", territory=place)
     assert send_digests() == [["Soupe"]]
     waiting = search.published(title="Fontaine", territory=place)
     gone = search.published(title="Repas", territory=place)
     lifecycle_actions.archive(contribution=gone, by=rules.SYSTEM)
     purge, now = registry.PERIODIC_TASKS["told alerts"], clock.now()
-    for days, kept in ((89, {told, waiting, gone}), (91, {waiting})):
+    for days, stored in ((89, {result, waiting, gone}), (91, {waiting})):
         with clock.freeze(now + timedelta(days=days)):
             purge.run()
-        assert {hit.contribution for hit in AlertHit.objects.all()} == kept
+        assert {hit.contribution for hit in AlertHit.objects.all()} == stored
 
 
 def test_a_circle_without_a_size_is_refused(place: Territory) -> None:

@@ -17,16 +17,16 @@ def place() -> Territory:
     return contributions.commune()
 
 
-def list_errors(**typed: str) -> list[str]:
-    return parser.parse_filter(typed, contributions.commune())[1]
+def list_errors(**entered: str) -> list[str]:
+    return parser.parse_filter(entered, contributions.commune())[1]
 
 
 def test_a_query_string_round_trips_in_canonical_order() -> None:
     contributions.theme()
     place = contributions.commune()
     address = "q=soupe&theme=manger&public=families&cote=need&ouvert=1&depuis=7&zone=4.8,45.6,5,45.9&vue=carte"
-    asked, said = parser.parse_filter(QueryDict(address), place)
-    assert said == []
+    asked, output = parser.parse_filter(QueryDict(address), place)
+    assert output == []
     again, _ = parser.parse_filter(QueryDict(asked.to_query().removeprefix("?")), place)
     assert again == asked
     assert asked.to_query() == (
@@ -57,7 +57,7 @@ def test_each_parameter_can_be_removed() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "typed"),
+    ("name", "entered"),
     [
         ("theme", "nowhere"),
         ("situation", "nothing"),
@@ -74,20 +74,20 @@ def test_each_parameter_can_be_removed() -> None:
         ("apres", "x"),
     ],
 )
-def test_invalid_parameters_are_ignored_and_reported(name: str, typed: str) -> None:
-    asked, said = parser.parse_filter({name: typed}, contributions.commune())
-    assert len(said) == 1
+def test_invalid_parameters_are_ignored_and_reported(name: str, entered: str) -> None:
+    asked, output = parser.parse_filter({name: entered}, contributions.commune())
+    assert len(output) == 1
     assert pagination.get_page(asked).rows == []
     assert pagination.get_page(asked.changed(ou="")).filter.parameters() == {}
 
 
-@pytest.mark.parametrize("typed", ["\x00", "😀", "a" * 5000, "%", "' OR 1=1", "1e400", "١٢٣"])
-def test_no_parameter_can_break_a_list(typed: str) -> None:
+@pytest.mark.parametrize("entered", ["\x00", "😀", "a" * 5000, "%", "' OR 1=1", "1e400", "١٢٣"])
+def test_no_parameter_can_break_a_list(entered: str) -> None:
     names = "q ou lat lon theme public cote genre ouvert distance depuis situation zone tri vue apres".split()
     for name in names:
-        asked, _ = parser.parse_filter({name: typed}, contributions.commune())
+        asked, _ = parser.parse_filter({name: entered}, contributions.commune())
         assert pagination.get_page(asked).total == 0
-    asked, _ = parser.parse_filter(dict.fromkeys(names, typed), contributions.commune())
+    asked, _ = parser.parse_filter(dict.fromkeys(names, entered), contributions.commune())
     assert pagination.get_page(asked).total == 0
 
 
@@ -120,5 +120,5 @@ def test_several_places_of_one_name_are_shown_for_a_choice() -> None:
     from tests.factories import territories
 
     country = territories.load()
-    asked, said = parser.parse_filter({"ou": "Saint-Denis"}, country["FR"])
-    assert (len(asked.candidates) > 1, said, asked.point) == (True, [], None)
+    asked, output = parser.parse_filter({"ou": "Saint-Denis"}, country["FR"])
+    assert (len(asked.candidates) > 1, output, asked.point) == (True, [], None)

@@ -40,14 +40,14 @@ def read(place: Territory, query: str = "") -> str:
     return answer.content.decode()
 
 
-def build_filter(place: Territory, **typed: object) -> filters.GlobalFilter:
-    asked, sentences = filters.parse_global_filter({name: str(value) for name, value in typed.items()}, place)
+def build_filter(place: Territory, **entered: object) -> filters.GlobalFilter:
+    asked, sentences = filters.parse_global_filter({name: str(value) for name, value in entered.items()}, place)
     assert sentences == []
     return asked
 
 
-def titles(place: Territory, **typed: object) -> list[str]:
-    return [row.title for row in results.get_global_page(build_filter(place, **typed)).rows]
+def titles(place: Territory, **entered: object) -> list[str]:
+    return [row.title for row in results.get_global_page(build_filter(place, **entered)).rows]
 
 
 @scenes.scene
@@ -86,12 +86,12 @@ def test_a_closed_territory_is_not_searched() -> None:
 
 
 def test_each_kind_shows_its_count_and_filters_the_list(some: Territory) -> None:
-    for typed in ({}, {"q": "eau"}):
+    for entered in ({}, {"q": "eau"}):
         shares = results.list_kind_facets(
-            build_filter(some, **typed), results.find_text_matches(build_filter(some, **typed))
+            build_filter(some, **entered), results.find_text_matches(build_filter(some, **entered))
         )
         assert [(share.kind, share.count) for share in shares] == [("initiative", 1), ("section", 1), ("sheet", 1)]
-        assert titles(some, **typed, quoi="sheet") == ["Eau à clé"]
+        assert titles(some, **entered, quoi="sheet") == ["Eau à clé"]
 
 
 def test_a_phase_filter_selects_its_kinds_and_the_articles_of_that_phase(some: Territory) -> None:
@@ -136,7 +136,7 @@ def test_dates_filter_by_last_verification(some: Territory, monkeypatch: pytest.
 
 
 @pytest.mark.parametrize(
-    ("query", "said"),
+    ("query", "output"),
     [
         ("?quoi=soupe", "Rien ne s’appelle « soupe » ici"),
         ("?moment=hier", "Le moment est l’un de ceux-ci"),
@@ -148,13 +148,20 @@ def test_dates_filter_by_last_verification(some: Territory, monkeypatch: pytest.
         ("?apres=inventé", "Cette page n’est plus là"),
     ],
 )
-def test_invalid_parameters_are_reported_and_nothing_is_lost(some: Territory, query: str, said: str) -> None:
-    assert insert_no_break_spaces(said) in read(some, query)
+def test_invalid_parameters_are_reported_and_nothing_is_lost(some: Territory, query: str, output: str) -> None:
+    assert insert_no_break_spaces(output) in read(some, query)
 
 
 def test_a_query_string_survives_a_round_trip(some: Territory) -> None:
-    typed = {"q": "eau", "quoi": "sheet", "moment": "before", "theme": "manger", "du": "2026-01-01", "au": "2030-01-01"}
-    asked = build_filter(some, **typed)
+    entered = {
+        "q": "eau",
+        "quoi": "sheet",
+        "moment": "before",
+        "theme": "manger",
+        "du": "2026-01-01",
+        "au": "2030-01-01",
+    }
+    asked = build_filter(some, **entered)
     assert asked.to_query() == ("?q=eau&quoi=sheet&moment=before&theme=manger&du=2026-01-01&au=2030-01-01")
 
 
@@ -169,9 +176,9 @@ def soups(place: Territory) -> set[str]:
     return titles
 
 
-@pytest.mark.parametrize("typed", [{}, {"q": "soupe"}, {"q": "soupe", "tri": "fraicheur"}, {"moment": "during"}])
-def test_pages_never_repeat_nor_skip_a_row(place: Territory, soups: set[str], typed: dict[str, str]) -> None:
-    pages = [results.get_global_page(build_filter(place, **typed))]
+@pytest.mark.parametrize("entered", [{}, {"q": "soupe"}, {"q": "soupe", "tri": "fraicheur"}, {"moment": "during"}])
+def test_pages_never_repeat_nor_skip_a_row(place: Territory, soups: set[str], entered: dict[str, str]) -> None:
+    pages = [results.get_global_page(build_filter(place, **entered))]
     while pages[-1].next:
         if len(pages) == 1:  # rows added meanwhile shift nothing
             search.published(territory=place, title="Soupe de minuit", kind="sheet")
@@ -243,8 +250,8 @@ def test_months_lead_to_their_rows_and_hold_them_all(place: Territory, monkeypat
     for days in (0, 40, 1):
         time.later(days=days)
         search.published(title=f"Soupe {days}", territory=place)
-    for typed in ({}, {"q": "soupe"}, {"moment": "during"}):
-        asked = build_filter(place, **typed, vue="dates")
+    for entered in ({}, {"q": "soupe"}, {"moment": "during"}):
+        asked = build_filter(place, **entered, vue="dates")
         found = histogram.build_histogram(asked, results.find_text_matches(asked))
         assert sum(month.count for month in found.rows) == 3
         for month in found.rows:

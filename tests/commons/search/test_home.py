@@ -28,11 +28,11 @@ def test_themes_are_counted_with_what_is_below_them_and_what_is_open(place: Terr
     search.published(theme="manger", hours="24/7")
     search.published(theme="manger", hours="")
     search.published(theme="manger", territory=contributions.commune("Oullins"))
-    lines = {line.theme.slug: line for line in counts_queries.count_themes(place)}
+    lines = {line.theme.slug: line for line in counts_queries.list_theme_counts(place)}
     assert (lines["manger"].count, lines["manger"].is_more, lines["manger"].open_count) == (2, False, 1)
     assert sum(line.count for line in lines.values()) == 2
     drill = contributions.situation(place, nature=Nature.EXERCISE)
-    assert sum(line.count for line in counts_queries.count_themes(place, drill)) == 0
+    assert sum(line.count for line in counts_queries.list_theme_counts(place, drill)) == 0
 
 
 def test_a_home_counts_fiches_and_communes() -> None:
@@ -81,8 +81,8 @@ def searched(place: Territory, q: str, people: int) -> None:
 
 
 def dump_stored_data() -> str:
-    kept = [list(model.objects.values()) for model in (EmptySearch, Searcher)]
-    return json.dumps(kept, default=str)
+    stored = [list(model.objects.values()) for model in (EmptySearch, Searcher)]
+    return json.dumps(stored, default=str)
 
 
 def test_a_failed_search_by_fewer_than_five_people_is_not_stored() -> None:
@@ -137,7 +137,9 @@ def test_visits_are_added_up_by_day() -> None:
     counters.increment(page_cache.VISITS_COUNTER, (place.pk, today))
     counters.flush()
     assert list(Visit.objects.values_list("count", flat=True)) == [4]
-    assert dashboard_searches.count_visits(contributions.metropole())[-1] == dashboard_searches.DailyVisits(today, 4)
+    assert dashboard_searches.list_daily_visits(contributions.metropole())[-1] == dashboard_searches.DailyVisits(
+        today, 4
+    )
 
 
 def test_a_count_that_cannot_be_saved_stays_buffered(monkeypatch: pytest.MonkeyPatch) -> None:

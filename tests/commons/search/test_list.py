@@ -84,9 +84,9 @@ def test_a_withdrawn_fiche_disappears_from_lists_before_the_worker_runs() -> Non
     row = lifecycle_actions.publish(contribution=made.contribution, by=by)
     search.work()
     asked: list[dict[str, object]] = [{}, {"q": "soupe"}, {"ou": "Bron"}]
-    assert [search.titles(contributions.commune(), **typed) for typed in asked] == [["Soupe"]] * 3
+    assert [search.titles(contributions.commune(), **entered) for entered in asked] == [["Soupe"]] * 3
     lifecycle_actions.withdraw(contribution=row, by=rules.Principal(secret=made.secret))
-    assert [search.titles(contributions.commune(), **typed) for typed in asked] == [[]] * 3
+    assert [search.titles(contributions.commune(), **entered) for entered in asked] == [[]] * 3
     search.work()
     assert pagination.get_page(search.build_filter(contributions.commune())).total == 0
 
@@ -123,9 +123,9 @@ def test_an_exercise_is_only_ever_on_the_list_of_its_situation(place: Territory,
     drill = contributions.situation(place, nature=nature)
     search.published(title="Exercice", situation=drill, lat=45.733, lon=4.913)
     search.published(title="Vraie", lat=45.733, lon=4.913)
-    for typed in ({}, {"q": "exercice vraie"}, {"ou": "Bron"}, {"zone": "4.8,45.6,5.0,45.9"}, {"theme": "manger"}):
-        assert search.titles(place, **typed) == ["Vraie"]
-        assert search.titles(place, **typed, situation=drill.slug) == ["Exercice"]
+    for entered in ({}, {"q": "exercice vraie"}, {"ou": "Bron"}, {"zone": "4.8,45.6,5.0,45.9"}, {"theme": "manger"}):
+        assert search.titles(place, **entered) == ["Vraie"]
+        assert search.titles(place, **entered, situation=drill.slug) == ["Exercice"]
     assert [row.title for row in counts_queries.list_latest(place)] == ["Vraie"]
     assert [cluster.count for cluster in clusters.list_clusters(search.build_filter(place))] == [1]
 
@@ -155,12 +155,12 @@ def test_pages_hold_every_row_once_forward_and_back(place: Territory, titles: li
     assert (start.previous, bool(start.next)) == ("", True)
 
 
-@pytest.mark.parametrize("typed", [{}, {"q": "fiche"}, {"ou": "Bron"}, {"q": "fiche", "tri": "fraicheur"}])
+@pytest.mark.parametrize("entered", [{}, {"q": "fiche"}, {"ou": "Bron"}, {"q": "fiche", "tri": "fraicheur"}])
 def test_rows_published_between_two_pages_repeat_and_skip_nothing(
-    place: Territory, titles: list[str], typed: dict[str, str]
+    place: Territory, titles: list[str], entered: dict[str, str]
 ) -> None:
     referent = accounts.coordinator(place)
-    page = pagination.get_page(search.build_filter(place, **typed))
+    page = pagination.get_page(search.build_filter(place, **entered))
     seen = [row.title for row in page.rows]
     while page.next:
         search.published(title="Nouvelle fiche", lat=45.7331, lon=4.9131, decider=referent)
@@ -181,8 +181,8 @@ def test_everything_is_streamed_in_the_order_of_the_list(
 def test_a_tampered_cursor_leads_to_the_first_page_with_a_message(place: Territory, titles: list[str]) -> None:
     cursor = pagination.get_page(search.build_filter(place)).next.removeprefix("?apres=")
     forged = ("A" if cursor[0] != "A" else "B") + cursor[1:]
-    for typed in (forged, "x", "é", cursor[:-3], "A" * 5000, "....", "=" * 8):
-        asked, sentences = parser.parse_filter({"apres": typed}, place)
+    for entered in (forged, "x", "é", cursor[:-3], "A" * 5000, "....", "=" * 8):
+        asked, sentences = parser.parse_filter({"apres": entered}, place)
         assert [row.title for row in pagination.get_page(asked).rows] == titles[:SIZE]
         assert len(sentences) == 1
     asked, sentences = parser.parse_filter({"apres": cursor, "q": "fiche"}, place)
@@ -193,8 +193,8 @@ def test_a_tampered_cursor_leads_to_the_first_page_with_a_message(place: Territo
 def test_a_page_costs_three_queries_whatever_its_size(time: search.Clock) -> None:
     many(time, 5)
     place = contributions.commune()
-    for typed in ({}, {"theme": "manger"}, {"public": "families", "ouvert": "1"}):
-        asked = search.build_filter(place, **typed)
+    for entered in ({}, {"theme": "manger"}, {"public": "families", "ouvert": "1"}):
+        asked = search.build_filter(place, **entered)
         with CaptureQueriesContext(connection) as run:
             page = pagination.get_page(asked)
             [row.contribution.territory.name + str(row.theme) + str(row.own) for row in page.rows]
@@ -233,15 +233,15 @@ def few_that_give(place: Territory) -> list[str]:
     return ["Fiche 57", "Fiche 32", "Fiche 7"]
 
 
-@pytest.mark.parametrize("typed", [{}, {"ou": "Bron", "tri": "fraicheur"}])
+@pytest.mark.parametrize("entered", [{}, {"ou": "Bron", "tri": "fraicheur"}])
 def test_a_scan_with_few_matches_ends_its_page_and_the_next_one_resumes(
-    place: Territory, few_that_give: list[str], monkeypatch: pytest.MonkeyPatch, typed: dict[str, str]
+    place: Territory, few_that_give: list[str], monkeypatch: pytest.MonkeyPatch, entered: dict[str, str]
 ) -> None:
     from boucle.commons.search.lists import sorting
 
     for name in ("MAX_SCANNED_ROWS", "FIRST_SCAN_SIZE", "MAX_SCAN_SIZE", "MAX_SORTED_ROWS"):
         monkeypatch.setattr(sorting, name, 3)
-    asked = search.build_filter(place, cote="give", **typed)
+    asked = search.build_filter(place, cote="give", **entered)
     pages = search.walk(pagination.get_page(asked))
     assert [title for page in pages for title in page] == few_that_give
     assert len(pages) > 1
@@ -262,9 +262,9 @@ def test_filters_of_a_kind_narrow_every_order(place: Territory, time: search.Clo
         time.later(minutes=1)
         search.published(title=f"Soupe {side}", side=side, lat=45.733, lon=4.913)
     search.published(title="Soupe partout", side="need", territory=contributions.metropole())
-    for typed in ({}, {"q": "soupe"}, {"ou": "Bron"}, {"zone": "4.9,45.7,4.95,45.75"}, {"q": "soupe", "ou": "Bron"}):
-        asked = search.build_filter(contributions.metropole(), cote="give", **typed)
+    for entered in ({}, {"q": "soupe"}, {"ou": "Bron"}, {"zone": "4.9,45.7,4.95,45.75"}, {"q": "soupe", "ou": "Bron"}):
+        asked = search.build_filter(contributions.metropole(), cote="give", **entered)
         page = pagination.get_page(asked)
-        assert ({row.title for row in page.rows}, page.total) == ({"Soupe give", "Soupe both"}, 2), typed
+        assert ({row.title for row in page.rows}, page.total) == ({"Soupe give", "Soupe both"}, 2), entered
         assert sum(cluster.count for cluster in clusters.list_clusters(asked)) == 2
     assert sorted(search.titles(place, cote="need")) == ["Soupe both", "Soupe need"]

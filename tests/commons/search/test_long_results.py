@@ -30,13 +30,13 @@ def test_a_search_with_more_results_than_one_batch_is_complete(monkeypatch: pyte
     monkeypatch.setattr(matching, "COUNT_LIMIT", 5)
     monkeypatch.setattr(matching, "MAX_FULL_SCORED", 2)
     monkeypatch.setattr(records, "FULLTEXT_CHUNK_SIZE", 6)
-    for typed in ({}, {"tri": "fraicheur"}, {"tri": "distance", "lat": HERE[0], "lon": HERE[1], "distance": 0}):
-        asked = search.build_filter(place, q="soupe", **typed).changed(size=4)
+    for entered in ({}, {"tri": "fraicheur"}, {"tri": "distance", "lat": HERE[0], "lon": HERE[1], "distance": 0}):
+        asked = search.build_filter(place, q="soupe", **entered).changed(size=4)
         pages = [pagination.get_page(asked)]
         while pages[-1].next:
             pages.append(follow_link(asked, pages[-1].next))
         listed = [id_ for page in pages for id_ in page.ids]
-        assert sorted(listed) == sorted(row.pk for row in rows), typed
+        assert sorted(listed) == sorted(row.pk for row in rows), entered
         assert [record.pk for record in records.iter_records(asked)] == listed
         assert [row.id for row in pagination.iter_all_rows(asked)] == listed
         assert pages[0].is_more

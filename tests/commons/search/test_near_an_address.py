@@ -19,25 +19,25 @@ def lyon() -> Territory:
 
 
 def test_a_list_is_measured_from_the_house(lyon: Territory) -> None:
-    asked, said = parser.parse_filter({"ou": "3 r. de la republik"}, lyon)
-    assert said == []
+    asked, output = parser.parse_filter({"ou": "3 r. de la republik"}, lyon)
+    assert output == []
     assert asked.point == (45.772, 4.882)
     assert asked.place is not None
     assert asked.place.name == "Villeurbanne"
 
 
 def test_ambiguous_addresses_are_reported_in_one_message(lyon: Territory) -> None:
-    asked, said = parser.parse_filter({"ou": "10 rue gambetta"}, lyon)
+    asked, output = parser.parse_filter({"ou": "10 rue gambetta"}, lyon)
     assert (asked.point, asked.place) == (None, None)
-    assert [sentence.replace("\xa0", " ") for sentence in said] == [
+    assert [sentence.replace("\xa0", " ") for sentence in output] == [
         "Plusieurs adresses ressemblent à « 10 rue gambetta » : 10 Rue Gambetta, 69003 Lyon;"
         " 10 Rue Gambetta, 69100 Villeurbanne. Écrivez la vôtre en entier."
     ]
 
 
-@pytest.mark.parametrize("typed", ["Villeurbanne", "69100", "12 rue Inconnue, 69100 Villeurbanne"])
-def test_a_commune_is_still_a_commune(lyon: Territory, typed: str) -> None:
-    asked, said = parser.parse_filter({"ou": typed}, lyon)
-    assert said == []
+@pytest.mark.parametrize("entered", ["Villeurbanne", "69100", "12 rue Inconnue, 69100 Villeurbanne"])
+def test_a_commune_is_still_a_commune(lyon: Territory, entered: str) -> None:
+    asked, output = parser.parse_filter({"ou": entered}, lyon)
+    assert output == []
     assert asked.place is not None
     assert (asked.place.name, asked.point) == ("Villeurbanne", (45.7705, 4.8889))

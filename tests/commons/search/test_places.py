@@ -103,8 +103,8 @@ def test_a_fiche_with_only_a_commune_is_near_its_centre_but_on_no_map() -> None:
 def test_the_map_counts_what_the_list_counts(place: Territory, spread: dict[str, tuple[float, float]]) -> None:
     around = {"lat": HERE[0], "lon": HERE[1]}
     circles = ({**around, "distance": 1}, {**around, "distance": 2}, {**around, "distance": 5, "q": "fiche"})
-    for typed in ({}, {"theme": "manger"}, {"q": "fiche"}, {"depuis": 7}, {"cote": "need"}, *circles):
-        asked = search.build_filter(place, **typed, zone="4.6,45.4,5.3,46.0")
+    for entered in ({}, {"theme": "manger"}, {"q": "fiche"}, {"depuis": 7}, {"cote": "need"}, *circles):
+        asked = search.build_filter(place, **entered, zone="4.6,45.4,5.3,46.0")
         total = pagination.get_page(asked).total
         for zoom in (None, 6, 12, 18):
             found = clusters.list_clusters(asked, zoom)

@@ -36,9 +36,9 @@ def titles(one: Contribution, place: Territory, **options: str) -> list[str]:
 
 
 def test_similar_contributions_are_related_whatever_their_kind(place: Territory, own: Contribution) -> None:
-    said = "Quand la crue inonde le quartier bas, relever la pompe."
-    library.article(territory=place, title="Relever les pompes", text=said)
-    contributions.contribution(State.PUBLISHED, kind="section", territory=place, title="Crue et pompes", text=said)
+    output = "Quand la crue inonde le quartier bas, relever la pompe."
+    library.article(territory=place, title="Relever les pompes", text=output)
+    contributions.contribution(State.PUBLISHED, kind="section", territory=place, title="Crue et pompes", text=output)
     contributions.contribution(State.PROPOSED, territory=place, title="Pompes secrètes", text=FLOOD)
     search.work()
     assert set(titles(own, place)) == {"Relever les pompes", "Crue et pompes"}

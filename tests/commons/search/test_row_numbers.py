@@ -11,10 +11,10 @@ pytestmark = pytest.mark.django_db
 
 def open_page(address: str) -> tuple[pagination.ListPage, pagination.NumberedPage]:
     """Return a page of two rows, at a URL given by another page."""
-    typed = QueryDict(address.removeprefix("?"))
-    asked, _sentences = parser.parse_filter(typed, contributions.commune())
+    entered = QueryDict(address.removeprefix("?"))
+    asked, _sentences = parser.parse_filter(entered, contributions.commune())
     page = pagination.get_page(asked.changed(size=2))
-    return page, pagination.number_page(page, typed)
+    return page, pagination.number_page(page, entered)
 
 
 def test_rows_are_numbered_on_from_page_to_page_and_back() -> None:
@@ -28,12 +28,12 @@ def test_rows_are_numbered_on_from_page_to_page_and_back() -> None:
     assert (three.first, three.next, three.previous.endswith("&rang=3")) == (5, "", True)
 
 
-@pytest.mark.parametrize("typed", ["x", "-3", "²", "1234567", "0", ""])
-def test_an_invalid_start_number_falls_back_to_one(typed: str) -> None:
+@pytest.mark.parametrize("entered", ["x", "-3", "²", "1234567", "0", ""])
+def test_an_invalid_start_number_falls_back_to_one(entered: str) -> None:
     for _time in range(3):
         search.published()
     first, _numbered = open_page("?")
-    assert open_page(f"{first.next}&rang={typed}")[1].first == 1
+    assert open_page(f"{first.next}&rang={entered}")[1].first == 1
 
 
 def test_a_select_shows_the_current_choice_and_lists_the_neutral_option_first() -> None:

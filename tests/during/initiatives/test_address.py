@@ -25,8 +25,8 @@ def lyon() -> Territory:
 
 
 def send(client: Client, **changes: Any) -> tuple[int, str]:
-    typed = initiatives_factories.build_form_data(**{"commune": "", "point": "", **changes})
-    answer = client.post(PROPOSE, typed, headers={"accept-language": "fr"})
+    entered = initiatives_factories.build_form_data(**{"commune": "", "point": "", **changes})
+    answer = client.post(PROPOSE, entered, headers={"accept-language": "fr"})
     return answer.status_code, answer.content.decode()
 
 
@@ -58,9 +58,9 @@ def test_the_entered_address_can_be_stored_without_a_point(lyon: Territory, clie
 
 
 def test_the_name_of_a_hall_is_not_lost_by_a_choice(lyon: Territory, client: Client) -> None:
-    typed = "Salle Hugo, 10 rue gambetta"
-    assert send(client, address=typed, spot="10 Rue Gambetta, 69100 Villeurbanne")[0] == 200
-    assert get_stored_location() == (typed, "Villeurbanne", 45.778, 4.888)
+    entered = "Salle Hugo, 10 rue gambetta"
+    assert send(client, address=entered, spot="10 Rue Gambetta, 69100 Villeurbanne")[0] == 200
+    assert get_stored_location() == (entered, "Villeurbanne", 45.778, 4.888)
 
 
 def test_a_pin_put_by_hand_wins(lyon: Territory, client: Client) -> None:
@@ -79,24 +79,24 @@ def test_an_import_geocodes_unambiguous_addresses_and_rejects_nothing(lyon: Terr
 
 def test_a_corrected_address_moves_its_point(lyon: Territory) -> None:
     before = {"address": "10 rue Gambetta", "point": "45.778, 4.888"}
-    typed = {
+    entered = {
         **initiatives_factories.build_form_data(),
         "commune": "",
         "point": before["point"],
         "address": "3 rue de la République",
     }
-    form = InitiativeForm(typed, territory=lyon, initial=before)
+    form = InitiativeForm(entered, territory=lyon, initial=before)
     assert form.is_valid(), form.errors
     assert (form.content()["lat"], form.content()["lon"]) == REPUBLIQUE
 
 
 def test_only_the_site_administrator_is_told_that_address_data_is_missing(client: Client) -> None:
     place = initiatives_factories.metropole()
-    said, page = "boucle addresses load", PROPOSE
-    assert said not in client.get(page).content.decode()
+    output, page = "boucle addresses load", PROPOSE
+    assert output not in client.get(page).content.decode()
     client.force_login(accounts.stranger())
-    assert said not in client.get(page).content.decode()
+    assert output not in client.get(page).content.decode()
     client.force_login(accounts.coordinator(place))
-    assert said in client.get(page).content.decode()
+    assert output in client.get(page).content.decode()
     addresses.load()
-    assert said not in client.get(page).content.decode()
+    assert output not in client.get(page).content.decode()

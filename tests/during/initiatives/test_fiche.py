@@ -36,7 +36,7 @@ def page(client: Client, row: Contribution, status: int = 200) -> str:
 def test_a_fiche_displays_all_its_public_fields(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, hours="Mo-Su 08:00-12:00,14:00-19:00", audiences=["families"])
     html = page(client, row)
-    for said in (
+    for output in (
         row.title,
         "8 h à 12 h et 14 h à 19 h",
         "Entrée de plain-pied.",
@@ -50,15 +50,15 @@ def test_a_fiche_displays_all_its_public_fields(lyon: Territory, client: Client)
         row.reference,
         "Vérifiée",
     ):
-        assert said in html
+        assert output in html
     assert "auteur@tilleuls.example" not in html
 
 
 def test_a_map_popup_shows_the_essentials(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, hours="24/7")
     card = client.get(f"/f/{row.reference}/card/").content.decode().replace("\xa0", " ")
-    for said in (row.title, "04 65 71 08 21", 'href="geo:45.', "Itinéraire, sur OpenStreetMap", 'class="mark open"'):
-        assert said in card
+    for output in (row.title, "04 65 71 08 21", 'href="geo:45.', "Itinéraire, sur OpenStreetMap", 'class="mark open"'):
+        assert output in card
     assert "<html" not in card
     waiting = initiatives_factories.proposed(lyon).contribution
     assert client.get(f"/f/{waiting.reference}/card/").status_code == 404
@@ -146,9 +146,9 @@ def test_an_erased_fiche_is_gone_with_its_photo_its_reports_and_its_claims(lyon:
     row = initiatives_factories.publish(made, lyon)
     visitors.create_report(contribution=row, text="Porte close.", form_key=uuid.uuid4())
     by = rules.Principal(secret=made.secret)
-    picture = images.reencode(initiatives_factories.build_image())
+    image = images.reencode(initiatives_factories.build_image())
     proposals.revise_initiative(
-        contribution=row, content=initiatives_factories.content(), by=by, photo=picture, description="Une porte"
+        contribution=row, content=initiatives_factories.content(), by=by, photo=image, description="Une porte"
     )
     proposals.erase_initiative(contribution=row, by=by)
     page(client, row, 410)

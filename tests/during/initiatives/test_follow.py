@@ -29,8 +29,8 @@ def get(client: Client, path: str, status: int = 200) -> str:
     return answer.content.decode().replace("\xa0", " ")
 
 
-def post(client: Client, path: str, typed: dict[str, Any] | None = None, status: int = 302) -> str:
-    answer = client.post(path, typed or {}, headers={"accept-language": "fr"})
+def post(client: Client, path: str, entered: dict[str, Any] | None = None, status: int = 302) -> str:
+    answer = client.post(path, entered or {}, headers={"accept-language": "fr"})
     assert answer.status_code == status, answer.content.decode()[:300]
     return answer.content.decode().replace("\xa0", " ")
 
@@ -40,8 +40,8 @@ def build_form_data(row: Contribution, place: Territory, **changes: Any) -> dict
     values = initiative.build_initiative_initial(queries.get_content(queries.list_with_related().get(pk=row.pk)), place)
     last = queries.get_last_transition(row)
     assert last is not None
-    typed = {name: value for name, value in values.items() if value not in (None, False)}
-    return {**typed, "seen": last.number, **changes}
+    entered = {name: value for name, value in values.items() if value not in (None, False)}
+    return {**entered, "seen": last.number, **changes}
 
 
 @pytest.mark.parametrize("step", ["", "revise/", "verify/", "withdraw/", "restore/", "erase/"])
@@ -106,17 +106,17 @@ def test_a_form_opened_before_a_decision_shows_an_error_and_preserves_the_input(
     lyon: Territory, client: Client
 ) -> None:
     made = initiatives_factories.proposed(lyon)
-    typed = build_form_data(made.contribution, lyon, title="Un titre écrit avant")
+    entered = build_form_data(made.contribution, lyon, title="Un titre écrit avant")
     initiatives_factories.publish(made, lyon)
-    html = post(client, f"/follow/{made.secret}/revise/", typed, 409)
+    html = post(client, f"/follow/{made.secret}/revise/", entered, 409)
     assert 'value="Un titre écrit avant"' in html
     assert 'name="seen" value="2"' in html
 
 
 def test_an_invalid_form_preserves_the_input(lyon: Territory, client: Client) -> None:
     made = initiatives_factories.proposed(lyon)
-    typed = build_form_data(made.contribution, lyon, title="", text="Un texte nouveau")
-    html = post(client, f"/follow/{made.secret}/revise/", typed, 422)
+    entered = build_form_data(made.contribution, lyon, title="", text="Un texte nouveau")
+    html = post(client, f"/follow/{made.secret}/revise/", entered, 422)
     assert "Donnez-lui un titre court." in html
     assert "Un texte nouveau" in html
 

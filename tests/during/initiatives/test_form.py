@@ -67,10 +67,10 @@ def test_the_form_output_is_what_the_lifecycle_stores(lyon: Territory) -> None:
     made = lifecycle_actions.propose(
         kind="initiative", territory=filled.place, content=filled.content(), by=rules.ANONYMOUS
     ).contribution
-    kept = lifecycle_queries.get_content(lifecycle_queries.list_with_related().get(pk=made.pk))
-    assert {**kept, **filled.content()} == kept
-    assert kept["hours"] == "Mo-Su 10:00-12:00"
-    assert kept["public_url"] == "https://exemple.example/soupe"
+    stored = lifecycle_queries.get_content(lifecycle_queries.list_with_related().get(pk=made.pk))
+    assert {**stored, **filled.content()} == stored
+    assert stored["hours"] == "Mo-Su 10:00-12:00"
+    assert stored["public_url"] == "https://exemple.example/soupe"
     assert made.tile is not None
     assert OpenSpan.objects.count() == 7
 

@@ -93,16 +93,16 @@ def test_behind_our_proxy_the_client_ip_is_the_one_it_saw(settings: Any) -> None
 
 def test_only_trusted_proxies_are_believed(settings: Any) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "BEHIND_PROXY": True, "TRUSTED_PROXIES": ["127.0.0.1", "10.0.3.0/24"]}
-    said = {"x-forwarded-for": "192.0.2.1, 203.0.113.9, 10.0.3.7"}  # the first was forged by the visitor
-    assert rules.get_client_ip(RequestFactory().get("/", headers=said)) == "203.0.113.9"
-    assert rules.get_client_ip(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.100.4")) == "198.51.100.4"
+    output = {"x-forwarded-for": "192.0.2.1, 203.0.113.9, 10.0.3.7"}  # the first was forged by the visitor
+    assert rules.get_client_ip(RequestFactory().get("/", headers=output)) == "203.0.113.9"
+    assert rules.get_client_ip(RequestFactory().get("/", headers=output, REMOTE_ADDR="198.51.100.4")) == "198.51.100.4"
 
 
 def test_an_unconfigured_proxy_is_detected_but_a_forged_header_is_not() -> None:
-    said = {"x-forwarded-for": "203.0.113.9"}
-    rules.get_client_ip(RequestFactory().get("/", headers=said, REMOTE_ADDR="198.51.101.4"))
+    output = {"x-forwarded-for": "203.0.113.9"}
+    rules.get_client_ip(RequestFactory().get("/", headers=output, REMOTE_ADDR="198.51.101.4"))
     assert diagnostics.diagnose_proxy().level == "ok"
-    rules.get_client_ip(RequestFactory().get("/", headers=said))
+    rules.get_client_ip(RequestFactory().get("/", headers=output))
     assert "BOUCLE_BEHIND_PROXY=1" in diagnostics.diagnose_proxy().mend
 
 
@@ -150,9 +150,9 @@ def test_without_scripts_the_fiche_awaits_email_confirmation(client: Client) -> 
 
 def test_an_unconfirmed_form_sent_twice_is_stored_once(client: Client) -> None:
     set_submission_count()
-    typed = initiatives_factories.build_form_data()
+    entered = initiatives_factories.build_form_data()
     for _ in range(2):
-        assert client.post(PROPOSE, typed).status_code == 200
+        assert client.post(PROPOSE, entered).status_code == 200
     assert (PendingProposal.objects.count(), Contact.objects.count(), OutgoingEmail.objects.count()) == (1, 1, 1)
 
 

@@ -25,7 +25,7 @@ MORNING, AFTERNOON = (480, 720), (840, 1140)
 
 
 @pytest.mark.parametrize(
-    ("typed", "spans"),
+    ("entered", "spans"),
     [
         ("8:00-12:00, 14:00-19:00", [MORNING, AFTERNOON]),
         ("8 h à 12 h et 14 h à 19 h", [MORNING, AFTERNOON]),
@@ -38,12 +38,12 @@ MORNING, AFTERNOON = (480, 720), (840, 1140)
         ("", []),
     ],
 )
-def test_a_day_is_read_as_people_write_it(typed: str, spans: list[weekly_hours.Span]) -> None:
-    assert weekly_hours.parse_day(typed) == spans
+def test_a_day_is_read_as_people_write_it(entered: str, spans: list[weekly_hours.Span]) -> None:
+    assert weekly_hours.parse_day(entered) == spans
 
 
 @pytest.mark.parametrize(
-    ("typed", "code"),
+    ("entered", "code"),
     [
         ("14:00-09:00", "order"),
         ("9h-9h", "order"),
@@ -55,9 +55,9 @@ def test_a_day_is_read_as_people_write_it(typed: str, spans: list[weekly_hours.S
         ("🕗", "unreadable"),
     ],
 )
-def test_an_unparsable_day_gives_a_reason(typed: str, code: str) -> None:
+def test_an_unparsable_day_gives_a_reason(entered: str, code: str) -> None:
     with pytest.raises(weekly_hours.HoursError) as refused:
-        weekly_hours.parse_day(typed)
+        weekly_hours.parse_day(entered)
     assert refused.value.code == code
 
 
@@ -80,13 +80,13 @@ def test_a_night_belongs_to_the_evening_on_which_it_begins() -> None:
 
 def test_stored_hours_round_trip() -> None:
     for expression in ("24/7", "Mo-Fr 08:00-12:00; PH off", 'Mo 10:00-12:00 "sur rendez-vous"'):
-        kept = normalisation.normalise(expression)
-        assert normalisation.normalise(kept) == kept
+        stored = normalisation.normalise(expression)
+        assert normalisation.normalise(stored) == stored
 
 
 def test_slashes_between_intervals_are_tolerated_and_a_specific_day_wins() -> None:
-    kept = normalisation.normalise("Mo-Sa 09:15-12:15 / 14:15-19:15, We 09:00-12:15 / 16:15-19:15")
-    assert kept == "Mo-Tu,Th-Sa 09:15-12:15,14:15-19:15; We 09:00-12:15,16:15-19:15"
+    stored = normalisation.normalise("Mo-Sa 09:15-12:15 / 14:15-19:15, We 09:00-12:15 / 16:15-19:15")
+    assert stored == "Mo-Tu,Th-Sa 09:15-12:15,14:15-19:15; We 09:00-12:15,16:15-19:15"
 
 
 @pytest.mark.shared
@@ -130,13 +130,13 @@ NIGHT, LATER_NIGHT = (1140, 1920), (1200, 1920)
     ],
 )
 def test_hours_are_read_as_people_mean_them(expression: str, week: list[list[weekly_hours.Span]]) -> None:
-    kept = normalisation.normalise(expression)
+    stored = normalisation.normalise(expression)
     assert (
-        hours.list_open_spans_by_day(kept, MONDAY)
-        == hours.list_open_spans_by_day(expression if "," not in expression else kept, MONDAY)
+        hours.list_open_spans_by_day(stored, MONDAY)
+        == hours.list_open_spans_by_day(expression if "," not in expression else stored, MONDAY)
         == week
     )
-    assert normalisation.normalise(kept) == kept
+    assert normalisation.normalise(stored) == stored
 
 
 def test_differing_nights_are_stored_whole_for_strict_syntax_parsers() -> None:
@@ -187,24 +187,24 @@ WEEK = "Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00"
 def test_the_state_is_displayed_in_plain_french(expression: str, wait: int, css: str, words: str) -> None:
     initiative = Initiative(hours=normalisation.normalise(expression))
     with translation.override("fr"):
-        said = initiatives_queries_hours.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
-    assert said is not None
-    assert (said.css, said.words.replace("\xa0", " ")) == (css, words)
+        output = initiatives_queries_hours.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
+    assert output is not None
+    assert (output.css, output.words.replace("\xa0", " ")) == (css, words)
 
 
 def test_the_fiche_shows_the_rest_of_the_day() -> None:
     with translation.override("fr"):
-        said = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
-    assert said is not None
-    assert said.full.replace("\xa0", " ") == "Ouvert, jusqu’à 12 h puis de 14 h à 19 h"
+        output = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
+    assert output is not None
+    assert output.full.replace("\xa0", " ") == "Ouvert, jusqu’à 12 h puis de 14 h à 19 h"
 
 
 def test_dates_come_before_hours() -> None:
     over = Initiative(hours="24/7", ends_on=date(2027, 1, 10))
     later = Initiative(hours="24/7", starts_on=date(2027, 2, 1))
     with translation.override("fr"):
-        said = [initiatives_queries_hours.get_open_badge(each, TUESDAY_TEN) for each in (over, later, Initiative())]
-    assert [each and (each.css, each.words) for each in said] == [
+        output = [initiatives_queries_hours.get_open_badge(each, TUESDAY_TEN) for each in (over, later, Initiative())]
+    assert [each and (each.css, each.words) for each in output] == [
         ("closed", "Terminé depuis le 10 janvier"),
         ("soon", "Commence le 1er février"),
         None,
@@ -214,13 +214,13 @@ def test_dates_come_before_hours() -> None:
 def test_the_table_of_the_week_marks_today() -> None:
     with translation.override("fr"):
         rows = initiatives_queries_hours.build_week_table(WEEK, date(2027, 1, 19))
-    said = [(row.name, row.words.replace("\xa0", " "), row.is_today) for row in rows]
-    assert said[1] == ("Mardi", "8 h à 12 h et 14 h à 19 h", True)
-    assert said[5:] == [("Samedi", "10 h à 17 h", False), ("Dimanche", "Fermé", False)]
+    output = [(row.name, row.words.replace("\xa0", " "), row.is_today) for row in rows]
+    assert output[1] == ("Mardi", "8 h à 12 h et 14 h à 19 h", True)
+    assert output[5:] == [("Samedi", "10 h à 17 h", False), ("Dimanche", "Fermé", False)]
 
 
 @pytest.mark.parametrize(
-    ("expression", "said"),
+    ("expression", "output"),
     [
         ('"sur rendez-vous"', ["Sur rendez-vous"] * 7),
         ('Mo 10:00-12:00 "sur rendez-vous"', ["10 h à 12 h (sur rendez-vous)", *["Fermé"] * 6]),
@@ -229,10 +229,10 @@ def test_the_table_of_the_week_marks_today() -> None:
         ("Mo-Su 10:00-12:00; SH Mo-Fr 14:00-16:00", [*["10 h à 12 h"] * 7, "Appelez avant de venir"]),
     ],
 )
-def test_the_week_table_shows_uncertain_hours_and_school_holiday_changes(expression: str, said: list[str]) -> None:
+def test_the_week_table_shows_uncertain_hours_and_school_holiday_changes(expression: str, output: list[str]) -> None:
     with translation.override("fr"):
         rows = initiatives_queries_hours.build_week_table(normalisation.normalise(expression), date(2027, 1, 19))
-    assert [row.words.replace("\xa0", " ") for row in rows] == said
+    assert [row.words.replace("\xa0", " ") for row in rows] == output
 
 
 @pytest.mark.parametrize(
@@ -256,17 +256,17 @@ def test_by_appointment_is_not_exported_as_open(expression: str, sent: str) -> N
 def test_a_week_without_an_opening_shows_the_next_one() -> None:
     with translation.override("fr"):
         state = initiatives_queries_hours.get_open_badge(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
-        said = initiatives_queries_hours.format_uniform_week(
+        output = initiatives_queries_hours.format_uniform_week(
             initiatives_queries_hours.build_week_table("Mo[1] 14:00-17:00", date(2027, 1, 19)), state
         )
-    assert said.replace("\xa0", " ") == "Fermé, ouvre le 1er février à 14 h"
+    assert output.replace("\xa0", " ") == "Fermé, ouvre le 1er février à 14 h"
 
 
 def test_the_state_is_displayed_in_english_too() -> None:
     with translation.override("en"):
-        said = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
-    assert said is not None
-    assert said.words == "Open until 12:00"
+        output = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
+    assert output is not None
+    assert output.words == "Open until 12:00"
 
 
 def test_intervals_computed_differently_before_are_recomputed(db: None) -> None:
@@ -274,8 +274,8 @@ def test_intervals_computed_differently_before_are_recomputed(db: None) -> None:
     row = initiatives_factories.published(place, hours="Mo 08:00-12:00").initiative
     migration = import_module("boucle.during.initiatives.migrations.0003_nights_and_appointments")
     nights = [(3 * 1440 - 300, 3 * 1440 + 480), (4 * 1440 - 240, 4 * 1440 + 480)]
-    kept = {"We 19:00-08:00; Th 20:00-08:00": nights, '24/7 "sur rendez-vous"': [], "Mo 08:00-12:00": [(480, 720)]}
-    for expression, spans in kept.items():
+    stored = {"We 19:00-08:00; Th 20:00-08:00": nights, '24/7 "sur rendez-vous"': [], "Mo 08:00-12:00": [(480, 720)]}
+    for expression, spans in stored.items():
         Initiative.objects.update(hours=expression)
         OpenSpan.objects.all().delete()
         row.spans.create(opens=480, closes=720)

@@ -87,8 +87,8 @@ def test_open_now_follows_hours_and_dates(lyon: Territory, client: Client) -> No
     initiatives_factories.published(lyon, starts_on=(today + timedelta(days=1)).isoformat())
     initiatives_factories.published(lyon, hours="off")
     initiatives_factories.published(lyon, hours='24/7 "sur rendez-vous"')
-    kept = initiatives_factories.published(lyon, starts_on=today.isoformat(), ends_on=today.isoformat())
-    assert titles(page(client, ouvert="1")) == [kept.title]
+    stored = initiatives_factories.published(lyon, starts_on=today.isoformat(), ends_on=today.isoformat())
+    assert titles(page(client, ouvert="1")) == [stored.title]
 
 
 def test_near_a_commune_the_nearest_comes_first_with_its_distance(lyon: Territory, client: Client) -> None:
@@ -221,9 +221,9 @@ def test_the_same_url_gives_the_same_rows_in_other_formats(
     answer = client.get(LIST, {"format": form, "theme": "recharge"})
     assert answer.status_code == 200
     assert answer["Content-Type"].startswith(kind)
-    said = answer.getvalue().decode()
-    assert all(row.title in said for row in rows)
-    assert "auteur@tilleuls.example" not in said
+    output = answer.getvalue().decode()
+    assert all(row.title in output for row in rows)
+    assert "auteur@tilleuls.example" not in output
 
 
 def test_an_unknown_format_is_refused(lyon: Territory, client: Client) -> None:
@@ -283,8 +283,8 @@ def test_the_heading_states_what_and_where_in_plain_words(lyon: Territory) -> No
     }
     with translation.override("fr"):
         assert {
-            listing.format_heading(search.build_filter(lyon, **typed)).replace("\xa0", " "): typed
-            for typed in asked.values()
+            listing.format_heading(search.build_filter(lyon, **entered)).replace("\xa0", " "): entered
+            for entered in asked.values()
         } == asked
 
 

@@ -17,11 +17,11 @@ def get_error_code(data: bytes) -> str:
 
 
 def test_a_large_photo_becomes_a_small_webp() -> None:
-    kept = images.reencode(initiatives_factories.build_image(4000, 3000))
-    drawn = Image.open(io.BytesIO(kept.image))
+    stored = images.reencode(initiatives_factories.build_image(4000, 3000))
+    drawn = Image.open(io.BytesIO(stored.image))
     assert (drawn.format, drawn.size) == ("WEBP", (1600, 1200))
-    assert (kept.width, kept.height) == drawn.size
-    assert images.load_image(kept.image) == kept
+    assert (stored.width, stored.height) == drawn.size
+    assert images.load_image(stored.image) == stored
 
 
 def test_a_small_photo_is_not_enlarged() -> None:
@@ -41,8 +41,8 @@ def test_place_date_and_camera_are_taken_out() -> None:
 def test_a_photo_taken_sideways_stands_upright() -> None:
     exif = Image.Exif()
     exif[0x0112] = 6
-    kept = images.reencode(initiatives_factories.build_image(400, 200, exif=exif.tobytes()))
-    assert (kept.width, kept.height) == (200, 400)
+    stored = images.reencode(initiatives_factories.build_image(400, 200, exif=exif.tobytes()))
+    assert (stored.width, stored.height) == (200, 400)
 
 
 @pytest.mark.parametrize(

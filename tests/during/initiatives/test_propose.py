@@ -70,9 +70,9 @@ def test_the_private_contact_is_stored_apart_and_the_receipt_is_emailed(lyon: Te
 
 
 def test_a_form_sent_twice_makes_one_fiche(lyon: Territory, client: Client) -> None:
-    typed = initiatives_factories.build_form_data(is_seen="1")
-    first = client.post(PROPOSE, typed)
-    second = client.post(PROPOSE, typed, headers={"accept-language": "fr"}).content.decode()
+    entered = initiatives_factories.build_form_data(is_seen="1")
+    first = client.post(PROPOSE, entered)
+    second = client.post(PROPOSE, entered, headers={"accept-language": "fr"}).content.decode()
     assert first.status_code == 200
     row = Contribution.objects.get()
     assert row.reference in second
@@ -115,7 +115,7 @@ def test_errors_are_displayed_on_their_field_and_all_input_is_preserved(lyon: Te
         organisation="Les Lampistes",
         consent="",
     )
-    for said in (
+    for output in (
         "réponses sont à corriger",
         "Ce thème n’existe pas ici",
         "Nous ne connaissons pas de commune « Atlantide »",
@@ -128,7 +128,7 @@ def test_errors_are_displayed_on_their_field_and_all_input_is_preserved(lyon: Te
         "À midi, sans inscription.",
         "Tout ce que vous avez écrit est encore là.",
     ):
-        assert said in html, said
+        assert output in html, output
     assert not Contribution.objects.exists()
 
 
@@ -164,9 +164,9 @@ def test_a_photo_is_reencoded_and_described(lyon: Territory, client: Client) -> 
     assert "La photo est à choisir de nouveau" in html
     file = SimpleUploadedFile("porte.jpg", initiatives_factories.build_image(), "image/jpeg")
     send(client, photo=file, photo_description="Une porte verte")
-    kept = Photo.objects.get()
-    assert kept.width == images.MAX_SIDE_PIXELS
-    assert Contribution.objects.get().initiative.photo_key == kept.key
+    stored = Photo.objects.get()
+    assert stored.width == images.MAX_SIDE_PIXELS
+    assert Contribution.objects.get().initiative.photo_key == stored.key
 
 
 @pytest.mark.parametrize(

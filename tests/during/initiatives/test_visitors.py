@@ -34,9 +34,9 @@ def lyon() -> Territory:
     return initiatives_factories.metropole()
 
 
-def send(client: Client, row: Contribution, step: str, status: int = 200, **typed: Any) -> str:
+def send(client: Client, row: Contribution, step: str, status: int = 200, **entered: Any) -> str:
     answer = client.post(
-        f"/f/{row.reference}/{step}/", initiatives_factories.guarded(**typed), headers={"accept-language": "fr"}
+        f"/f/{row.reference}/{step}/", initiatives_factories.guarded(**entered), headers={"accept-language": "fr"}
     )
     assert answer.status_code == status
     return answer.content.decode().replace("\xa0", " ")

@@ -211,7 +211,7 @@ def test_the_worker_finishes_a_reopening_and_stops_archiving(crew: Crew) -> None
     reopened = closure_situation.reopen_situation(situation=situation, user=crew.mayor)
     assert close.process_closing(situation=closed) == 0  # a worker that read it before it reopened
     assert reopen.restore_fiches(situation=reopened, limit=1) == 1
-    assert (close.process_pending(), close.process_pending()) == (2, 0)
+    assert (close.resume_closings_and_reopenings(), close.resume_closings_and_reopenings()) == (2, 0)
     assert set(Contribution.objects.filter(situation=situation).values_list("state", flat=True)) == {State.PUBLISHED}
 
 

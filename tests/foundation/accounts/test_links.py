@@ -17,9 +17,9 @@ ADDRESS = "premiere@limoges.example"
 
 
 def printed(email: str = ADDRESS) -> str:
-    said = io.StringIO()
-    call_command("link", email, stdout=said)
-    return urlsplit(said.getvalue().strip()).path
+    output = io.StringIO()
+    call_command("link", email, stdout=output)
+    return urlsplit(output.getvalue().strip()).path
 
 
 def test_a_link_signs_in_once_with_a_password_for_the_next_time(bron: Territory) -> None:

@@ -15,15 +15,15 @@ ADDRESS = "premiere@lyon.example"
 
 
 def member(*arguments: str) -> str:
-    said = io.StringIO()
-    call_command("member", *arguments, stdout=said)
-    return said.getvalue()
+    output = io.StringIO()
+    call_command("member", *arguments, stdout=output)
+    return output.getvalue()
 
 
 def test_it_makes_the_first_coordinator(metropole: Territory) -> None:
-    said = member(ADDRESS, "--territory", "200046977", "--name", "Première")
+    output = member(ADDRESS, "--territory", "200046977", "--name", "Première")
     user = User.objects.get(email=ADDRESS)
-    assert said == f"{ADDRESS} : coordinateur ou coordinatrice, Métropole de Lyon\n"
+    assert output == f"{ADDRESS} : coordinateur ou coordinatrice, Métropole de Lyon\n"
     assert user.name == "Première" and not user.has_usable_password()
     assert user.emailaddress_set.get().verified
     scope = user.scopes.get()

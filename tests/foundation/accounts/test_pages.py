@@ -63,11 +63,11 @@ def test_an_absence_is_noted_and_ended(bron: Territory) -> None:
     assert queries.list_assignees(bron.pk, None) == [user]
 
 
-@pytest.mark.parametrize(("typed", "sentence"), [("2020-01-01", "Ce jour est passé"), ("hier", "Écrivez une date")])
-def test_an_invalid_absence_is_rejected_and_the_input_preserved(typed: str, sentence: str, bron: Territory) -> None:
-    answer = signed_in(accounts.referent(bron)).post("/account/absence/", {"until": typed})
+@pytest.mark.parametrize(("entered", "sentence"), [("2020-01-01", "Ce jour est passé"), ("hier", "Écrivez une date")])
+def test_an_invalid_absence_is_rejected_and_the_input_preserved(entered: str, sentence: str, bron: Territory) -> None:
+    answer = signed_in(accounts.referent(bron)).post("/account/absence/", {"until": entered})
     assert answer.status_code == 422
-    assert sentence in answer.content.decode() and f'value="{typed}"' in answer.content.decode()
+    assert sentence in answer.content.decode() and f'value="{entered}"' in answer.content.decode()
 
 
 def test_a_name_is_changed_and_stripped_of_hidden_characters(db: None) -> None:

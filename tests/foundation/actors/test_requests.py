@@ -63,9 +63,9 @@ def test_when_both_agree_each_gets_the_other_one_s_address(lea: Made, regie: Mad
     meeting = actors.asked_meeting(lea, regie[0])
     delivered()
     meetings.accept_meeting(meeting=meeting)
-    told = dict(delivered())
-    assert set(told) == {LEA, REGIE}
-    assert REGIE in told[LEA] and LEA in told[REGIE]
+    result = dict(delivered())
+    assert set(result) == {LEA, REGIE}
+    assert REGIE in result[LEA] and LEA in result[REGIE]
     assert LEA not in dump_stored_data() and REGIE not in dump_stored_data() and "Bonjour." not in dump_stored_data()
 
 

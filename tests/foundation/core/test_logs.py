@@ -63,8 +63,8 @@ def test_at_debug_the_metadata_of_a_photo_reaches_no_log(tmp_path: Path) -> None
     known = {"BOUCLE_LOG_LEVEL": "DEBUG", "BOUCLE_DATA": str(tmp_path), "DJANGO_SETTINGS_MODULE": "config.settings"}
     command, environment = [sys.executable, "-c", TAKEN_IN], {**os.environ, **known}
     done = subprocess.run(command, input=photo.getvalue(), env=environment, capture_output=True, check=True)
-    said = (done.stdout + done.stderr).decode()
-    assert "looked at" in said and "zzsecret" not in said
+    output = (done.stdout + done.stderr).decode()
+    assert "looked at" in output and "zzsecret" not in output
 
 
 def test_a_404_is_logged_with_its_status_and_route(client, db, caplog) -> None:

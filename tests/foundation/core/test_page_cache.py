@@ -34,8 +34,8 @@ WORDS = "Une soupe chaude, servie debout, sans inscription. " * 40
 def plain(request: HttpRequest, slug: str) -> HttpResponse:
     place = get_object_or_404(Territory, slug=slug)
     name = request.user.name if request.user.is_authenticated else "everybody"
-    said = f"<p>{next(made)} {translation.get_language()} {name} {WORDS}"
-    return page_cache.mark_public(HttpResponse(said), place)
+    output = f"<p>{next(made)} {translation.get_language()} {name} {WORDS}"
+    return page_cache.mark_public(HttpResponse(output), place)
 
 
 def with_token(request: HttpRequest, slug: str) -> HttpResponse:
@@ -202,10 +202,10 @@ def test_the_order_of_parameters_makes_no_other_page(site: page_cache.PageCache,
 
 def test_memory_is_bounded_and_the_most_recently_used_page_stays(place: Territory) -> None:
     site = page_cache.PageCache(WSGIHandler(), most_bytes=20_000)
-    kept = RecordedResponse(site, f"/plain/{place.slug}?q=0").body
+    stored = RecordedResponse(site, f"/plain/{place.slug}?q=0").body
     for number in range(1, 30):
         RecordedResponse(site, f"/plain/{place.slug}?q={number}")
-        assert RecordedResponse(site, f"/plain/{place.slug}?q=0").body == kept
+        assert RecordedResponse(site, f"/plain/{place.slug}?q=0").body == stored
     assert site.bytes <= 20_000
     assert site.bytes == sum(page.size for page in site.pages.values())
 
@@ -238,8 +238,8 @@ def short_view(request: HttpRequest, slug: str) -> HttpResponse:
 
 
 def shorter(request: HttpRequest, slug: str) -> HttpResponse:
-    said = f"short {translation.get_language()} {request.get_full_path()}"
-    return page_cache.mark_public(HttpResponse(said), get_object_or_404(Territory, slug=slug))
+    output = f"short {translation.get_language()} {request.get_full_path()}"
+    return page_cache.mark_public(HttpResponse(output), get_object_or_404(Territory, slug=slug))
 
 
 def test_data_requests_take_the_fast_path_in_the_right_language(

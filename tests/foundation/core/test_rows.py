@@ -21,9 +21,9 @@ def test_a_row_is_read_whole_in_one_query() -> None:
     assert (found, row, len(run)) == (place, made, 2)
     assert found is not None
     assert row is not None
-    kept = Contribution.objects.get(pk=made.pk)
+    stored = Contribution.objects.get(pk=made.pk)
     names = [field.attname for field in Contribution._meta.concrete_fields]
-    assert [getattr(row, name) for name in names] == [getattr(kept, name) for name in names]
+    assert [getattr(row, name) for name in names] == [getattr(stored, name) for name in names]
     found.save()  # it knows that it is already there
 
 

@@ -13,7 +13,7 @@ def test_five_parts_make_sentences_and_a_url_stays_intact() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "signs", "texts"),
+    ("text", "characters", "texts"),
     [
         ("", 0, 0),
         ("a" * 160, 160, 1),
@@ -29,9 +29,9 @@ def test_five_parts_make_sentences_and_a_url_stays_intact() -> None:
         ("😀" * 36, 36, 2),
     ],
 )
-def test_a_text_is_segmented_according_to_the_standard(text: str, signs: int, texts: int) -> None:
+def test_a_text_is_segmented_according_to_the_standard(text: str, characters: int, texts: int) -> None:
     size = sms.measure_message(text)
-    assert (size.characters, size.texts) == (signs, texts)
+    assert (size.characters, size.texts) == (characters, texts)
 
 
 def test_french_characters_that_halve_the_capacity_are_listed_once() -> None:

@@ -30,7 +30,7 @@ def test_stop_words_are_left_out() -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "shown"),
+    ("entered", "shown"),
     [
         ("Que faire ?", "Que faire\u202f?"),
         ("Vite ; et bien !", "Vite\u202f; et bien\u202f!"),
@@ -42,6 +42,6 @@ def test_stop_words_are_left_out() -> None:
         ("", ""),
     ],
 )
-def test_french_double_punctuation_never_starts_a_line(typed: str, shown: str) -> None:
-    assert text.apply_french_spacing(typed) == shown
+def test_french_double_punctuation_never_starts_a_line(entered: str, shown: str) -> None:
+    assert text.apply_french_spacing(entered) == shown
     assert text.apply_french_spacing(shown) == shown

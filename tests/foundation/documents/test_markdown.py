@@ -9,8 +9,8 @@ from boucle.foundation.documents import engine
 
 
 def test_markdown_becomes_plain_html() -> None:
-    typed = "**Six** multiprises.\nApportez :\n\n- un câble\n- *patience*"
-    assert engine.render_markdown(typed) == (
+    entered = "**Six** multiprises.\nApportez :\n\n- un câble\n- *patience*"
+    assert engine.render_markdown(entered) == (
         "<p><strong>Six</strong> multiprises.<br>\nApportez\u00a0:</p>\n"
         "<ul>\n<li>un câble</li>\n<li><em>patience</em></li>\n</ul>\n"
     )
@@ -129,8 +129,8 @@ def test_plain_text_omits_footnote_markers() -> None:
 
 def test_a_text_shows_the_images_of_its_page_and_no_other() -> None:
     known = {"image:1": engine.Image("/i/1.webp", 40, 30)}
-    typed = "![Une porte](image:1) ![un pixel](https://ailleurs.example/p.png)"
-    assert engine.render_markdown(typed, known) == (
+    entered = "![Une porte](image:1) ![un pixel](https://ailleurs.example/p.png)"
+    assert engine.render_markdown(entered, known) == (
         '<p><img src="/i/1.webp" alt="Une porte" width="40" height="30" loading="lazy"> un pixel</p>\n'
     )
-    assert engine.render_markdown(typed) == "<p>Une porte un pixel</p>\n"
+    assert engine.render_markdown(entered) == "<p>Une porte un pixel</p>\n"

@@ -40,9 +40,9 @@ def test_an_allowed_link_stays_a_link(address: str) -> None:
     assert engine.parse_tree(f"[ici]({address})") == [group("paragraph", group("link", text_node("ici"), href=address))]
 
 
-@pytest.mark.parametrize("typed", ["[ici](/s/ABC/)", "[ici](ftp://exemple.be)", "![ici](https://exemple.be/a.png)"])
-def test_any_other_link_and_any_image_become_text(typed: str) -> None:
-    assert engine.parse_tree(typed) == [group("paragraph", text_node("ici"))]
+@pytest.mark.parametrize("entered", ["[ici](/s/ABC/)", "[ici](ftp://exemple.be)", "![ici](https://exemple.be/a.png)"])
+def test_any_other_link_and_any_image_become_text(entered: str) -> None:
+    assert engine.parse_tree(entered) == [group("paragraph", text_node("ici"))]
 
 
 def test_html_stays_text() -> None:

@@ -39,26 +39,24 @@ DOTS = DotChart(
 TABLE = Table("Du 13 au 15 janvier.", ("Jour", "Proposées"), (("13 janvier", 11), ("14 janvier", 1234)))
 
 
-def figure(picture: BarChart | RangeChart | DotChart) -> Figure:
-    return Figure(
-        "flux", "Le 14 a tout changé", "Fiches par jour.", "Fiches <par> jour", "Maximum : 58", picture, TABLE
-    )
+def figure(image: BarChart | RangeChart | DotChart) -> Figure:
+    return Figure("flux", "Le 14 a tout changé", "Fiches par jour.", "Fiches <par> jour", "Maximum : 58", image, TABLE)
 
 
-def drawn(picture: BarChart | RangeChart | DotChart) -> ElementTree.Element:
-    return ElementTree.fromstring(figure(picture).svg())
+def drawn(image: BarChart | RangeChart | DotChart) -> ElementTree.Element:
+    return ElementTree.fromstring(figure(image).svg())
 
 
-@pytest.mark.parametrize("picture", [BARS, RANGES, DOTS])
-def test_a_chart_has_a_title_and_a_description(picture: BarChart | RangeChart | DotChart) -> None:
-    svg = drawn(picture)
+@pytest.mark.parametrize("image", [BARS, RANGES, DOTS])
+def test_a_chart_has_a_title_and_a_description(image: BarChart | RangeChart | DotChart) -> None:
+    svg = drawn(image)
     assert (svg.attrib["role"], svg.attrib["aria-labelledby"]) == ("img", "flux-t flux-d")
     assert [svg[0].text, svg[1].text] == ["Fiches <par> jour", "Maximum : 58"]
 
 
-@pytest.mark.parametrize("picture", [BARS, RANGES, DOTS])
-def test_a_chart_has_no_style_attribute_and_no_script(picture: BarChart | RangeChart | DotChart) -> None:
-    for element in drawn(picture).iter():
+@pytest.mark.parametrize("image", [BARS, RANGES, DOTS])
+def test_a_chart_has_no_style_attribute_and_no_script(image: BarChart | RangeChart | DotChart) -> None:
+    for element in drawn(image).iter():
         assert "style" not in element.attrib
         assert not [name for name in element.attrib if name.startswith("on")]
 
@@ -99,10 +97,10 @@ def test_an_empty_lane_has_a_text_label() -> None:
 
 
 @pytest.mark.parametrize(
-    "picture", [BarChart((), ()), BarChart(("1",), (Series("rien", (0,)),)), DotChart((), (), "", "", "")]
+    "image", [BarChart((), ()), BarChart(("1",), (Series("rien", (0,)),)), DotChart((), (), "", "", "")]
 )
-def test_a_chart_without_data_still_renders(picture: BarChart | DotChart) -> None:
-    assert drawn(picture).tag == "svg"
+def test_a_chart_without_data_still_renders(image: BarChart | DotChart) -> None:
+    assert drawn(image).tag == "svg"
 
 
 def test_ranges_without_data_still_render() -> None:

@@ -9,8 +9,8 @@ from boucle.foundation.figures.engine.levels import Level, LevelChart
 from boucle.foundation.figures.engine.timeline import Line, Span, TimelineChart
 
 
-def drawn(picture: figure.Chart) -> ElementTree.Element:
-    return ElementTree.fromstring(figure.render_svg("x", picture, "Titre", "Description"))
+def drawn(image: figure.Chart) -> ElementTree.Element:
+    return ElementTree.fromstring(figure.render_svg("x", image, "Titre", "Description"))
 
 
 def styled(svg: ElementTree.Element, tag: str, style: str) -> list[dict[str, str]]:
@@ -68,10 +68,10 @@ def test_the_mark_is_shared_by_all() -> None:
 
 def test_no_chart_has_inline_styles() -> None:
     """The content security policy forbids them."""
-    pictures: list[figure.Chart] = [
+    images: list[figure.Chart] = [
         TimelineChart([Line("a", "b", [Span(0, 1, "f-clay")])], 0, 10, [(5, "5")], [("f-clay", "arrêté")], (5, "5")),
         ChainDiagram([Box("a", "b"), Box("c", "d", "e")]),
         LevelChart([Level("a", 1, "1", note="n")], top=1),
     ]
-    for picture in pictures:
-        assert not re.search(r"\bstyle=", shapes.serialize(drawn(picture)))
+    for image in images:
+        assert not re.search(r"\bstyle=", shapes.serialize(drawn(image)))

@@ -90,9 +90,9 @@ def test_a_footer_under_the_list_is_reported_and_is_not_a_row() -> None:
     assert [(note.code, note.values["line"]) for note in table.notes] == [("below", 4), ("below", 7)]
 
 
-@pytest.mark.parametrize("said", ["Total : 2", "TOTAL 2 associations", "Total général : 12 400"])
-def test_a_count_in_one_cell_under_the_list_is_no_row(said: str) -> None:
-    assert cells_of(f"{TEXT}{said};;\n") == CELLS
+@pytest.mark.parametrize("output", ["Total : 2", "TOTAL 2 associations", "Total général : 12 400"])
+def test_a_count_in_one_cell_under_the_list_is_no_row(output: str) -> None:
+    assert cells_of(f"{TEXT}{output};;\n") == CELLS
 
 
 def test_a_row_of_one_cell_between_others_is_a_row() -> None:

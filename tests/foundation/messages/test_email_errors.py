@@ -26,14 +26,14 @@ from tests.foundation.messages.test_emails import queue_email
 ONCE = {"private_path": "/follow/abc/"}
 
 
-def get_status(letter: OutgoingEmail) -> tuple[str, bool, bool]:
+def get_status(sent_email: OutgoingEmail) -> tuple[str, bool, bool]:
     """Return its error, whether it will be retried, and whether it still has its private link."""
-    letter.refresh_from_db()
-    return letter.trouble, letter.next_at is not None, letter.once == ONCE
+    sent_email.refresh_from_db()
+    return sent_email.trouble, sent_email.next_at is not None, sent_email.once == ONCE
 
 
 @pytest.mark.parametrize(
-    ("step", "answer", "trouble", "is_tried_again"),
+    ("step", "answer", "error", "is_tried_again"),
     [
         ("to_sender", "553 5.1.8 sender address rejected", ErrorType.CONNECTION, True),
         ("to_sender", "530 5.7.0 authentication required", ErrorType.CONNECTION, True),
@@ -51,12 +51,12 @@ def get_status(letter: OutgoingEmail) -> tuple[str, bool, bool]:
     ],
 )
 def test_only_mailbox_or_message_errors_stop_an_email_and_its_content_is_kept(
-    somebody: Contact, post: SmtpHandler, step: str, answer: str, trouble: str, is_tried_again: bool
+    somebody: Contact, post: SmtpHandler, step: str, answer: str, error: str, is_tried_again: bool
 ) -> None:
     email = queue_email(somebody)
     setattr(post, step, answer)
     jobs.send_due()
-    assert get_status(email) == (trouble, is_tried_again, True)
+    assert get_status(email) == (error, is_tried_again, True)
     assert email.error.split()[1] == answer.split()[0]
     setattr(post, step, "250 OK")
     actions.retry_emails(queries.list_failed_emails())
@@ -66,7 +66,7 @@ def test_only_mailbox_or_message_errors_stop_an_email_and_its_content_is_kept(
 
 def test_no_smtp_code_below_500_is_permanent() -> None:
     sayings = ("", "4.1.1 unknown", "4.3.4 too big", "no such user")
-    answers = [engine.classify_smtp_error("recipient", code, said) for code in range(200, 500) for said in sayings]
+    answers = [engine.classify_smtp_error("recipient", code, output) for code in range(200, 500) for output in sayings]
     assert not any(answer.is_permanent for answer in answers)
 
 
@@ -78,9 +78,9 @@ def test_an_invisible_character_in_an_address_is_stripped_and_the_email_sent(
     assert jobs.send_due() == 1
     assert post.mails[0]["To"] == "awa@bron.example"
     details = lifecycle_actions.ContactDetails(email=" \u200bpaul@bron.example\u202c")
-    kept = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
-    assert kept is not None
-    assert kept.email == "paul@bron.example"
+    stored = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
+    assert stored is not None
+    assert stored.email == "paul@bron.example"
     assert text.clean_email("\u2068zoé@bron.example\u00a0") == "zoé@bron.example"
 
 

@@ -179,5 +179,5 @@ def test_the_demo_mailbox_stores_what_would_be_sent(somebody: Contact, settings:
     settings.EMAIL_BACKEND = "boucle.foundation.messages.backends.Mailbox"
     queue_email(somebody)
     assert jobs.send_due() == 1
-    kept = MailboxMail.objects.get()
-    assert (kept.recipient, kept.subject) == ("awa@bron.example", "Received: “Soupe <chaude>” (7Q4K2ZB)")
+    stored = MailboxMail.objects.get()
+    assert (stored.recipient, stored.subject) == ("awa@bron.example", "Received: “Soupe <chaude>” (7Q4K2ZB)")

@@ -61,14 +61,14 @@ def test_a_neighbour_without_an_email_address_gets_an_sms(gateway: type[Gateway]
     assert not OutgoingEmail.objects.filter(next_at__isnull=False).exists()
 
 
-@pytest.mark.parametrize(("status", "trouble", "is_tried_again"), [(429, "server", True), (422, "mailbox", False)])
+@pytest.mark.parametrize(("status", "error", "is_tried_again"), [(429, "server", True), (422, "mailbox", False)])
 def test_a_gateway_error_is_retried_or_not_depending_on_its_status(
-    gateway: type[Gateway], status: int, trouble: str, is_tried_again: bool
+    gateway: type[Gateway], status: int, error: str, is_tried_again: bool
 ) -> None:
     gateway.status = status
     ask_somebody_without_mail()
     email = OutgoingEmail.objects.exclude(trouble="").get()
-    assert (email.trouble, email.next_at is not None) == (ErrorType(trouble), is_tried_again)
+    assert (email.trouble, email.next_at is not None) == (ErrorType(error), is_tried_again)
 
 
 def test_a_landline_gets_no_text_message(gateway: type[Gateway]) -> None:
@@ -82,7 +82,7 @@ def test_without_a_gateway_no_sms_is_queued() -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "country", "number"),
+    ("entered", "country", "number"),
     [
         ("04 65 71 08 60", "FR", "+33465710860"),
         ("0470/12.34.56", "BE", "+32470123456"),
@@ -91,5 +91,5 @@ def test_without_a_gateway_no_sms_is_queued() -> None:
         ("demander à la gardienne", "FR", ""),
     ],
 )
-def test_numbers_are_converted_to_international_format(typed: str, country: str, number: str) -> None:
-    assert engine.format_e164(typed, country) == number
+def test_numbers_are_converted_to_international_format(entered: str, country: str, number: str) -> None:
+    assert engine.format_e164(entered, country) == number

@@ -74,9 +74,9 @@ def test_links_in_emails_work_after_a_restore_into_another_folder(tmp_path: Path
     with pytest.raises(signing.BadSignature):
         signing.loads(link)
     restore.restore_backup(source=tmp_path / "copy.tar.gz")
-    kept = tmp_path / "secret_key"
-    assert (kept.read_text(), kept.stat().st_mode & 0o077) == (old, 0)
-    settings.SECRET_KEY = kept.read_text()  # as the next start reads it
+    stored = tmp_path / "secret_key"
+    assert (stored.read_text(), stored.stat().st_mode & 0o077) == (old, 0)
+    settings.SECRET_KEY = stored.read_text()  # as the next start reads it
     assert signing.loads(link) == "7Q4K2ZB"
 
 
@@ -139,18 +139,18 @@ def test_a_damaged_backup_is_rejected_and_nothing_changes(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize(
-    ("fact", "value", "said"),
+    ("fact", "value", "output"),
     [("engine", "another", "vient de another"), ("format", 9, "version plus récente"), ("rows", 3, "copie entière")],
 )
 def test_a_backup_that_this_version_cannot_read_gives_the_reason(
-    tmp_path: Path, fact: str, value: object, said: str
+    tmp_path: Path, fact: str, value: object, output: str
 ) -> None:
     path = tmp_path / "copy.tar.gz"
     dump.create_backup(target=path)
     with edit_backup(path) as folder:
         manifest = json.loads((folder / "manifest.json").read_text())
         (folder / "manifest.json").write_text(json.dumps({**manifest, fact: value}))
-    with pytest.raises(BackupError, match=said):
+    with pytest.raises(BackupError, match=output):
         restore.restore_backup(source=path)
 
 
@@ -167,24 +167,24 @@ def test_a_backup_of_a_later_version_names_what_is_unknown(tmp_path: Path) -> No
 
 def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -> None:
     add_places("A")
-    said = StringIO()
-    call_command("backup", tmp_path / "copy.tar.gz", stdout=said)
-    whole, private = said.getvalue().splitlines()
+    output = StringIO()
+    call_command("backup", tmp_path / "copy.tar.gz", stdout=output)
+    whole, private = output.getvalue().splitlines()
     assert re.fullmatch(rf"La copie .* entière\s: {tmp_path}/copy.tar.gz \(\d+,\d Mo, \d+ lignes\)", whole)
     assert private.endswith("gardez-la là où personne d’autre ne peut la lire.")
     with pytest.raises(CommandError, match="--yes"):
         call_command("restore", tmp_path / "copy.tar.gz")
-    call_command("restore", tmp_path / "copy.tar.gz", "--yes", stdout=said)
-    assert re.search(r"La copie du \S+ \d\d:\d\d est en place\s: \d+ lignes\.", said.getvalue())
+    call_command("restore", tmp_path / "copy.tar.gz", "--yes", stdout=output)
+    assert re.search(r"La copie du \S+ \d\d:\d\d est en place\s: \d+ lignes\.", output.getvalue())
     with pytest.raises(CommandError, match=r"nothing\.tar\.gz n’existe pas"):
         call_command("restore", tmp_path / "nothing.tar.gz", "--yes")
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "kept")}
     with pytest.raises(CommandError, match="Aucune copie n’est gardée"):
         call_command("restore")
-    call_command("backup", stdout=said)
-    call_command("restore", stdout=said)
-    kept, how = said.getvalue().splitlines()[-2:]
-    assert kept.endswith("Mo  copie courante") and how.endswith("boucle restore FICHIER --yes")
+    call_command("backup", stdout=output)
+    call_command("restore", stdout=output)
+    stored, how = output.getvalue().splitlines()[-2:]
+    assert stored.endswith("Mo  copie courante") and how.endswith("boucle restore FICHIER --yes")
 
 
 def test_an_operating_system_error_is_reported_in_one_message(tmp_path: Path) -> None:

@@ -6,17 +6,17 @@ import sys
 from pathlib import Path
 
 
-def run(folder: Path, *typed: str) -> subprocess.CompletedProcess[str]:
+def run(folder: Path, *entered: str) -> subprocess.CompletedProcess[str]:
     environment = {**os.environ, "BOUCLE_DATA": str(folder), "DJANGO_SETTINGS_MODULE": "config.settings"}
     environment.pop("DATABASE_URL", None)
-    command = [sys.executable, "-m", "config.cli", *typed]
+    command = [sys.executable, "-m", "config.cli", *entered]
     return subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
 
 
 def test_help_lists_our_commands_with_what_they_do(tmp_path: Path) -> None:
-    said = run(tmp_path, "--help").stdout
-    assert "  start        Start Boucle." in said
-    assert "collectstatic" not in said and "collectstatic" in run(tmp_path, "help", "--commands").stdout
+    output = run(tmp_path, "--help").stdout
+    assert "  start        Start Boucle." in output
+    assert "collectstatic" not in output and "collectstatic" in run(tmp_path, "help", "--commands").stdout
 
 
 def test_a_command_before_the_tables_exist_says_what_to_do(tmp_path: Path) -> None:

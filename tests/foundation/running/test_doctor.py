@@ -31,11 +31,11 @@ def test_an_empty_installation_is_told_what_to_do_in_order() -> None:
 
 
 def test_the_command_exits_with_one_when_there_is_a_problem() -> None:
-    said = StringIO()
+    output = StringIO()
     with pytest.raises(SystemExit) as exit_:
-        call_command("doctor", "--json", stdout=said)
+        call_command("doctor", "--json", stdout=output)
     assert exit_.value.code == 1
-    assert {finding["level"] for finding in json.loads(said.getvalue())} >= {"ok", "problem"}
+    assert {finding["level"] for finding in json.loads(output.getvalue())} >= {"ok", "problem"}
 
 
 def test_a_running_worker_is_detected() -> None:
@@ -83,10 +83,10 @@ def test_a_database_without_tables_is_told_to_make_them(tmp_path: Path) -> None:
 
 
 def test_the_command_prints_french_and_aligns_its_status_symbols(settings: Settings) -> None:
-    said = StringIO()
+    output = StringIO()
     with pytest.raises(SystemExit):
-        call_command("doctor", stdout=said)
-    *lines, space, place = said.getvalue().splitlines()
+        call_command("doctor", stdout=output)
+    *lines, space, place = output.getvalue().splitlines()
     assert space == "" and f"{settings.DATA}/boucle.env" in place
     assert {line[:9] for line in lines} == {"ok       ", "conseil  ", "PROBLÈME "}
 

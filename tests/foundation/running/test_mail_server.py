@@ -99,9 +99,9 @@ def serve(settings: Settings, certificate: Path, monkeypatch: pytest.MonkeyPatch
 
 
 def send_test_email(to: str = "moi@limoges.example") -> str:
-    said = io.StringIO()
-    call_command("letter", to, stdout=said)
-    return said.getvalue()
+    output = io.StringIO()
+    call_command("letter", to, stdout=output)
+    return output.getvalue()
 
 
 @pytest.mark.parametrize("encryption", ["465", "587"])

@@ -43,11 +43,11 @@ def test_retention_is_seven_daily_four_weekly_and_twelve_monthly_backups(
         assert retention.is_due()
         retention.create_nightly_backup()
         assert not retention.is_due()
-    kept = [copy.made_at.astimezone(PARIS).strftime("%Y-%m-%d") for copy in retention.list_backups()]
-    assert kept[:7] == [f"2027-01-{day:02}" for day in range(13, 6, -1)]
-    assert kept[7:9] == ["2027-01-03", "2026-12-31"]  # the end of a week, of a month
-    assert kept[9:11] == ["2026-12-27", "2026-11-30"]
-    assert (kept[-1], len(kept)) == ("2026-02-28", 20)
+    stored = [copy.made_at.astimezone(PARIS).strftime("%Y-%m-%d") for copy in retention.list_backups()]
+    assert stored[:7] == [f"2027-01-{day:02}" for day in range(13, 6, -1)]
+    assert stored[7:9] == ["2027-01-03", "2026-12-31"]  # the end of a week, of a month
+    assert stored[9:11] == ["2026-12-27", "2026-11-30"]
+    assert (stored[-1], len(stored)) == ("2026-02-28", 20)
 
 
 def test_a_wrong_clock_neither_deletes_nor_blocks_backups(

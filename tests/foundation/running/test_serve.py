@@ -58,8 +58,8 @@ def server(tmp_path: Path) -> Iterator[tuple[subprocess.Popen[bytes], int]]:
     """One web process and a stand-in for the worker."""
     port = free_port()
     command = [sys.executable, "-c", WEB, str(port)]
-    with (tmp_path / "said").open("w") as said:
-        process = subprocess.Popen(command, stderr=said, start_new_session=True)
+    with (tmp_path / "said").open("w") as output:
+        process = subprocess.Popen(command, stderr=output, start_new_session=True)
     yield process, port
     with contextlib.suppress(ProcessLookupError):
         os.killpg(process.pid, signal.SIGKILL)
@@ -100,8 +100,8 @@ def test_a_signal_to_all_processes_at_once_ends_them_quickly(
     wait_for(lambda: is_responding(port))
     os.killpg(process.pid, each)
     assert process.wait(timeout=8) == 0
-    said = (tmp_path / "said").read_text()
-    assert "Traceback" not in said and "ended" not in said
+    output = (tmp_path / "said").read_text()
+    assert "Traceback" not in output and "ended" not in output
 
 
 def test_web_processes_end_with_a_server_that_was_killed(server: tuple[subprocess.Popen[bytes], int]) -> None:

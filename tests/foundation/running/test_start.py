@@ -21,16 +21,16 @@ def places() -> dict[str, Territory]:
 
 
 def start(*options: str) -> str:
-    said = io.StringIO()
-    call_command("start", "--only-make", *options, stdout=said)
-    return said.getvalue()
+    output = io.StringIO()
+    call_command("start", "--only-make", *options, stdout=output)
+    return output.getvalue()
 
 
 def test_it_opens_the_territory_and_prints_a_link_that_signs_its_coordinator_in() -> None:
-    said = start("--territory", "bron", "--email", "Moi@bron.example")
-    assert insert_no_break_spaces("Bron est ouvert ; moi@bron.example coordonne.") in said
+    output = start("--territory", "bron", "--email", "Moi@bron.example")
+    assert insert_no_break_spaces("Bron est ouvert ; moi@bron.example coordonne.") in output
     assert Territory.objects.get(slug="bron").is_open
-    link = re.search(r"/account/link/\S+", said)
+    link = re.search(r"/account/link/\S+", output)
     assert link is not None
     client = Client()
     client.post(link.group(), {"name": "Awa", "password": "une soupe bien chaude"})

@@ -80,9 +80,9 @@ def test_an_upgrade_does_not_start_without_a_backup(tmp_path: Path, settings: Se
 
 @pytest.mark.django_db
 def test_a_database_of_this_version_needs_nothing() -> None:
-    said = StringIO()
-    call_command("upgrade", stdout=said)
-    assert said.getvalue() == "La base de données est à jour.\n"
+    output = StringIO()
+    call_command("upgrade", stdout=output)
+    assert output.getvalue() == "La base de données est à jour.\n"
 
 
 def test_every_migration_can_be_undone_with_the_others() -> None:

@@ -64,9 +64,9 @@ def test_a_belgian_territory_gets_belgian_emergency_numbers() -> None:
     for template in queries.list_templates():
         found = queries.build_template_fields(template, place)
         lists = found["instructions"] + found.get("common_searches", [])
-        said = "\n".join([found["name"], found.get("introduction", ""), found.get("banner", ""), *lists])
-        assert set(re.findall(r"\*\*([\d ]+)\*\*", said)) <= {"112", "0800 30 030"}, template.slug
-        assert re.findall(r".{0,40}\b(?:15|17|18|11[4-9]|39 ?19|31 ?14)\b", said) == [], template.slug
+        output = "\n".join([found["name"], found.get("introduction", ""), found.get("banner", ""), *lists])
+        assert set(re.findall(r"\*\*([\d ]+)\*\*", output)) <= {"112", "0800 30 030"}, template.slug
+        assert re.findall(r".{0,40}\b(?:15|17|18|11[4-9]|39 ?19|31 ?14)\b", output) == [], template.slug
 
 
 def test_loading_templates_again_changes_nothing() -> None:

@@ -47,8 +47,8 @@ def task_url(task: Task) -> str:
     return reverse("tasks:task", args=[task.uid])
 
 
-def tap(client: Client, task: Task, do: str, **typed: Any) -> Any:
-    return client.post(reverse("tasks:move", args=[task.uid]), {"do": do, **typed})
+def tap(client: Client, task: Task, do: str, **entered: Any) -> Any:
+    return client.post(reverse("tasks:move", args=[task.uid]), {"do": do, **entered})
 
 
 def test_my_page_shows_mine_and_those_that_wait_for_my_role(place: Territory) -> None:

@@ -137,10 +137,10 @@ def test_suggestions_of_a_territory_come_first(db: None, client: Client) -> None
     assert answer.content.decode().startswith('<option value="Saint-Denis (01000)">Ain</option>')
 
 
-@pytest.mark.parametrize("typed", ["", "l", " ", "%%", "\x00\x00", "<script>", "😀😀", "x" * 5_000, "٣٤"])
-def test_strange_text_suggests_nothing(db: None, client: Client, typed: str) -> None:
+@pytest.mark.parametrize("entered", ["", "l", " ", "%%", "\x00\x00", "<script>", "😀😀", "x" * 5_000, "٣٤"])
+def test_strange_text_suggests_nothing(db: None, client: Client, entered: str) -> None:
     territories.load()
-    answer = client.get(reverse("territories:suggest"), {"q": typed, "dans": typed})
+    answer = client.get(reverse("territories:suggest"), {"q": entered, "dans": entered})
     assert (answer.status_code, answer.content.strip()) == (200, b"")
 
 

@@ -18,13 +18,13 @@ def country() -> dict[str, Territory]:
     return territories.load()
 
 
-def codes(typed: str, **options: object) -> list[str]:
-    found = queries.search_places(typed, **options)
+def codes(entered: str, **options: object) -> list[str]:
+    found = queries.search_places(entered, **options)
     return [candidate.territory.code for candidate in found.candidates]
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "entered",
     [
         "Villeurbanne",
         "villeurbanne",
@@ -49,8 +49,8 @@ def codes(typed: str, **options: object) -> list[str]:
         "69266",
     ],
 )
-def test_one_commune_is_meant(country: dict[str, Territory], typed: str) -> None:
-    found = queries.search_places(typed)
+def test_one_commune_is_meant(country: dict[str, Territory], entered: str) -> None:
+    found = queries.search_places(entered)
     assert [candidate.territory.code for candidate in found.candidates] == ["69266"]
     assert found.only == country["69266"]
     assert found.point is None
@@ -129,7 +129,7 @@ def test_coordinates_in_the_sea_are_a_point_without_commune(country: dict[str, T
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "entered",
     [
         "",
         " ",
@@ -151,8 +151,8 @@ def test_coordinates_in_the_sea_are_a_point_without_commune(country: dict[str, T
         "nulle part sur terre",
     ],
 )
-def test_hostile_text_finds_nothing_that_it_should_not(country: dict[str, Territory], typed: str) -> None:
-    assert set(codes(typed)) <= {"69123"}
+def test_hostile_text_finds_nothing_that_it_should_not(country: dict[str, Territory], entered: str) -> None:
+    assert set(codes(entered)) <= {"69123"}
 
 
 def test_a_nul_does_not_hide_a_name(country: dict[str, Territory]) -> None:
@@ -166,9 +166,9 @@ def test_the_limit_is_respected(country: dict[str, Territory]) -> None:
 def test_finding_takes_few_queries(
     country: dict[str, Territory], django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
-    for typed in ("Saint-Denis", "69100 Villeurbanne", "69100"):
+    for entered in ("Saint-Denis", "69100 Villeurbanne", "69100"):
         with django_assert_num_queries(QUERIES_WHEN_EXACT):
-            queries.search_places(typed)
+            queries.search_places(entered)
     with django_assert_num_queries(QUERIES_WHEN_EXACT + 1):
         queries.search_places("Saint-Denis", inside=country["FR-01"])
     with django_assert_num_queries(QUERIES_WHEN_EXACT + 3):

@@ -119,9 +119,9 @@ def test_a_self_intersecting_border_is_repaired_and_reported(country: dict[str, 
     bow = {"type": "Polygon", "coordinates": [[[4.9, 45.7], [5.0, 45.8], [5.0, 45.7], [4.9, 45.8], [4.9, 45.7]]]}
     report = actions.import_outlines(features=[feature(bow, code_insee="69029")])
     assert report.repaired == ("69029",)
-    kept = shapely.geometry.shape(Outline.objects.get().geometry)
-    assert kept.is_valid
-    assert kept.area > 0
+    stored = shapely.geometry.shape(Outline.objects.get().geometry)
+    assert stored.is_valid
+    assert stored.area > 0
 
 
 @pytest.mark.parametrize(

@@ -49,8 +49,8 @@ def test_whatever_holds_a_place_is_in_the_lists_before_it(listed: dict[str, Plac
 def test_almost_every_slug_is_its_own_and_readable(listed: dict[str, Place]) -> None:
     slugs = Counter(place.slug for place in listed.values())
     assert {slug for slug, count in slugs.items() if count > 1} <= {"cc-des-quatre-rivieres"}
-    told = {code: listed[code].slug for code in ("69266", "93066", "75056", "FR-75", "FR-69", "BE-62063", "FR-974")}
-    assert told == {
+    result = {code: listed[code].slug for code in ("69266", "93066", "75056", "FR-75", "FR-69", "BE-62063", "FR-974")}
+    assert result == {
         "69266": "villeurbanne",
         "93066": "saint-denis-93",
         "75056": "paris",
@@ -111,9 +111,9 @@ class TestBesideAnotherList:
         assert sum(metres > 3_000 for metres in far) < len(far) / 100
 
     def test_belgian_communes_are_those_of_2025(self, listed: dict[str, Place]) -> None:
-        kept = [row for row in rows("territoires-be/communes-belgique.csv") if f"BE-{row['code_nis']}" in listed]
-        assert len(kept) == 552
-        for row in kept:
+        stored = [row for row in rows("territoires-be/communes-belgique.csv") if f"BE-{row['code_nis']}" in listed]
+        assert len(stored) == 552
+        for row in stored:
             place = listed[f"BE-{row['code_nis']}"]
             assert row["nom_nl"] in (place.name, *place.other_names)
 

@@ -7,15 +7,15 @@ from boucle.foundation.territories.engine.names import PlaceQuery
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "entered",
     ["Saint-Étienne", "SAINT ETIENNE", "St-Etienne", "st. étienne", " saint  etienne ", "Saint-E\u0301tienne"],
 )
-def test_accents_capitals_hyphens_and_short_forms_are_tolerated(typed: str) -> None:
-    assert names.fold(typed) == "saint etienne"
+def test_accents_capitals_hyphens_and_short_forms_are_tolerated(entered: str) -> None:
+    assert names.fold(entered) == "saint etienne"
 
 
 @pytest.mark.parametrize(
-    ("typed", "folded"),
+    ("entered", "folded"),
     [
         ("Collonges s/ Mont d’Or", "collonges sur mont d or"),
         ("Ste-Foy-lès-Lyon", "sainte foy les lyon"),
@@ -27,8 +27,8 @@ def test_accents_capitals_hyphens_and_short_forms_are_tolerated(typed: str) -> N
         ("😀\x00", ""),
     ],
 )
-def test_a_name_is_folded_to_words(typed: str, folded: str) -> None:
-    assert names.fold(typed) == folded
+def test_a_name_is_folded_to_words(entered: str, folded: str) -> None:
+    assert names.fold(entered) == folded
 
 
 def test_a_folded_name_fits_its_column() -> None:
@@ -43,7 +43,7 @@ def test_a_leading_article_is_dropped() -> None:
 
 
 @pytest.mark.parametrize(
-    ("typed", "first"),
+    ("entered", "first"),
     [
         ("Villeurbanne", PlaceQuery(name="villeurbanne")),
         ("69100", PlaceQuery(postal_code="69100")),
@@ -59,18 +59,18 @@ def test_a_leading_article_is_dropped() -> None:
         ("Saint-Denis (La Réunion)", PlaceQuery(name="saint denis", department="la reunion")),
     ],
 )
-def test_the_likeliest_interpretation_comes_first(typed: str, first: PlaceQuery) -> None:
-    assert names.parse_place_queries(typed)[0] == first
+def test_the_likeliest_interpretation_comes_first(entered: str, first: PlaceQuery) -> None:
+    assert names.parse_place_queries(entered)[0] == first
 
 
-@pytest.mark.parametrize("typed", ["", "   ", "%", "_", "\x00", "😀😀", "()", ",,,,", "'\"", "\u202e"])
-def test_empty_input_has_no_interpretation(typed: str) -> None:
-    assert names.parse_place_queries(typed) == []
+@pytest.mark.parametrize("entered", ["", "   ", "%", "_", "\x00", "😀😀", "()", ",,,,", "'\"", "\u202e"])
+def test_empty_input_has_no_interpretation(entered: str) -> None:
+    assert names.parse_place_queries(entered) == []
 
 
-@pytest.mark.parametrize("typed", ["a" * 10_000, "69100 " * 2_000, "a," * 5_000, "(" * 10_000, "1 " * 5_000])
-def test_long_text_gives_few_interpretations(typed: str) -> None:
-    assert len(names.parse_place_queries(typed)) <= names.MAX_INTERPRETATIONS
+@pytest.mark.parametrize("entered", ["a" * 10_000, "69100 " * 2_000, "a," * 5_000, "(" * 10_000, "1 " * 5_000])
+def test_long_text_gives_few_interpretations(entered: str) -> None:
+    assert len(names.parse_place_queries(entered)) <= names.MAX_INTERPRETATIONS
 
 
 @pytest.mark.parametrize("slip", ["lyn", "lyoon", "lyom", "lyno", "ylon", "yon", "lyo", "alyon"])

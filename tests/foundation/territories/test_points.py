@@ -6,7 +6,7 @@ from boucle.foundation.territories.engine import points
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "entered",
     [
         "45.76, 4.88",
         "45.76 4.88",
@@ -38,14 +38,14 @@ from boucle.foundation.territories.engine import points
         "  45.76 ,\t4.88  ",
     ],
 )
-def test_a_point_is_read_however_it_is_written(typed: str) -> None:
-    found = points.parse_point(typed)
+def test_a_point_is_read_however_it_is_written(entered: str) -> None:
+    found = points.parse_point(entered)
     assert found is not None
     assert (round(found[0], 6), round(found[1], 6)) == (45.76, 4.88)
 
 
 @pytest.mark.parametrize(
-    ("typed", "point"),
+    ("entered", "point"),
     [
         ("-21.11, 55.53", (-21.11, 55.53)),
         ("48°51'S 2°30'O", (-48.85, -2.5)),
@@ -53,12 +53,12 @@ def test_a_point_is_read_however_it_is_written(typed: str) -> None:
         ("−12,78 45,23", (-12.78, 45.23)),
     ],
 )
-def test_south_and_west_are_negative(typed: str, point: tuple[float, float]) -> None:
-    assert points.parse_point(typed) == pytest.approx(point)
+def test_south_and_west_are_negative(entered: str, point: tuple[float, float]) -> None:
+    assert points.parse_point(entered) == pytest.approx(point)
 
 
 @pytest.mark.parametrize(
-    "typed",
+    "entered",
     [
         "",
         "Villeurbanne",
@@ -83,5 +83,5 @@ def test_south_and_west_are_negative(typed: str, point: tuple[float, float]) -> 
         "°" * 10_000,
     ],
 )
-def test_invalid_coordinates_are_not_parsed_as_a_point(typed: str) -> None:
-    assert points.parse_point(typed) is None
+def test_invalid_coordinates_are_not_parsed_as_a_point(entered: str) -> None:
+    assert points.parse_point(entered) is None

@@ -125,7 +125,7 @@ def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponse
     visitor = guard_rules.get_visitor(request)
     form = ChallengeForm(request.POST if request.method == "POST" else None, figure=figure, visitor=visitor)
     shown = next(each for each in figures.list_figures(row, row.provenances.order_by("pk")) if each.figure == figure)
-    context = {"inventory": inventory, "service": service, "row": row, "form": form, "told": shown}
+    context = {"inventory": inventory, "service": service, "row": row, "form": form, "sourced": shown}
     if request.method == "POST":
         guard_actions.record_submission(network=visitor.network)
     status = STATUS_THROTTLED if visitor.is_blocked else STATUS_INVALID

@@ -44,10 +44,10 @@ def parse_dependencies(file: BinaryIO, services: Services, problems: list[Proble
     lines = [np.empty(0, np.int64)]
     for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("service", "supplier"), problems):
         part = _parse_block(block, rows, groups)
-        valid = _validate_block(block, part, problems)
+        valid = _select_valid_rows(block, part, problems)
         parts.append(_select_rows(part, valid))
         lines.append(block.lines[valid])
-    return _validate_gates(services, _concatenate_parts(parts), np.concatenate(lines), problems)
+    return _drop_invalid_gates(services, _concatenate_parts(parts), np.concatenate(lines), problems)
 
 
 def _concatenate_parts(parts: list[Dependencies]) -> Dependencies:
@@ -79,7 +79,7 @@ def _parse_block(block: Block, rows: dict[str, int], groups: cells.LabelEncoder)
     )
 
 
-def _validate_block(block: Block, part: Dependencies, problems: list[Problem]) -> Longs:
+def _select_valid_rows(block: Block, part: Dependencies, problems: list[Problem]) -> Longs:
     is_valid = np.ones(len(block.lines), bool)
 
     def reject(is_bad: Flags, sentence: str, column: str) -> None:
@@ -105,7 +105,7 @@ def _select_rows(dependencies: Dependencies, valid: NDArray[Any]) -> Dependencie
     return Dependencies(*(getattr(dependencies, field.name)[valid] for field in fields(dependencies)))
 
 
-def _validate_gates(
+def _drop_invalid_gates(
     services: Services, dependencies: Dependencies, lines: Longs, problems: list[Problem]
 ) -> Dependencies:
     is_duplicate = _flag_duplicates(services, dependencies)

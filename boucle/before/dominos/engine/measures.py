@@ -66,7 +66,7 @@ def apply_measure(model: Model, outages: Outages, measure: Measure) -> tuple[Mod
         if part.what == Change.SHELTERED:
             outages = _shelter_service(outages, part)
         elif part.start:
-            rows += [(Change(part.what), row, part.start, part.value) for row in [part.service] if part.what == Change.RESTART else _select_gates(model, part).tolist()]
+            rows += [(Change(part.what), row, part.start, part.value) for row in _list_target_rows(model, part)]
         elif part.what == Change.RESTART:
             restart = model.services.restart.copy()
             restart[part.service] = part.value
@@ -84,7 +84,8 @@ def _shelter_service(outages: Outages, part: Part) -> Outages:
     return Outages(outages.service[is_nonempty], outages.start[is_nonempty], end[is_nonempty])
 
 
-
+def _list_target_rows(model: Model, part: Part) -> list[int]:
+    return [part.service] if part.what == Change.RESTART else _select_gates(model, part).tolist()
 
 
 def _change_reserve(model: Model, part: Part) -> Model:

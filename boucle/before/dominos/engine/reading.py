@@ -63,7 +63,7 @@ def parse_services(file: BinaryIO, problems: list[Problem]) -> tuple[Services, l
     rows: dict[str, int] = {}
     parts: dict[str, list[Any]] = {name: [] for name in (*COLUMNS, "line")}
     for block in table_reader.iter_blocks(file, HEADER_ALIASES, ("id",), problems, fallback="name"):
-        valid = np.flatnonzero(_validate_block(block, rows, problems))
+        valid = np.flatnonzero(_flag_valid_rows(block, rows, problems))
         _append_block(block, valid, encoders, parts)
     columns = {name: np.concatenate([np.empty(0), *parts[name]]) for name in ("people", "restart", "vital")}
     coded = {name: np.concatenate([np.empty(0, np.int32), *parts[name]]) for name in CATEGORICAL_COLUMNS}
@@ -80,7 +80,7 @@ def parse_services(file: BinaryIO, problems: list[Problem]) -> tuple[Services, l
     return found, parts["line"]
 
 
-def _validate_block(block: Block, rows: dict[str, int], problems: list[Problem]) -> Flags:
+def _flag_valid_rows(block: Block, rows: dict[str, int], problems: list[Problem]) -> Flags:
     people, restart = cells.parse_numbers(block.get("people"), is_whole=True), cells.parse_hours(block.get("restart"))
     table_reader.note_ambiguous_numbers(block, "people", problems)
     is_valid = np.ones(len(block.lines), bool)

@@ -16,7 +16,7 @@ from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.inventory.queries import Town
 from boucle.before.dominos.models import Dependency, Inventory, Part, Provenance, Schedule
 from boucle.before.dominos.runs import losses, simulation, snapshot
-from boucle.before.dominos.runs.results import has_part
+from boucle.before.dominos.runs.results import is_part_in_town
 from boucle.before.dominos.runs.simulation import Run
 from boucle.before.dominos.runs.snapshot import Snapshot
 from boucle.before.dominos.runs.views import build_slider
@@ -103,7 +103,7 @@ def render_schedule_csv(town: Town, schedule: Schedule) -> str:
 def _render_measures_csv(town: Town, inventory: Inventory) -> str:
     rows = []
     for measure in inventory.measures.prefetch_related("parts"):
-        parts = [part for part in measure.parts.all() if has_part(town, part)]
+        parts = [part for part in measure.parts.all() if is_part_in_town(town, part)]
         for at, part in enumerate(parts):
             price = measure.cost if at == 0 and measure.cost is not None else ""
             rows.append((measure.name, *_list_change_cells(town, part), price, measure.delay))
@@ -188,7 +188,7 @@ def _build_snapshot_geojson(run: Run, at: Snapshot) -> dict[str, Any]:
     }
 
 
-def _csv_response(
+def _build_csv_response(
     request: HttpRequest, inventory: Inventory, name: str, text: str, *, is_whole: bool
 ) -> HttpResponseBase:
     response = HttpResponse(text, content_type=csv_writer.CONTENT_TYPE)
@@ -202,7 +202,7 @@ def download_services(request: HttpRequest, slug: str, is_whole: bool) -> HttpRe
     """Download an inventory's services as CSV."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
     text = render_services_csv(inventory_queries.get_town(inventory, is_whole=is_whole))
-    return _csv_response(request, inventory, "services", text, is_whole=is_whole)
+    return _build_csv_response(request, inventory, "services", text, is_whole=is_whole)
 
 
 @require_safe
@@ -210,7 +210,7 @@ def download_dependencies(request: HttpRequest, slug: str, is_whole: bool) -> Ht
     """Download an inventory's dependencies as CSV."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
     text = render_dependencies_csv(inventory_queries.get_town(inventory, is_whole=is_whole))
-    return _csv_response(request, inventory, "dependencies", text, is_whole=is_whole)
+    return _build_csv_response(request, inventory, "dependencies", text, is_whole=is_whole)
 
 
 @require_safe
@@ -227,7 +227,7 @@ def download_measures(request: HttpRequest, slug: str, is_whole: bool) -> HttpRe
     """Download an inventory's measures as CSV."""
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
     text = _render_measures_csv(inventory_queries.get_town(inventory, is_whole=is_whole), inventory)
-    return _csv_response(request, inventory, "measures", text, is_whole=is_whole)
+    return _build_csv_response(request, inventory, "measures", text, is_whole=is_whole)
 
 
 @require_safe
@@ -236,7 +236,7 @@ def download_schedule(request: HttpRequest, slug: str, schedule: str, is_whole: 
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
     opened = access.get_schedule_or_404(inventory, schedule)
     text = render_schedule_csv(inventory_queries.get_town(inventory, is_whole=is_whole), opened)
-    return _csv_response(request, inventory, f"{opened.slug}-schedule", text, is_whole=is_whole)
+    return _build_csv_response(request, inventory, f"{opened.slug}-schedule", text, is_whole=is_whole)
 
 
 @require_safe
@@ -245,7 +245,7 @@ def download_timeline(request: HttpRequest, slug: str, schedule: str, is_whole: 
     inventory = access.get_readable_inventory(request, slug, is_whole=is_whole)
     opened = access.get_schedule_or_404(inventory, schedule)
     text = _render_timeline_csv(simulation.run_schedule(opened, is_whole=is_whole))
-    return _csv_response(request, inventory, f"{opened.slug}-timeline", text, is_whole=is_whole)
+    return _build_csv_response(request, inventory, f"{opened.slug}-timeline", text, is_whole=is_whole)
 
 
 @require_safe

@@ -81,7 +81,7 @@ class ParsedFiles:
 
 def parse_source(name: str, cell: dict[str, str], figures: Collection[str]) -> FigureSource:
     raw = cell.get("confidence", "")
-    confidence = validate_choice(
+    confidence = parse_choice(
         Confidence.values, find_kind(raw, CONFIDENCE_SYNONYMS) or raw or Confidence.DECLARED, INVALID_CONFIDENCE
     )
     dated_on = dates.parse_date(cell.get("date", ""))
@@ -90,7 +90,7 @@ def parse_source(name: str, cell: dict[str, str], figures: Collection[str]) -> F
     return FigureSource((cell.get("source") or name)[:300], confidence, dated_on.value, figures)
 
 
-def validate_choice(values: Iterable[str], value: str, message: str) -> str:
+def parse_choice(values: Iterable[str], value: str, message: str) -> str:
     if value not in values:
         raise errors.TranslatableError(message, value=value)
     return value

@@ -13,8 +13,8 @@ from boucle.before.dominos.files.parsed_rows import (
     EXTRA_HEADER_ALIASES,
     SOURCE_COLUMNS,
     ParsedFiles,
+    parse_choice,
     parse_source,
-    validate_choice,
 )
 from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES
@@ -118,7 +118,7 @@ def _parse_service_row(
     code = arrays.ids[row][:40]
     service = services_by_code.get(code)
     former, before = (
-        (figures.serialize_figures(service), _snapshot_values(service)) if service is not None else (None, None)
+        (figures.serialize_figures(service), _get_comparable_values(service)) if service is not None else (None, None)
     )
     fields = _parse_service_fields(arrays, row, cell, places)
     if (kind := _get_label(arrays, "kind", row)) and kind not in Kind.values:
@@ -137,7 +137,7 @@ def _parse_service_row(
     if service.is_open and service.must_be_private:
         service.is_open = False
         file_contents.problems.append(("services", Problem(line, FORCED_PRIVATE, {"id": code}, is_kept=True)))
-    if before is not None and before == _snapshot_values(service):
+    if before is not None and before == _get_comparable_values(service):
         file_contents.unchanged += 1
         return
     if former is not None:
@@ -160,7 +160,7 @@ def _geocode_service(service: Service, territory: Territory, cell: dict[str, str
     return True
 
 
-def _snapshot_values(service: Service) -> tuple[Any, ...]:
+def _get_comparable_values(service: Service) -> tuple[Any, ...]:
     return (
         *figures.serialize_figures(service).values(), service.name, service.kind, service.network, service.place_id,
         service.lat, service.lon, service.vulnerability, service.tranche, service.is_vital, service.is_open,
@@ -179,7 +179,7 @@ def _parse_service_fields(arrays: Services, row: int, cell: dict[str, str], plac
         "restart": int(arrays.restart[row]),
         "is_vital": bool(arrays.is_vital[row]),
         "kind": word("kind") if word("kind") in Kind.values else Kind.OTHER,
-        "vulnerability": validate_choice(
+        "vulnerability": parse_choice(
             Vulnerability.values, word("vulnerability") or Vulnerability.EVERYBODY, UNKNOWN_VULNERABILITY
         ),
         "place": places.find(word("place")) if "place" in cell else None,

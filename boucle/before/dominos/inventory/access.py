@@ -38,7 +38,10 @@ def _get_inventory_or_404(request: HttpRequest, slug: str) -> Inventory:
 
 
 def get_readable_inventory(request: HttpRequest, slug: str, *, is_whole: bool) -> Inventory:
-    """`is_whole` (with private services) requires crisis staff; an unpublished inventory is a 404 to others."""
+    """Return the inventory if the user may read it; an unpublished one is a 404 except to crisis staff.
+
+    `is_whole` includes private services, and requires crisis staff.
+    """
     inventory = _get_inventory_or_404(request, slug)
     if is_whole:
         rules.check_staff(inventory, request.user)
@@ -61,7 +64,7 @@ def render_reader_page(
         "inventory": inventory,
         "is_whole": is_whole,
         "is_staff": request.user.is_authenticated and rules.is_staff(inventory, request.user),
-        "can_keep": request.user.is_authenticated and rules.can_manage(inventory, request.user),
+        "can_manage": request.user.is_authenticated and rules.can_manage(inventory, request.user),
         "to": {name: f"dominos:{name}{suffix}" for name in READER_ROUTES},
         **extra_context,
     }
@@ -72,7 +75,7 @@ def render_reader_page(
 def set_cache_policy(
     request: HttpRequest, response: HttpResponse, inventory: Inventory, *, is_whole: bool
 ) -> HttpResponseBase:
-    """Cacheable only for the public view of a published inventory."""
+    """Mark the response cacheable if it is the public view of a published inventory, else private."""
     if is_whole or not inventory.is_open:
         return page_cache.mark_private(response)
     return page_cache.mark_public_if_anonymous(request, response, inventory.territory)
@@ -89,7 +92,7 @@ def render_manage_page(
 ) -> HttpResponse:
     links = [(label, reverse(f"dominos:{route}", args=[inventory.slug])) for route, label in MANAGE_TABS]
     context = {"inventory": inventory, "parts": layout.build_tabs(request, links), **extra_context}
-    return render(request, f"dominos/keep/{template}.html", context, status=status)
+    return render(request, f"dominos/manage/{template}.html", context, status=status)
 
 
 def redirect_to(route: str, inventory: Inventory, *args: Any) -> HttpResponse:

@@ -135,7 +135,7 @@ def save_service(
 
 
 @transaction.atomic
-def save_gate(
+def save_dependencies(
     *,
     inventory: Inventory,
     user: User,
@@ -231,7 +231,7 @@ def record_provenance(
 
 @transaction.atomic
 def delete_service(*, service: Service, user: User) -> None:
-    """Also deletes its dependencies, in both directions."""
+    """Delete a service with its dependencies in both directions, unless one of its figures was challenged."""
     inventory = service.inventory
     rules.check_manage(inventory, user)
     if service.challenges.exists():

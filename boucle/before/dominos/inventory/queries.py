@@ -72,7 +72,10 @@ town_cache_lock = Lock()
 
 
 def get_town(inventory: Inventory, *, is_whole: bool) -> Town:
-    """LRU-cached by revision, and by creation time in case a primary key is reused."""
+    """Return the inventory compiled for the engine, from an LRU cache.
+
+    The key has the revision, and the creation time in case a primary key is reused.
+    """
     key = (inventory.pk, inventory.created_at, inventory.revision, is_whole)
     with town_cache_lock:
         if key in town_cache:
@@ -158,12 +161,12 @@ def _build_dependency_arrays(dependency_rows: Sequence[Dependency], rows: dict[i
     )
 
 
-def count_kinds(town: Town) -> list[tuple[str, int]]:
+def count_services_by_kind(town: Town) -> list[tuple[str, int]]:
     found = Counter(service.kind for service in town.services)
     return [(str(Kind(kind).label), count) for kind, count in sorted(found.items(), key=lambda one: (-one[1], one[0]))]
 
 
-def count_confidences(inventory: Inventory) -> list[tuple[str, int]]:
+def count_figures_by_confidence(inventory: Inventory) -> list[tuple[str, int]]:
     open_services = Q(service__inventory=inventory, service__is_open=True)
     open_needs = Q(
         dependency__service__inventory=inventory,
@@ -185,7 +188,7 @@ def list_challenges(inventory: Inventory) -> list[Challenge]:
     return list(challenges.exclude(hidden).select_related("contribution", "service")[:MAX_CHALLENGES])
 
 
-def list_dependency_sources(dependency_rows: list[Dependency]) -> dict[int, list[Provenance]]:
+def group_sources_by_dependency(dependency_rows: list[Dependency]) -> dict[int, list[Provenance]]:
     provenances: dict[int, list[Provenance]] = {dependency.pk: [] for dependency in dependency_rows}
     for provenance in Provenance.objects.filter(dependency__in=list(provenances)).order_by("pk"):
         if provenance.dependency_id is not None:

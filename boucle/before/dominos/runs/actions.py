@@ -30,14 +30,14 @@ def start_computations() -> int:
     """Queue missing computations and start the pending ones, unless one is running; return how many."""
     if background.is_running(TASK_NAME):
         return 0
-    queue_missing()
+    queue_missing_computations()
     waiting = list(_list_pending().values_list("pk", flat=True))
     if waiting:
         background.start(TASK_NAME, lambda: _run_computations(waiting))
     return len(waiting)
 
 
-def queue_missing() -> None:
+def queue_missing_computations() -> None:
     schedules = Schedule.objects.filter(inventory__opened_at__isnull=False, cuts__isnull=False).distinct()
     for schedule in _list_missing(schedules):
         Computed.objects.get_or_create(
@@ -73,7 +73,7 @@ def _run_computations(ids: list[int]) -> None:
 
 
 def run_computation(pk: int) -> None:
-    """A failure marks this computation as failed and does not stop the others."""
+    """Run one queued computation. If it raises, it is marked as failed and the others continue."""
     computation = _claim_computation(pk)
     if computation is None:
         return

@@ -27,7 +27,7 @@ class Fairness:
     counts: list[tuple[str, str, str]]  # (label, value, unit)
 
 
-def measure_fairness(inventory: Inventory, schedule: Schedule, *, is_whole: bool) -> Fairness | None:
+def build_fairness_report(inventory: Inventory, schedule: Schedule, *, is_whole: bool) -> Fairness | None:
     town = inventory_queries.get_town(inventory, is_whole=is_whole)
     season = [item for item in inventory_queries.list_schedules(inventory) if item.season == schedule.season]
     hours = np.zeros(len(town.services))

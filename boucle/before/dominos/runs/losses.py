@@ -265,7 +265,7 @@ def format_cost(run: Run, band: tuple[float, float] | None) -> str:
     return message % {**values, "low": formatting.format_number(band[0]), "high": formatting.format_number(band[1])}
 
 
-def list_breaks(run: Run) -> list[tuple[str, str, str, str]]:
+def list_vital_failures(run: Run) -> list[tuple[str, str, str, str]]:
     """Return (kind, time, first service, people) for each vital function that fails."""
     return [
         (
@@ -296,7 +296,7 @@ def _sort_amounts(amounts: dict[str, float]) -> list[tuple[str, float]]:
     return sorted(amounts.items(), key=lambda one: (-one[1], one[0]))
 
 
-def list_explainable(affected_services: list[AffectedService]) -> list[tuple[str, str]]:
+def list_indirectly_lost(affected_services: list[AffectedService]) -> list[tuple[str, str]]:
     return [(affected.service.code, affected.service.name) for affected in affected_services if affected.wave > 0][
         :MAX_TABLE_ROWS
     ]

@@ -29,7 +29,7 @@ STEPS = ("bands", "measures", "single", "pairs", "tornado", "deadlocks")
 
 
 def compute_results(computation: Computed, done: Callable[[int], object] = lambda step: None) -> dict[str, Any]:
-    """Calls `done` with each step's number as it finishes."""
+    """Run every step of a computation, calling `done` with each step's number as it finishes."""
     schedule_run = simulation.run_schedule(computation.schedule, is_whole=computation.is_whole)
     result: dict[str, Any] = {}
     for number, (name, value) in enumerate(_compute_steps(schedule_run, computation), start=1):
@@ -66,7 +66,7 @@ def _compute_steps(schedule_run: Run, computation: Computed) -> Iterator[tuple[s
 
 
 def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
-    """For the total and for indirect losses; direct losses are the same in every draw."""
+    """Compute the 90% bands of total and indirect losses. Direct losses are the same in every draw."""
     low, high = np.quantile(samples.total, QUANTILES).tolist() if len(samples.total) else (0.0, 0.0)
     kinds = schedule_run.town.model.services.kind.names
     breaks = {
@@ -130,8 +130,8 @@ def _list_saved_services(schedule_run: Run, measure: measures.Measure) -> list[s
 
 
 def to_engine_measure(town: Town, given: Measure) -> measures.Measure:
-    """Changes to services missing from this town are dropped."""
-    parts = [part for part in given.parts.all() if has_part(town, part)]
+    """Convert a stored measure for the engine, dropping changes to services that are not in `town`."""
+    parts = [part for part in given.parts.all() if is_part_in_town(town, part)]
     return measures.Measure(
         given.name,
         tuple(
@@ -148,7 +148,7 @@ def to_engine_measure(town: Town, given: Measure) -> measures.Measure:
     )
 
 
-def has_part(town: Town, part: Part) -> bool:
+def is_part_in_town(town: Town, part: Part) -> bool:
     return part.service_id in town.rows and (part.supplier_id is None or part.supplier_id in town.rows)
 
 
@@ -194,7 +194,7 @@ class Results:
 
 
 def find_results(schedule: Schedule, *, is_whole: bool) -> Results:
-    """One query; results of older revisions are never returned."""
+    """Return the finished and the pending computation of the inventory's current revision, in one query."""
     computations = list(
         schedule.computed.filter(is_whole=is_whole, revision=schedule.inventory.revision).order_by("-pk")[:8]
     )

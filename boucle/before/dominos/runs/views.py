@@ -68,8 +68,8 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
         "map": snapshot.build_snapshot_map(run, state),
         "cost": losses.format_cost(run, band),
         "why": causes.explain_loss(run, affected_services, code),
-        "askable": losses.list_explainable(affected_services),
-        "vital": losses.list_breaks(run),
+        "askable": losses.list_indirectly_lost(affected_services),
+        "vital": losses.list_vital_failures(run),
         "shares": [
             figure
             for figure in (
@@ -81,7 +81,7 @@ def _build_run_context(inventory: Inventory, schedule: Schedule, run: Run, slide
         "computed": stored,
         "measures": charts.build_measures_chart(run, stored),
         "caution": charts.format_vital_caution(run, stored),
-        "fair": fairness.measure_fairness(inventory, schedule, is_whole=run.town.is_whole),
+        "fair": fairness.build_fairness_report(inventory, schedule, is_whole=run.town.is_whole),
         "closed": [] if run.town.is_whole else fairness.summarize_private_groups(schedule),
         "deadlocks": charts.list_named_deadlocks(run, stored),
     }

@@ -55,7 +55,7 @@ def build_attached_run(attachment: Attachment) -> AttachedRun:
         losses.format_run_title(schedule),
         losses.summarise_run(run, affected_services),
         losses.format_cost(run, tuple(stored["bands"]["ricochet"]) if stored else None),
-        [SecondaryRisk(name, kind, when) for kind, when, name, _people in losses.list_breaks(run)],
+        [SecondaryRisk(name, kind, when) for kind, when, name, _people in losses.list_vital_failures(run)],
         sorted(
             ((measure, spared.get(measure.pk), formatting.format_availability(measure)) for measure in measures),
             key=lambda pair: -(pair[1] or 0),

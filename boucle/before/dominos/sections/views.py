@@ -62,11 +62,11 @@ def attach_to_section(request: HttpRequest, slug: str, schedule: str) -> HttpRes
         "title": losses.format_run_title(row),
         "sections": [(candidate, attached.get(candidate.pk)) for candidate in sections],
     }
-    return render(request, "dominos/keep/join.html", context)
+    return render(request, "dominos/manage/join.html", context)
 
 
 def _load_schedule(request: HttpRequest, slug: str, schedule: str) -> tuple[Inventory, Schedule, User]:
-    """Needs only read access to the inventory: permission comes from the section."""
+    """Return (inventory, schedule, user). Read access is enough: the right to write comes from the section."""
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
     return inventory, access.get_schedule_or_404(inventory, schedule), current_user.get_member(request)
 
@@ -100,11 +100,11 @@ def attachment_detail(request: HttpRequest, slug: str, schedule: str, pk: int) -
             detach_run(attachment=attachment, user=user)
             messages.success(request, _("The section no longer shows this run."))
             return access.redirect_to("join", inventory, row.slug)
-        _handle_adoption(request, attachment, user)
+        _copy_risk_or_measure_to_plan(request, attachment, user)
         return access.redirect_to("discuss", inventory, row.slug, pk)
     attachment.schedule = row
     return render(
-        request, "dominos/keep/discuss.html", {"inventory": inventory, **_build_attachment_context(attachment, user)}
+        request, "dominos/manage/discuss.html", {"inventory": inventory, **_build_attachment_context(attachment, user)}
     )
 
 
@@ -115,15 +115,15 @@ def _build_attachment_context(attachment: Attachment, user: User) -> dict[str, A
         "section": section,
         "run": run,
         "taken": set(section.measures.values_list("title", flat=True)),
-        "told": _list_risk_notes(attachment, run),
+        "risk_notes": _list_risk_notes(attachment, run),
         "below": set(section.children.values_list("contribution__title", flat=True)),
-        "keeps_plan": rules.can_manage(section.plan, user),
+        "can_manage_plan": rules.can_manage(section.plan, user),
     }
 
 
 def _list_risk_notes(attachment: Attachment, run: AttachedRun) -> list[tuple[Any, list[Any], list[Any]]]:
     """Return (risk, its existing notes, sections without such a note) for each risk."""
-    public_sections = _list_readable_sections(attachment.section.plan)
+    public_sections = _list_public_sections(attachment.section.plan)
     keys = {
         build_note_key(attachment, section, risk.name): (risk.name, section.pk)
         for risk in run.risks
@@ -144,7 +144,7 @@ def _list_risk_notes(attachment: Attachment, run: AttachedRun) -> list[tuple[Any
     return risk_notes
 
 
-def _list_readable_sections(plan: Plan) -> list[tuple[Section, str]]:
+def _list_public_sections(plan: Plan) -> list[tuple[Section, str]]:
     return [(node.section, node.label) for node in tree.build_tree(plan, is_staff=False).nodes]
 
 
@@ -156,7 +156,7 @@ def _find_notes(keys: dict[object, str]) -> dict[str, list[Note]]:
     return found
 
 
-def _handle_adoption(request: HttpRequest, attachment: Attachment, user: User) -> None:
+def _copy_risk_or_measure_to_plan(request: HttpRequest, attachment: Attachment, user: User) -> None:
     measure = attachment.schedule.inventory.measures.filter(pk=get_post_int(request, "measure")).first()
     risk = request.POST.get("risk", "")
     try:
@@ -176,7 +176,7 @@ def _handle_adoption(request: HttpRequest, attachment: Attachment, user: User) -
 def _add_risk_note(request: HttpRequest, attachment: Attachment, user: User, name: str) -> None:
     run = build_attached_run(attachment)
     risk = next((secondary_risk for secondary_risk in run.risks if secondary_risk.name == name), None)
-    offered = {str(candidate.pk): candidate for candidate, _label in _list_readable_sections(attachment.section.plan)}
+    offered = {str(candidate.pk): candidate for candidate, _label in _list_public_sections(attachment.section.plan)}
     section = offered.get(request.POST.get("section", ""))
     if risk is None or section is None:
         raise NotAllowedError(_("Choose the section that the note is for."))

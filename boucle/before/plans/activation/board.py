@@ -54,7 +54,7 @@ def find_activation(number: int) -> Activation | None:
 
 
 def build_board(activation: Activation, user: User, *, is_staff: bool, role: str = "") -> Board:
-    """At most three queries. An unknown `role` gives an empty board."""
+    """Group an activation's tasks by role, in at most three queries. An unknown `role` gives an empty board."""
     now = clock.now()
     groups = tasks_queries.group_by_role(tasks_queries.list_situation_tasks(activation.situation), now)
     wanted = text.fold(role)
@@ -86,7 +86,7 @@ def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, OutgoingEmail]:
     return {waiting[key]: email for email in emails if (key := (email.dedupe.split(":")[1], email.user_id)) in waiting}
 
 
-def list_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
+def find_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
     """Return the roles with an unowned, unstarted task and nobody known to be notified."""
     rows = (line.task for lane in board.lanes for line in lane.lines)
     waiting = {task.role for task in rows if task.standing == TaskStatus.TO_DO and task.owner_id is None}
@@ -132,7 +132,10 @@ class ActivationStats:
 
 
 def compute_stats(activation: Activation) -> ActivationStats:
-    """Two queries. Lateness is judged at the end, or now if it is still running."""
+    """Count an activation's tasks and injects in two queries.
+
+    Lateness is judged at its end, or now if it is running.
+    """
     rows = list(tasks_queries.list_situation_tasks(activation.situation))
     timestamp = activation.ended_at or clock.now()
     groups = tasks_queries.group_by_role(rows, timestamp)

@@ -36,11 +36,11 @@ class ScenarioHistory:
     last: Activation | None
     changes: list["ChangedSection"]  # since the last activation
     tasks: list[Task]  # still open
-    said: list[Debrief]
+    debriefs: list[Debrief]
     learnt: list[PastLesson]
 
     def __bool__(self) -> bool:
-        return bool(self.last or self.tasks or self.said or self.learnt)
+        return bool(self.last or self.tasks or self.debriefs or self.learnt)
 
 
 @dataclass(frozen=True)
@@ -58,7 +58,7 @@ def get_scenario_history(scenario: Scenario, activation: Activation | None = Non
         last=used,
         changes=list_changed_sections(scenario.plan, used, activation),
         tasks=list_leftover_tasks(scenario, activation),
-        said=list_recent_debriefs(scenario, activation),
+        debriefs=list_recent_debriefs(scenario, activation),
         learnt=_list_lessons(scenario),
     )
 
@@ -191,7 +191,7 @@ def build_unique_title(plan: Plan, title: str) -> str:
     return title if title not in taken else next(name for name in numbered if name not in taken)
 
 
-def suggest_date() -> date:
+def suggest_exercise_date() -> date:
     day = clock.today() + DEFAULT_LEAD_TIME
     return day + timedelta(days=(THURSDAY - day.isoweekday()) % 7)
 

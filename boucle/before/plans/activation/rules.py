@@ -60,7 +60,7 @@ def check_read_debrief(activation: Activation, user: accounts_queries.AnyUser) -
         raise ForbiddenError(_("This debrief is for the crisis staff of the plan."))
 
 
-def fills_role(task: Task, user: accounts_queries.AnyUser) -> bool:
+def can_act_for_role(task: Task, user: accounts_queries.AnyUser) -> bool:
     """Task hook: crisis staff may fill any role of their plan, whatever their territory."""
     if task.situation_id is None:
         return False

@@ -37,7 +37,7 @@ def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = Fal
 
 
 @transaction.atomic
-def save_placements(*, plan: Plan, voice: str, points: Mapping[str, tuple[int, int] | None]) -> None:
+def save_placements(*, plan: Plan, token: str, points: Mapping[str, tuple[int, int] | None]) -> None:
     """Save one person's placements by approach code ("" is the current plan); None deletes one.
 
     Raises for an unknown code or a point outside the axes.
@@ -45,7 +45,7 @@ def save_placements(*, plan: Plan, voice: str, points: Mapping[str, tuple[int, i
     for code, point in points.items():
         if code and find_approach(code) is None:
             raise NotAllowedError(_("Choose one of the four ways of planning."))
-        placements = Placement.objects.filter(plan=plan, model=code, voice_hash=hash_participant(plan, voice))
+        placements = Placement.objects.filter(plan=plan, model=code, voice_hash=hash_participant(plan, token))
         if point is None:
             placements.delete()
         elif max(abs(point[0]), abs(point[1])) > AXIS_LIMIT:
@@ -53,5 +53,5 @@ def save_placements(*, plan: Plan, voice: str, points: Mapping[str, tuple[int, i
         else:
             fields = {"x": point[0], "y": point[1], "day": clock.today()}
             Placement.objects.update_or_create(
-                plan=plan, model=code, voice_hash=hash_participant(plan, voice), defaults=fields
+                plan=plan, model=code, voice_hash=hash_participant(plan, token), defaults=fields
             )

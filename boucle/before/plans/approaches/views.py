@@ -85,14 +85,14 @@ class PlacementForm(forms.Form):
             for code, name in self.subjects
         ]
 
-    def points(self) -> Points:
+    def get_points(self) -> Points:
         """Return the placements to save, by code; None deletes one."""
-        return {code: self.point(code) for code, _name in self.subjects if self.should_save(code)}
+        return {code: self.get_point(code) for code, _name in self.subjects if self.should_save(code)}
 
     def should_save(self, code: str) -> bool:
-        return code in self.mine or self.point(code) is not None
+        return code in self.mine or self.get_point(code) is not None
 
-    def point(self, code: str) -> tuple[int, int] | None:
+    def get_point(self, code: str) -> tuple[int, int] | None:
         data = self.cleaned_data
         position = (data.get(f"x-{code}") or 0, data.get(f"y-{code}") or 0)
         return position if data.get(f"box-{code}") or position != self.mine.get(code, CENTRE) else None
@@ -125,7 +125,7 @@ def _get_participant_token(request: HttpRequest) -> str:
 
 def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, token: str) -> HttpResponseBase:
     try:
-        actions.save_placements(plan=plan, voice=token, points=form.points())
+        actions.save_placements(plan=plan, token=token, points=form.get_points())
     except NotAllowedError as error:
         return _render_approaches(request, plan, form, message=str(error), status=INVALID_FORM_STATUS)
     response = redirect(f"{request.path}?kept=1#places")
@@ -148,7 +148,7 @@ def _render_approaches(
     approaches, placed = placements.list_approaches(), placements.list_placed_subjects(plan)
     context: dict[str, Any] = {
         "plan": plan,
-        "ways": approaches,
+        "approaches": approaches,
         "grid": [(head, [approach.rows[name] for approach in approaches]) for name, head in ROW_LABELS.items()],
         "columns": [
             (approach, [(head, approach.rows[name]) for name, head in ROW_LABELS.items()]) for approach in approaches
@@ -158,11 +158,11 @@ def _render_approaches(
         "figure": charts.build_placement_chart(placed),
         "ends": charts.get_axis_labels(),
         "least": placements.MIN_PARTICIPANTS,
-        "said": message,
-        "is_kept": "kept" in request.GET and not form.is_bound,
-        "may_keep": request.user.is_authenticated and rules.can_manage(plan, request.user),
+        "message": message,
+        "is_saved": "kept" in request.GET and not form.is_bound,
+        "can_manage": request.user.is_authenticated and rules.can_manage(plan, request.user),
     }
-    return page_cache.mark_private(views.render_plan_page(request, "plans/ways.html", context, status=status))
+    return page_cache.mark_private(views.render_plan_page(request, "plans/approaches.html", context, status=status))
 
 
 @require_POST

@@ -58,7 +58,7 @@ def check_version(entry: Entry, seen: int | None) -> None:
 
 
 @transaction.atomic
-def get_visible_entries(*, section: Section, reader: accounts_queries.AnyUser) -> queries.EntryList | None:
+def access_entries(*, section: Section, reader: accounts_queries.AnyUser) -> queries.EntryList | None:
     """Return the section's entries that the reader may see, or None for a text-only section.
 
     Crisis staff see every entry with its contact, and that access is logged. Others see the public entries of a

@@ -23,7 +23,7 @@ CONTACT_FIELDS = ("contact_name", "contact_phone", "contact_email")
 class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
     """Labels come from the entry type; `required_errors` overrides the message for empty fields."""
 
-    asked: ClassVar[Mapping[str, Any]] = {}
+    required_errors: ClassVar[Mapping[str, Any]] = {}
     help_texts: ClassVar[Mapping[str, Any]] = {}
     rows: ClassVar[Mapping[str, int]] = {}  # height of multi-line fields
     has_conflict = False
@@ -35,7 +35,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         self.section = section
         self.type = types.BY_MODEL[self._meta.model]
         entry = options.get("instance")
-        options["initial"] = {**self.first(entry), **(options.get("initial") or {})}
+        options["initial"] = {**self.build_initial(entry), **(options.get("initial") or {})}
         super().__init__(*args, **options)
         if types.has_point(self.type.model):
             self.fields["point"] = _build_point_field()
@@ -44,7 +44,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         self.apply_labels()
         self.customize_fields()
 
-    def first(self, entry: Entry | None) -> dict[str, Any]:
+    def build_initial(self, entry: Entry | None) -> dict[str, Any]:
         if entry is None:
             return {"form_key": uuid.uuid4(), "is_open": self.type.is_public_by_default}
         contact = getattr(entry, "contact", None)
@@ -57,7 +57,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
     def apply_labels(self) -> None:
         for name, label in self.type.labels.items():
             self.fields[name].label = label
-        for name, message in self.asked.items():
+        for name, message in self.required_errors.items():
             self.fields[name].error_messages["required"] = message
         for name, hint in self.help_texts.items():
             self.fields[name].help_text = hint
@@ -99,7 +99,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
                 data["point"] = address.lat, address.lon
         return data
 
-    def own(self) -> list[forms.BoundField]:
+    def entry_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in self.type.labels] + ([self["point"]] if "point" in self.fields else [])
 
     def contact_fields(self) -> list[forms.BoundField]:

@@ -62,7 +62,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
 }
 
 
-def guess_fields(columns: Sequence[str], content: str) -> dict[str, str]:
+def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]:
     """Map each column, in file order, to a field or "". A field is used at most once."""
     folded = {column: normalize_header(column) for column in columns}
     fields_by_column: dict[str, str] = {}

@@ -27,7 +27,7 @@ MESSAGE_PARTS: dict[str, tuple[Any, Any]] = {
 
 
 class PersonForm(EntryForm):
-    asked = {"function": gettext_lazy("Say which function it is: “mayor”, “on duty at the waterworks”.")}
+    required_errors = {"function": gettext_lazy("Say which function it is: “mayor”, “on duty at the waterworks”.")}
     help_texts = {
         "function": gettext_lazy("The function, not the name: people change, functions stay."),
         "rank": gettext_lazy("1 is called first; whoever had this place is called next. Empty: not called first."),
@@ -65,7 +65,7 @@ class PersonForm(EntryForm):
 
 
 class ReserveForm(EntryForm):
-    asked = {"name": gettext_lazy("Give the group a name.")}
+    required_errors = {"name": gettext_lazy("Give the group a name.")}
     rows = {"skills": 2}
 
     class Meta:
@@ -74,7 +74,7 @@ class ReserveForm(EntryForm):
 
 
 class RiskForm(EntryForm):
-    asked = {"label": gettext_lazy("Say what the risk is.")}
+    required_errors = {"label": gettext_lazy("Say what the risk is.")}
     help_texts = {
         "label": gettext_lazy("As people say it: “the stream overflows into rue du Thier”."),
         "code": gettext_lazy("In France the GASPAR code; leave it empty if you do not know it."),
@@ -94,7 +94,7 @@ class RiskForm(EntryForm):
 
 
 class StakeForm(EntryForm):
-    asked = {"name": gettext_lazy("Give it a name."), "variety": gettext_lazy("Choose a kind.")}
+    required_errors = {"name": gettext_lazy("Give it a name."), "variety": gettext_lazy("Choose a kind.")}
     help_texts = {
         "name": gettext_lazy(
             "For vulnerable people, write no name here: “three homes with a device, rue du Thier”."
@@ -118,7 +118,7 @@ class StakeForm(EntryForm):
 
 
 class MeansForm(EntryForm):
-    asked = {
+    required_errors = {
         "name": gettext_lazy("Say what it is: “15 kVA generator on a trailer”."),
         "variety": gettext_lazy("Choose a kind."),
     }
@@ -150,7 +150,7 @@ class MeansForm(EntryForm):
 
 
 class RefugeForm(EntryForm):
-    asked = {"name": gettext_lazy("Give the place a name.")}
+    required_errors = {"name": gettext_lazy("Give the place a name.")}
     help_texts = {
         "hours_without_power": gettext_lazy("With its own generator or stove; 0 if it goes dark with the street.")
     }
@@ -168,7 +168,7 @@ class RefugeForm(EntryForm):
 
 
 class CardForm(EntryForm):
-    asked = {
+    required_errors = {
         "title": gettext_lazy("Give the card a title."),
         "role": gettext_lazy("Say whose card it is."),
     }
@@ -183,9 +183,9 @@ class CardForm(EntryForm):
         model = Card
         fields = list_model_fields(Content.CARDS)
 
-    def first(self, entry: Entry | None) -> dict[str, Any]:
+    def build_initial(self, entry: Entry | None) -> dict[str, Any]:
         initial = {"steps": "\n".join(map(str, entry.steps))} if isinstance(entry, Card) else {}
-        return {**super().first(entry), **initial}
+        return {**super().build_initial(entry), **initial}
 
     def clean_steps(self) -> list[str]:
         steps = [line for line in map(text.clean_line, self.cleaned_data["steps"].splitlines()) if line]
@@ -203,7 +203,10 @@ class CardForm(EntryForm):
 class MessageForm(EntryForm):
     """The five parts only help to compose the message; only the text is saved."""
 
-    asked = {"title": gettext_lazy("Give the message a title."), "channel": gettext_lazy("Say how it goes out.")}
+    required_errors = {
+        "title": gettext_lazy("Give the message a title."),
+        "channel": gettext_lazy("Say how it goes out."),
+    }
     language = forms.ChoiceField(choices=settings.LANGUAGES)
 
     class Meta:
@@ -229,14 +232,14 @@ class MessageForm(EntryForm):
         return sms.compose_message([text.clean_line(str(self.data.get(name, ""))) for name in MESSAGE_PARTS])
 
     def clean_text(self) -> str:
-        typed: str = text.clean(self.cleaned_data["text"]) or self.compose_text()
-        if not typed:
+        message: str = text.clean(self.cleaned_data["text"]) or self.compose_text()
+        if not message:
             raise forms.ValidationError(_("Write the message, or fill in its five parts."))
-        return typed[:MAX_MESSAGE_LENGTH]
+        return message[:MAX_MESSAGE_LENGTH]
 
 
 class ReturnForm(EntryForm):
-    asked = {"title": gettext_lazy("Say what is done.")}
+    required_errors = {"title": gettext_lazy("Say what is done.")}
     help_texts = {"delay": gettext_lazy("As people say it: “within two days”.")}
     rows = {"detail": 3}
 

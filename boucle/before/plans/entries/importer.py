@@ -72,7 +72,7 @@ def import_entries(
     actions.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]
     rows, header, notes = parse_file(file, section.content)
-    mapping = dict(columns) if columns else engine.guess_fields(header, section.content)
+    mapping = dict(columns) if columns else engine.guess_column_mapping(header, section.content)
     _validate_columns(type_, mapping)
     samples = files_queries.collect_samples([row.cells for row in rows], header)
     report = ImportReport(is_trial, mapping, samples, notes=notes)

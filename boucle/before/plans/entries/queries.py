@@ -264,7 +264,7 @@ class ChangedValue:
     label: Any
     before: str
     after: str
-    is_kept: bool
+    has_values: bool
 
 
 @dataclass(frozen=True)

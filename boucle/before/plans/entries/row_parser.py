@@ -41,7 +41,7 @@ class RowParser:
         variety: str,
     ) -> None:
         self.columns, self.choices, self.names = columns, choices, TYPE_KEYWORDS.get(content, {})
-        self.signs = {
+        self.decimal_separators = {
             column: numbers.detect_decimal_separator({row.cells.get(column, "") for row in rows})
             for column, name in columns.items()
             if name in COUNT_FIELDS
@@ -70,8 +70,8 @@ class RowParser:
 
     def parse_cell(self, column: str, name: str, cell: str, notes: list[str]) -> str:
         if name in COUNT_FIELDS:
-            reading = numbers.parse_number(cell, self.signs[column], is_whole=True)
-            return _format_parsed_number(cell, reading, notes, lambda value: f"{value:.0f}")
+            parsed = numbers.parse_number(cell, self.decimal_separators[column], is_whole=True)
+            return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
         if name == "hours_without_power":
             return _format_parsed_number(cell, numbers.parse_hours(cell), notes, lambda value: f"{value:g}")
         if name in PHONE_FIELDS:
@@ -93,11 +93,11 @@ class RowParser:
 
 
 def _format_parsed_number(
-    cell: str, reading: ParsedCell[float], notes: list[str], formatter: Callable[[float], str]
+    cell: str, parsed: ParsedCell[float], notes: list[str], formatter: Callable[[float], str]
 ) -> str:
-    if reading.note:
-        notes.append(files_queries.format_cell_note(reading))
-    return cell if reading.is_unclear else "" if reading.value is None else formatter(reading.value)
+    if parsed.note:
+        notes.append(files_queries.format_cell_note(parsed))
+    return cell if parsed.is_unclear else "" if parsed.value is None else formatter(parsed.value)
 
 
 def _normalize_contact(data: dict[str, Any]) -> None:

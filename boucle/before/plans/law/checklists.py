@@ -34,7 +34,7 @@ def find_checklist(code: str, since: date) -> Checklist | None:
     """Return the checklist of the version starting on `since`, or None if the regime or version is unknown."""
     regime = load_regimes().get(code)
     version = regime.version(since) if regime else None
-    return regime.at(version) if regime and version else None
+    return regime.build_checklist(version) if regime and version else None
 
 
 def find_newer_version(regime: LegalRegime, since: date) -> Version | None:

@@ -128,7 +128,7 @@ def _build_has_content_expression() -> Combinable:
 
 
 def _build_answer(plan: Plan, point: Any) -> Answer:
-    """Build an Answer from a row of `list_points`. A list section with no entries covers a point partly at most."""
+    """Build an Answer from a row of `_list_points`. A list section with no entries covers a point partly at most."""
     contribution = point.section.contribution
     is_draft = contribution.state in DRAFT_STATES
     is_text = point.section.content == Content.TEXT
@@ -161,7 +161,7 @@ def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable
         name=checklists.localize(checklist.regime.name),
         is_certain=checklist.version.certain,
         newer=newer,
-        changes=regimes.compare_checklists(checklist, checklist.regime.at(newer)) if newer else None,
+        changes=regimes.compare_checklists(checklist, checklist.regime.build_checklist(newer)) if newer else None,
         figure=charts.build_coverage_chart(checklist, coverage),
         counts=dict(coverage.counts),
         chapters=_list_chapters(coverage),

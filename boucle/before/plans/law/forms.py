@@ -93,7 +93,7 @@ class PointsForm(forms.Form):
                     initial=answered.get((code, point.code), NO),
                 )
 
-    def shown(self) -> Iterator[tuple[str, list[tuple[str, bool, list[tuple[forms.BoundField, str]]]]]]:
+    def list_chapters(self) -> Iterator[tuple[str, list[tuple[str, bool, list[tuple[forms.BoundField, str]]]]]]:
         """Yield (checklist name, chapters), each chapter being (title, is expanded, [(field, article)])."""
         for code, checklist in self.lists:
             chapters = []

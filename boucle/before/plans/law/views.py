@@ -197,7 +197,7 @@ def edit_section_points(request: HttpRequest, reference: str) -> HttpResponseBas
 
 def _save_points(section: Section, user: User, form: PointsForm) -> None:
     for code, answered in form.get_points().items():
-        adoption.tag_section(section=section, user=user, code=code, points=answered)
+        adoption.set_section_points(section=section, user=user, code=code, points=answered)
 
 
 def _get_plan_or_404(slug: str) -> Plan:

@@ -66,18 +66,18 @@ class PlanContent:
 
     @cached_property
     def cards(self) -> list[Card]:
-        return [entry for entry in self.lines() if isinstance(entry, Card)]
+        return [entry for entry in self.iter_entries() if isinstance(entry, Card)]
 
     @property
     def has_directory(self) -> bool:
-        return any(isinstance(entry, Person) for entry in self.lines())
+        return any(isinstance(entry, Person) for entry in self.iter_entries())
 
     @property
     def directory_contacts(self) -> list[Contact]:
         lists = (placed for placed in self.sections if placed.section.content == Content.DIRECTORY)
         return [contact for placed in lists for contact in placed.contacts]
 
-    def lines(self) -> Iterable[Entry]:
+    def iter_entries(self) -> Iterable[Entry]:
         return (row.entry for placed in self.sections if placed.entry_list for row in placed.entry_list.rows)
 
 
@@ -108,7 +108,7 @@ def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
 
 
 def _list_sections(plan: Plan) -> list[Section]:
-    """Include drafts, so that section numbers are the same for staff and the public."""
+    """List sections with drafts included, so that their numbers are the same for staff and the public."""
     sections = Section.objects.filter(plan=plan).exclude(contribution__state__in=REMOVED_STATES)
     return list(sections.select_related("contribution").order_by("position", "contribution"))
 

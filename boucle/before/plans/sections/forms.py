@@ -78,7 +78,7 @@ class SectionForm(VersionedForm):
     )
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
-    def words(self) -> dict[str, Any]:
+    def get_content(self) -> dict[str, Any]:
         return {name: self.cleaned_data[name] for name in CONTENT_FIELDS}
 
 
@@ -113,7 +113,7 @@ class MoveSectionForm(forms.Form):
         assert isinstance(field, forms.ChoiceField)
         field.choices = [("", _("the plan itself")), *((key, node.label) for key, node in self.nodes.items())]
 
-    def parent_section(self) -> Section | None:
+    def get_parent_section(self) -> Section | None:
         node = self.nodes.get(self.cleaned_data["parent"])
         return node.section if node is not None else None
 

@@ -59,7 +59,7 @@ class PlanTree:
     def late(self) -> list[SectionNode]:
         return [node for node in self.nodes if node.mark == Mark.LATE]
 
-    def node(self, section: Section) -> SectionNode | None:
+    def find_node(self, section: Section) -> SectionNode | None:
         return next((node for node in self.nodes if node.section.pk == section.pk), None)
 
     def get_neighbours(self, section: Section) -> tuple[SectionNode | None, SectionNode | None]:

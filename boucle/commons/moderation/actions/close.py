@@ -77,10 +77,10 @@ def process_closing(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
     return done
 
 
-def process_pending() -> int:
+def resume_closings_and_reopenings() -> int:
     unsettled = Situation.objects.filter(closed_at__isnull=False, settled_at__isnull=True)
     rows = unsettled.select_related("territory").order_by("closed_at", "id")
-    return sum(process_closing(situation=situation) for situation in rows) + reopen.restore_all()
+    return sum(process_closing(situation=situation) for situation in rows) + reopen.resume_reopenings()
 
 
 def _load_hand_over(situation: Situation) -> HandOver:

@@ -16,7 +16,7 @@ HOLD = "hold"
 @dataclass(frozen=True)
 class Outcome:
     row: Contribution
-    refusal: str = ""
+    error: str = ""
 
 
 def decide_item(

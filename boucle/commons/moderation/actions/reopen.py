@@ -49,6 +49,6 @@ def restore_fiches(*, situation: Situation, limit: int = BATCH_SIZE) -> int:
     return len(batch)
 
 
-def restore_all() -> int:
+def resume_reopenings() -> int:
     reopened = Situation.objects.running().filter(report__has_key="last_id").order_by("pk")
     return sum(restore_fiches(situation=situation) for situation in reopened)

@@ -72,7 +72,7 @@ def archive_unconfirmed() -> int:
     unconfirmed = [
         contribution
         for contribution in _select_due(clock.today() - GRACE_PERIOD)[:BATCH_SIZE]
-        if _has_had_notice(contribution)
+        if _ensure_notice_elapsed(contribution)
     ]
     for contribution in unconfirmed:
         with translation.override(contribution.language):
@@ -81,7 +81,8 @@ def archive_unconfirmed() -> int:
     return len(unconfirmed)
 
 
-def _has_had_notice(contribution: Contribution) -> bool:
+def _ensure_notice_elapsed(contribution: Contribution) -> bool:
+    """Queue the review request if it is missing, and return whether the author's notice period is over."""
     email = _send_review_request(contribution)
     return email is None or email.created_at <= clock.now() - GRACE_PERIOD
 

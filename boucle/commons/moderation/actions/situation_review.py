@@ -13,7 +13,7 @@ from boucle.foundation.situations import queries
 from boucle.foundation.situations.models import Situation
 
 
-def remind_all() -> int:
+def send_end_review_reminders() -> int:
     return sum(_remind(situation=situation) for situation in queries.list_due_for_reminder())
 
 

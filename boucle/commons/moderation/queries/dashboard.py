@@ -82,7 +82,7 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
     counts = stats.compute_counts(scope)
     decided = delays.list_recent_decisions(scope)
     recent = [decision for decision in decided if decision.is_recent]
-    communes, amounts = dashboard_places.compare_communes(scope, is_whole=is_whole)
+    communes, amounts = dashboard_places.summarize_communes(scope, is_whole=is_whole)
     contributions = list(stats.select_stuck(scope)[:MAX_STUCK_SHOWN])
     return Dashboard(
         scope=scope,
@@ -100,7 +100,7 @@ def build_dashboard(scope: Scope, *, is_whole: bool = False) -> Dashboard:
         themes=[branch.theme for branch in tree],
         coverage=dashboard_places.compute_coverage(amounts, {pk: root.pk for pk, root in roots.items()}),
         searches=dashboard_searches.list_zero_result_searches(scope.territory),
-        visits=dashboard_searches.count_visits(scope.territory),
+        visits=dashboard_searches.list_daily_visits(scope.territory),
     )
 
 
@@ -110,8 +110,8 @@ def map_root_themes(tree: Sequence[situations_queries.Branch]) -> dict[int, Them
 
 def summarize_delays(theme: Theme | None, decided: Sequence[Decision]) -> DelayStats:
     seconds = [decision.seconds for decision in decided]
-    p90 = delays.percentile(seconds, 0.9) if len(seconds) >= MIN_P90_SAMPLE else None
-    return DelayStats(theme, len(seconds), delays.percentile(seconds, 0.5), p90)
+    p90 = delays.compute_percentile(seconds, 0.9) if len(seconds) >= MIN_P90_SAMPLE else None
+    return DelayStats(theme, len(seconds), delays.compute_percentile(seconds, 0.5), p90)
 
 
 def compute_delay_since(scope: Scope, since: datetime) -> DelayStats:

@@ -74,7 +74,7 @@ def _count_by_day(scope: stats.Scope, span: Sequence[date]) -> dict[int, list[in
     return found
 
 
-def compare_communes(scope: stats.Scope, *, is_whole: bool = False) -> tuple[CommuneSummary, list[ThemeCount]]:
+def summarize_communes(scope: stats.Scope, *, is_whole: bool = False) -> tuple[CommuneSummary, list[ThemeCount]]:
     span = stats.list_last_days(RECENT_DAYS)
     by_day = _count_by_day(scope, span)
     inside = Territory.objects.filter(level=Level.COMMUNE, pk__in=stats.select_descendant_ids(scope.territory))

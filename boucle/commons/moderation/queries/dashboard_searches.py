@@ -41,7 +41,7 @@ def list_zero_result_searches(territory: Territory, limit: int = MAX_SEARCHES_SH
     return [ZeroResultSearch(row["words"], row["times"], row["places"], row["times"] / most) for row in found]
 
 
-def count_visits(territory: Territory) -> list[DailyVisits]:
+def list_daily_visits(territory: Territory) -> list[DailyVisits]:
     span = stats.list_last_days(VISIT_DAYS)
     counted = Visit.objects.filter(territory__in=stats.select_descendant_ids(territory), day__gte=span[0]).order_by()
     found = dict(counted.values_list("day").annotate(pages=Sum("count")))

@@ -101,7 +101,7 @@ def _build_percentile_aggregate(share: int) -> Min:
     return Min("seconds", filter=Q(GreaterThanOrEqual(F("rank") * 100, F("among") * share)))
 
 
-def percentile(seconds: Sequence[int], share: float) -> int | None:
+def compute_percentile(seconds: Sequence[int], share: float) -> int | None:
     """Nearest-rank percentile for `share` in 0–1; None if empty."""
     if not seconds:
         return None

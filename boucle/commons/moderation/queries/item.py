@@ -134,5 +134,5 @@ def _is_mergeable(contribution: Contribution, other: Contribution) -> bool:
 
 
 def can_edit(item: Item) -> bool:
-    """The user must be allowed to revise, and the kind must provide a prefilled form."""
+    """Return whether the user may revise the item and its kind provides a prefilled form."""
     return Verb.REVISE in item.may and item.kind.initial is not None and bool(item.kind.form_class)

@@ -39,7 +39,7 @@ class ThemeGroup:
 
 @dataclass(frozen=True)
 class ClosingPreview:
-    kept: int
+    handed_over: int
     archived: int
     published: int  # what the archive will hold
 
@@ -94,8 +94,10 @@ def _expand_theme_ids(theme_ids: frozenset[int]) -> list[int]:
 def preview_closing(situation: Situation, hand_over: HandOver) -> ClosingPreview:
     contributions = select_live(situation).order_by()
     total, published = contributions.count(), contributions.filter(state=State.PUBLISHED).count()
-    kept = contributions.filter(match_handed_over(situation, hand_over)).count()
-    return ClosingPreview(kept=kept, archived=total - kept, published=published if can_hand_over(situation) else 0)
+    handed_over = contributions.filter(match_handed_over(situation, hand_over)).count()
+    return ClosingPreview(
+        handed_over=handed_over, archived=total - handed_over, published=published if can_hand_over(situation) else 0
+    )
 
 
 def build_report(situation: Situation) -> dict[str, Any]:

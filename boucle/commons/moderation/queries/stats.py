@@ -60,8 +60,10 @@ def match_scope(scope: Scope, path: str = "") -> Q:
 
 
 def match_place(scope: Scope, path: str = "") -> Q:
-    """The filter of a scope on rows whose path to the contribution is `path` (`"contribution__"`); something else must
-    leave few of them, see `territories.lies_in`."""
+    """Return the territory and situation filter of a scope, for rows that reach the contribution through `path`.
+
+    `path` is a lookup prefix such as `"contribution__"`. Combine it with another filter that leaves few rows.
+    """
     in_territory = Q(**{f"{path}territory__in": select_descendant_ids(scope.territory)})
     if scope.situation is not None or not scope.is_small:
         in_territory = Q(territories_queries.match_within([scope.territory.pk], f"{path}territory"))
@@ -75,12 +77,12 @@ def match_place(scope: Scope, path: str = "") -> Q:
 
 
 def select_contributions(scope: Scope) -> QuerySet[Contribution]:
-    """Use with a situation or another selective filter."""
+    """Return the scope's contributions. This is slow without a situation or another selective filter."""
     return Contribution.objects.filter(match_scope(scope)).order_by()
 
 
 def select_in_territories(scope: Scope, places: Any) -> QuerySet[Contribution]:
-    """`places` is a queryset of territory ids or an OuterRef."""
+    """Return the scope's contributions in `places`, a queryset of territory ids or an OuterRef."""
     rows = Contribution.objects.order_by()
     in_territory = rows.filter(territory=places) if isinstance(places, OuterRef) else rows.filter(territory__in=places)
     if scope.situation is not None:
@@ -155,7 +157,7 @@ def _match_stuck(scope: Scope) -> Q:
 
 
 def select_stuck(scope: Scope) -> QuerySet[Contribution]:
-    """Oldest first, annotated with `since`."""
+    """Return overdue, unassigned and unanswered contributions, oldest first, annotated with `since`."""
     # UNION of two indexed queries: an OR would scan every row.
     waiting, returned = Contribution.objects.filter(WAITING), Contribution.objects.filter(state=State.RETURNED)
     candidate_ids = waiting.order_by().values("pk").union(returned.order_by().values("pk"), all=True)

@@ -47,11 +47,11 @@ def _apply_and_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -
         user=user,
         reason=form.cleaned_data["reason"],
     )
-    done = [outcome for outcome in outcomes if not outcome.refusal]
+    done = [outcome for outcome in outcomes if not outcome.error]
     context = workspace.set_subpage_context(request) | {
         "verb": form.cleaned_data["verb"],
         "done": done,
-        "refused": [outcome for outcome in outcomes if outcome.refusal],
+        "refused": [outcome for outcome in outcomes if outcome.error],
         "gone": len(seen) - len(contributions),
     }
     return render(request, "moderation/bulk_report.html", context)

@@ -87,7 +87,7 @@ def search_appeal(request: HttpRequest, slug: str) -> HttpResponse:
         **dashboard_labels.build_appeal(searched, territory),
         **situation_context.set_situation_context(request, None),
     }
-    return render(request, "moderation/dashboard_call.html", context)
+    return render(request, "moderation/dashboard_appeal.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -103,11 +103,11 @@ def assign_fiche(request: HttpRequest, slug: str, reference: str) -> HttpRespons
             "deciders": deciders,
             **situation_context.set_situation_context(request, contribution.situation),
         }
-        return render(request, "moderation/dashboard_entrust.html", context)
+        return render(request, "moderation/dashboard_assign.html", context)
     to = next((scope.user for scope in deciders if str(scope.user_id) == request.POST.get("to")), None)
     if to is None:
-        context = {"row": contribution, "deciders": deciders, "refusal": _("Choose somebody in the list.")}
-        return render(request, "moderation/dashboard_entrust.html", context, status=422)
+        context = {"row": contribution, "deciders": deciders, "error": _("Choose somebody in the list.")}
+        return render(request, "moderation/dashboard_assign.html", context, status=422)
     success_message = _("“%(title)s” is in the hands of %(name)s until tomorrow.") % {
         "title": contribution.title,
         "name": to,

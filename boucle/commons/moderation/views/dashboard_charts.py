@@ -38,7 +38,7 @@ def _build_flow_chart(span: Sequence[DailyFlow]) -> Figure:
         key="flux",
         headline=_format_flow_title(proposed, published),
         reading=_("Fiches proposed and published each day, %(from)s to %(to)s.")
-        % _format_date_range([day.day for day in span]),
+        % _get_date_range_labels([day.day for day in span]),
         title=_("Fiches proposed and published by day"),
         description=_("%(proposed)d proposed and %(published)d published; the most on %(day)s: %(top)d proposed.")
         % {"proposed": proposed, "published": published, "day": _format_day(top.day), "top": top.proposed},
@@ -150,7 +150,7 @@ def _build_communes_chart(board: Dashboard) -> Figure:
             warning_label=_("silent"),
         ),
         table=Table(
-            _("%(from)s to %(to)s.") % _format_date_range(span),
+            _("%(from)s to %(to)s.") % _get_date_range_labels(span),
             [_("Commune"), *(str(day.day) for day in span), _("In all")],
             [[commune.name, *commune.by_day, commune.total] for commune in shown],
         ),
@@ -176,7 +176,7 @@ def _format_silence_note(commune: CommuneStats) -> str:
     return _("nothing since %(day)s") % {"day": commune.last.day}
 
 
-def _format_date_range(span: Sequence[date]) -> dict[str, str]:
+def _get_date_range_labels(span: Sequence[date]) -> dict[str, str]:
     return {"from": _format_day(span[0]), "to": _format_day(span[-1])}
 
 

@@ -26,7 +26,7 @@ def build_labels(board: Dashboard) -> dict[str, Any]:
         "ninth": _split_duration(board.delay.ninth),
         "ninth_note": _format_p90_note(board),
         "searches_title": _format_searches_title(board),
-        "visits_said": _format_visits(board),
+        "visits_summary": _format_visits(board),
     }
 
 

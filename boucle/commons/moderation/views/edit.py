@@ -72,6 +72,6 @@ def _get_bounding_territory(contribution: Contribution) -> Territory:
 def _render_edit_form(
     request: HttpRequest, contribution: Contribution, form: Any, *, error: str = "", status: int = 200
 ) -> HttpResponse:
-    context = {"form": form, "refusal": error, "seen": queries.get_version(contribution)}
+    context = {"form": form, "error": error, "seen": queries.get_version(contribution)}
     context |= workspace.set_subpage_context(request, contribution)
     return render(request, "moderation/edit.html", context, status=status)

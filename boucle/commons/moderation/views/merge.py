@@ -61,7 +61,7 @@ def _render_merge(
         "near": near,
         "choices": [(each, last[each.reference]) for each in (contribution, near)],
         "fields": changes.diff_contributions(contribution, near),
-        "refusal": error,
+        "error": error,
         "chosen": chosen,
     }
     return render(request, "moderation/merge.html", context, status=status)

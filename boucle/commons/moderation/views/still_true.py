@@ -53,7 +53,7 @@ def _render_confirmation(
         "row": contribution,
         "is_done": is_done,
         "asked_on": review.compute_request_date(contribution) if contribution is not None and is_done else None,
-        "refusal": error,
+        "error": error,
         "url_name": registry.get_kind(contribution.kind).url_name if contribution else "",
         "private_url": queries.build_private_path(contribution) if contribution else "",
     }

@@ -38,7 +38,7 @@ def get_tab(request: HttpRequest) -> Tab:
 
 
 def get_item_or_404(request: HttpRequest, reference: str) -> Contribution:
-    """Also checks that the fiche is in the user's scope; merged fiches stay readable."""
+    """Return a fiche that is in the user's scope, even a merged one. Raises PermissionDenied outside that scope."""
     rules.check_moderate(current_user.get_member(request))
     contribution = lifecycle_queries.find_by_reference(reference)
     if contribution is None or contribution.erased_at is not None:
@@ -87,14 +87,14 @@ def render_workspace(
         "is_start": is_start,
         "item": item,
         "form": form or DecisionForm(),
-        "trouble": failure,
+        "failure": failure,
         "contacts": contacts,
         "is_side_by_side": "cote" in request.GET,
         "is_whole": "entiere" in request.GET,
         "exercise": contribution is not None and contribution.nature in EXERCISE_NATURES,
         **(_build_item_context(item, queue) if item else {}),
     }
-    return render(request, "moderation/desk.html", context, status=status)
+    return render(request, "moderation/workspace.html", context, status=status)
 
 
 def _get_queue_entry(

@@ -17,20 +17,20 @@ class CommuneResolver:
     def __init__(self, territory: Territory, answers: Mapping[str, str]) -> None:
         self.territory = territory
         self.answers = answers
-        self.kept: dict[tuple[str, str], str] = {}
+        self.cache: dict[tuple[str, str], str] = {}
         self.unknown: dict[str, str] = {}
         self.overruled: set[tuple[str, str]] = set()
 
-    def code(self, postal_code: str, name: str) -> str:
+    def resolve(self, postal_code: str, name: str) -> str:
         query = f"{postal_code} {name}".strip()
         if not query:
             return ""
-        if (postal_code, name) not in self.kept:
+        if (postal_code, name) not in self.cache:
             answer = self.answers.get(query, "")
-            self.kept[postal_code, name] = (
+            self.cache[postal_code, name] = (
                 self.lookup_code(answer) if answer else self.match_code_and_name(postal_code, name)
             )
-        code = self.kept[postal_code, name]
+        code = self.cache[postal_code, name]
         if not code:
             self.unknown[query] = self.answers.get(query, "")
         return code

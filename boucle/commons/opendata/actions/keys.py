@@ -45,7 +45,7 @@ def revoke_key(*, name: str) -> None:
 
 
 @transaction.atomic
-def count_call(*, key: ApiKey) -> None:
+def record_call(*, key: ApiKey) -> None:
     """Count one write, whether or not it succeeds. Raises RateLimitError over the hourly limit."""
     now = clock.now()
     hour = now.replace(minute=0, second=0, microsecond=0)

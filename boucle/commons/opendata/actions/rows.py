@@ -44,7 +44,7 @@ class RowImporter:
         self.run = run
         form_class: Any = imports.get_form_class(run.kind)  # takes a territory and a situation
         self.form = form_class({}, territory=run.territory, situation=run.situation)
-        self.labels = imports.get_targets(run.kind)
+        self.labels = imports.get_column_targets(run.kind)
         self.communes = CommuneResolver(run.territory, run.places)
         self.choices = imports.get_choice_labels(run.kind)
         self.theme_words = imports.list_theme_names(run.situation)
@@ -99,8 +99,8 @@ class RowImporter:
         return replace(verdict, message=f"{warning} {verdict.message}".strip())
 
     def build_form_data(self, draft: drafts.Draft, notes: list[str]) -> dict[str, Any]:
-        data: dict[str, Any] = {**draft.data, "theme": self.theme(draft, notes)}
-        data["territory"] = self.communes.code(draft.postal_code, draft.commune)
+        data: dict[str, Any] = {**draft.data, "theme": self.choose_theme(draft, notes)}
+        data["territory"] = self.communes.resolve(draft.postal_code, draft.commune)
         if not data["territory"]:
             data["commune"] = f"{draft.postal_code} {draft.commune}".strip()
         elif (draft.postal_code, draft.commune) in self.communes.overruled:
@@ -140,7 +140,7 @@ class RowImporter:
         self.form.full_clean()
         return notes
 
-    def theme(self, draft: drafts.Draft, notes: list[str]) -> str:
+    def choose_theme(self, draft: drafts.Draft, notes: list[str]) -> str:
         """Use the chosen mapping, else guess from the row, else from the whole file; guesses add a note."""
         decided = self.run.themes.get(draft.category) if draft.category else ""
         if decided or self.run.default_theme:

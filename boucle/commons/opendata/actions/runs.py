@@ -117,7 +117,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
 @transaction.atomic
 def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     """Save the choices and guess the rest. Raises ImportRefusedError for an unknown column or target."""
-    targets = imports.get_targets(run.kind)
+    targets = imports.get_column_targets(run.kind)
     _check_columns(run, choices, targets)
     columns, sample = (
         mapping.guess_columns(run.columns, frozenset(targets)),

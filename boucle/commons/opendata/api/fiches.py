@@ -97,14 +97,14 @@ def _find_by_identifier(value: str) -> Contribution | None:
 )
 def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpResponse:  # type: ignore[type-arg]  # noqa: B008
     key = request.auth  # type: ignore[attr-defined]  # set by the bearer
-    keys.count_call(key=key)
+    keys.record_call(key=key)
     territory = inputs.resolve_territory(str(sent.get("territory", "")))
     if key.territory is not None and not territories_queries.is_within(territory.pk, key.territory.pk):
         raise InvalidInputError({"territory": [_("This key writes in %(name)s only.") % {"name": key.territory.name}]})
     kind = _parse_kind(str(sent.get("kind", "")))
     situation = inputs.resolve_situation(territory, str(sent.get("situation", "")))
     content = {name: value for name, value in sent.items() if name not in ENVELOPE_FIELDS}
-    form = inputs.build_valid_form(kind, content, territory, situation)
+    form = inputs.parse_with_form(kind, content, territory, situation)
     proposed = opendata_propose.propose_via_api(
         key=key,
         kind=kind,

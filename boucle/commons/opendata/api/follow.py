@@ -42,7 +42,7 @@ def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, 
     note, seen = str(content.pop("note", "") or "")[:1000], content.pop("seen", None)
     if seen is not None and not isinstance(seen, int):
         raise InvalidInputError({"seen": [_("The number of a step.")]})
-    form = inputs.build_valid_form(
+    form = inputs.parse_with_form(
         contribution.kind,
         content,
         contribution.situation.territory if contribution.situation else contribution.territory,

@@ -62,8 +62,8 @@ def resolve_situation(territory: Territory, value: str) -> Situation | None:
     return situation
 
 
-def build_valid_form(kind: str, payload: dict[str, Any], territory: Territory, situation: Situation | None) -> Any:
-    """Raises InvalidInputError for form errors and unknown fields."""
+def parse_with_form(kind: str, payload: dict[str, Any], territory: Territory, situation: Situation | None) -> Any:
+    """Return the kind's form, bound and valid. Raises InvalidInputError for form errors and unknown fields."""
     form_class: Any = imports.get_form_class(kind)  # takes a territory and a situation
     unknown = sorted(set(payload) - set(form_class.base_fields))
     if unknown:

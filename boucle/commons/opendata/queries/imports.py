@@ -48,7 +48,7 @@ def list_importable_kinds() -> list[registry.Kind]:
     return [kind for kind in sorted(registry.KINDS.values(), key=lambda kind: kind.number) if kind.form_class]
 
 
-def get_targets(kind: str) -> dict[str, Any]:
+def get_column_targets(kind: str) -> dict[str, Any]:
     fields = get_form_class(kind).base_fields
     labels = registry.get_kind(kind).labels
     own = {

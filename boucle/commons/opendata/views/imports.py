@@ -64,7 +64,7 @@ class FicheImport(ImportWizard[ImportRun]):
         return {**_build_report_context(upload), "columns": form.list_columns(samples)}
 
     def save(self, upload: ImportRun, form: MappingForm, *, is_dry_run: bool = False) -> HttpResponse:
-        opendata_runs.save_choices(run=upload, choices=form.choices())
+        opendata_runs.save_choices(run=upload, choices=form.get_import_choices())
         (batches.start_dry_run if is_dry_run else batches.start_import)(run=upload)
         return redirect("opendata:import_run", self.territory.slug, upload.uid)
 

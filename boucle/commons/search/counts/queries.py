@@ -38,7 +38,7 @@ def _build_base_filter(territory: Territory, situation: Situation | None = None,
     return Filter(territory, kind=kind or parser.get_default_kind(), situation=situation if is_isolated else None)
 
 
-def count_themes(territory: Territory, situation: Situation | None = None, kind: str = "") -> list[ThemeCount]:
+def list_theme_counts(territory: Territory, situation: Situation | None = None, kind: str = "") -> list[ThemeCount]:
     search_filter = _build_base_filter(territory, situation, kind)
     themes = [branch.theme for branch in situations_queries.list_offered_themes(situation)]
     counted = _count_rows_by_theme(search_filter, themes)

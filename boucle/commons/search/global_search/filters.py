@@ -98,7 +98,7 @@ class GlobalFilterParser(parser.FilterParser):
         place = self.parse_location()
         fields |= {name: value for name, value in place.items() if name != "is_around_me"}
         fields |= {"kind": self.parse_kind(), "phase": self.parse_phase(), "theme": self.parse_theme()}
-        fields |= {"situation": self.situation(), **self.parse_date_range()}
+        fields |= {"situation": self.parse_situation(), **self.parse_date_range()}
         fields |= self.parse_distance(fields)
         fields |= {"view": self.get_text("vue") if self.get_text("vue") in VIEWS else ""}
         fields |= self.parse_sort(bool(fields["q"]) and not fields["view"], has_point=False)

@@ -31,7 +31,10 @@ class TextMatches:
 
 
 def find_text_matches(search_filter: GlobalFilter) -> TextMatches | None:
-    """None without a text query. A chosen kind is searched separately, so that partial matches come from it."""
+    """Run the full-text query, or return None if there is none.
+
+    A chosen kind is searched separately, so that partial matches come from that kind.
+    """
     if not search_filter.q:
         return None
     groups = matching.get_query_groups(search_filter, search_filter.after)

@@ -79,7 +79,7 @@ def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> d
         "order": _("what answers best first") if search_filter.sort == Sort.RELEVANCE else _("the last checked first"),
         "heading": _format_heading(search_filter),
         "fields": _build_filter_choices(search_filter),
-        "kept": {name: value for name, value in search_filter.parameters().items() if name in {"quoi", "vue"}},
+        "hidden_fields": {name: value for name, value in search_filter.parameters().items() if name in {"quoi", "vue"}},
         "candidates": [
             (candidate, search_filter.to_query(ou=candidate.territory.code)) for candidate in search_filter.candidates
         ],

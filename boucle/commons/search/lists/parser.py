@@ -48,8 +48,8 @@ class FilterParser:
     def parse(self) -> Filter:
         fields: dict[str, Any] = {"q": self.get_text("q")[:MAX_QUERY_LENGTH], "ou": self.get_text("ou")}
         fields |= self.parse_location()
-        fields |= {"theme": self.parse_theme(), "extras": self.parse_extras(), "situation": self.situation()}
-        fields |= {"days": self.parse_choice("depuis", AGES_DAYS), "box": self.box(), "view": self.parse_view()}
+        fields |= {"theme": self.parse_theme(), "extras": self.parse_extras(), "situation": self.parse_situation()}
+        fields |= {"days": self.parse_choice("depuis", AGES_DAYS), "box": self.parse_box(), "view": self.parse_view()}
         fields |= self.parse_distance(fields)
         fields |= self.parse_sort(bool(fields["q"]), bool(fields.get("point")))
         return Filter(self.territory, kind=self.kind, **fields, after=self.parse_cursor(fields["sort"]))
@@ -130,7 +130,7 @@ class FilterParser:
         names = sorted(registry.get_kind(self.kind).filters)
         return tuple((name, self.get_text(name)[:40]) for name in names if self.get_text(name))
 
-    def situation(self) -> Any:
+    def parse_situation(self) -> Any:
         slug = self.get_text("situation")
         situation = situations_queries.find_by_slug(self.territory, slug) if slug else None
         if slug and situation is None:
@@ -172,7 +172,7 @@ class FilterParser:
             return None
         return None if number is None else next((value for value in offered if value >= number), None)
 
-    def box(self) -> tiles.Box | None:
+    def parse_box(self) -> tiles.Box | None:
         raw = self.get_text("zone")
         sides = [engine.parse_number(side) for side in raw.split(",")] if raw else []
         if not raw:

@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle.models import Contribution
 register = template.Library()
 
 
-@register.inclusion_tag("search/beside.html", takes_context=True)
+@register.inclusion_tag("search/related.html", takes_context=True)
 def beside(context: Context, one: Contribution, besides: str = "") -> dict[str, Any]:
     place = context.get("territory") or one.territory
     return {"rows": similarity.list_related_results(one, place, besides=besides)}

@@ -25,7 +25,7 @@ def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None
         if name in content:
             setattr(initiative, name, date.fromisoformat(content[name]) if content[name] else None)
     if "audiences" in content:
-        initiative.audiences = enums.audience_bits(content["audiences"])
+        initiative.audiences = enums.encode_audiences(content["audiences"])
     initiative.is_full = content.get("is_full", initiative.is_full)
     initiative.photo_key = content.get("photo", initiative.photo_key)
     initiative.has_varying_hours = bool(initiative.hours) and semantics.varies_by_week(initiative.hours)

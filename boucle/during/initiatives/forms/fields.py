@@ -6,7 +6,7 @@ from django import forms
 
 
 class ThemeField(forms.ChoiceField):
-    """Display the broadest themes but accept any in `allowed_slugs`: an import or a referent may be more precise."""
+    """Display the broadest themes but accept any in `known`: an import or a referent may be more precise."""
 
     widget = forms.RadioSelect
     known: frozenset[str] = frozenset()

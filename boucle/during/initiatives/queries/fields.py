@@ -15,7 +15,7 @@ def serialize_initiative(contribution: Contribution) -> dict[str, Any]:
         return {}
     return {
         **{name: getattr(fiche, name) for name in TEXT_FIELDS},
-        "audiences": enums.audience_names(fiche.audiences),
+        "audiences": enums.decode_audiences(fiche.audiences),
         "starts_on": fiche.starts_on.isoformat() if fiche.starts_on else None,
         "ends_on": fiche.ends_on.isoformat() if fiche.ends_on else None,
         "is_full": fiche.is_full,

@@ -16,7 +16,7 @@ Rows = QuerySet[Any]
 
 def _filter_by_audience(rows: Rows, value: str) -> Rows:
     """`public=families`: fiches for that audience, and those for everybody."""
-    bit = enums.audience_bits([value])
+    bit = enums.encode_audiences([value])
     if not bit:
         return rows
     wanted: Rows = rows.alias(wanted=F("initiative__audiences").bitand(bit))

@@ -87,7 +87,7 @@ class Origin:
 
 
 def get_origin(search_filter: filters.Filter) -> Origin | None:
-    """Distances are "from you" only when the reader's device gave its position."""
+    """Return the point from which distances are measured. It is "you" only if the reader's device gave its position."""
     if search_filter.point is None:
         return None
     if search_filter.is_around_me:
@@ -112,7 +112,7 @@ def get_sort_label(search_filter: filters.Filter) -> str:
     }[search_filter.sort]
 
 
-def theme_choices(search_filter: filters.Filter, situation: Situation | None) -> list[pagination.Choice]:
+def list_theme_choices(search_filter: filters.Filter, situation: Situation | None) -> list[pagination.Choice]:
     offered = dict(situations_queries.build_theme_choices(situations_queries.list_offered_themes(situation)))
     if search_filter.theme:
         offered.setdefault(search_filter.theme.slug, search_filter.theme.name)
@@ -121,17 +121,17 @@ def theme_choices(search_filter: filters.Filter, situation: Situation | None) ->
     )
 
 
-def audience_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_audience_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
     choices = [(audience.name.lower(), str(audience.label)) for audience in enums.Audience]
     return pagination.list_choices(search_filter.public, _("Everybody"), choices)
 
 
-def side_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_side_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
     sides = [(side.value, str(side.label)) for side in (enums.Side.NEED, enums.Side.GIVE)]
     return pagination.list_choices(search_filter.side, _("To get or to give"), sides)
 
 
-def variety_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_variety_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
     plurals = [
         (enums.InitiativeType.INITIATIVE.value, _("Initiatives")),
         (enums.InitiativeType.RESOURCE.value, _("Practical resources")),
@@ -139,19 +139,19 @@ def variety_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
     return pagination.list_choices(search_filter.variety, _("Initiatives and practical resources"), plurals)
 
 
-def distance_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_distance_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
     if search_filter.point is None:
         return []
     choices = [(str(each), _("1 km, on foot") if each == 1 else f"{each}\u00a0km") for each in DISTANCES_KM]
     return pagination.build_choices(str(search_filter.distance or 0), [*choices, ("0", _("Everywhere here"))])
 
 
-def age_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_age_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
     choices = [(str(days), ngettext("Since yesterday", "%(days)s days", days) % {"days": days}) for days in AGES_DAYS]
     return pagination.list_choices(str(search_filter.days or ""), _("Any date of check"), choices)
 
 
-def sort_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_sort_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
     possible = [
         sort
         for sort in Sort

@@ -31,4 +31,4 @@ def build_requests_panel(contribution: Contribution) -> Panel | None:
     if not reports and not claims:
         return None
     context = {"reports": reports, "claims": claims, "reference": contribution.reference}
-    return Panel("initiatives/deciding.html", context)
+    return Panel("initiatives/requests_panel.html", context)

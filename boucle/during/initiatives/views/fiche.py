@@ -132,7 +132,7 @@ def _build_context(contribution: Contribution) -> dict[str, Any]:
         "shown_url": initiative.public_url.split("://", 1)[-1].rstrip("/"),
         "reviewer": fiche.get_last_reviewer(lines),
         "address": url,
-        "linked": _safe_json(json_ld.build_service(contribution, url))
+        "linked": _render_script_json(json_ld.build_service(contribution, url))
         if contribution.is_public and not layout.is_exercise_or_test(contribution.nature)
         else "",
         "shown_address": url.split("://", 1)[1].rstrip("/"),
@@ -143,7 +143,7 @@ def _build_context(contribution: Contribution) -> dict[str, Any]:
     }
 
 
-def _safe_json(data: dict[str, Any]) -> SafeString:
+def _render_script_json(data: dict[str, Any]) -> SafeString:
     """Serialize JSON so that it cannot close the enclosing script element."""
     escaped = json.dumps(data, ensure_ascii=False).replace("<", "\\u003C").replace(">", "\\u003E")
     return mark_safe(escaped.replace("&", "\\u0026"))

@@ -64,7 +64,7 @@ def _build_context(search_filter: filters.Filter, warnings: list[str], params: Q
         "asked": search_filter,
         "page": page,
         "sentences": warnings,
-        "typed": {"q": search_filter.q, "ou": search_filter.ou},
+        "search_terms": {"q": search_filter.q, "ou": search_filter.ou},
         "view": view,
         "views": _list_display_mode_links(search_filter),
         "rows": listing.number_rows(page.rows, numbered.first),
@@ -75,11 +75,11 @@ def _build_context(search_filter: filters.Filter, warnings: list[str], params: Q
         "last": numbered.first + len(page.rows) - 1,
         "next": numbered.next,
         "previous": numbered.previous,
-        "ways_out": [] if page.rows else listing.list_suggestions(search_filter),
+        "suggestions": [] if page.rows else listing.list_suggestions(search_filter),
         "heading": listing.format_heading(search_filter),
         "order": listing.get_sort_label(search_filter),
-        "fields": _list_filter_fields(search_filter),
-        "kept": {
+        "fields": _build_filter_choices(search_filter),
+        "hidden_fields": {
             name: value for name, value in search_filter.parameters().items() if name in {"q", "ou", "lat", "lon"}
         },
         "narrowed": {
@@ -113,15 +113,15 @@ def _build_prefill_query(search_filter: filters.Filter) -> str:
     return "?" + urlencode(known) if known else ""
 
 
-def _list_filter_fields(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
+def _build_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
     return {
-        "theme": listing.theme_choices(search_filter, search_filter.situation),
-        "public": listing.audience_choices(search_filter),
-        "distance": listing.distance_choices(search_filter),
-        "cote": listing.side_choices(search_filter),
-        "genre": listing.variety_choices(search_filter),
-        "depuis": listing.age_choices(search_filter),
-        "tri": listing.sort_choices(search_filter),
+        "theme": listing.list_theme_choices(search_filter, search_filter.situation),
+        "public": listing.list_audience_choices(search_filter),
+        "distance": listing.list_distance_choices(search_filter),
+        "cote": listing.list_side_choices(search_filter),
+        "genre": listing.list_variety_choices(search_filter),
+        "depuis": listing.list_age_choices(search_filter),
+        "tri": listing.list_sort_choices(search_filter),
     }
 
 

@@ -176,7 +176,7 @@ def confirm_fiche(request: HttpRequest, secret: str) -> HttpResponseBase:
     try:
         result = proposals.confirm_proposal(pending=pending)
     except lifecycle_rules.NotAllowedError as error:
-        context = {"title": pending.content["title"], "said": str(error)}
+        context = {"title": pending.content["title"], "message": str(error)}
         return render(request, "initiatives/confirm.html", context, status=UNPROCESSABLE_STATUS)
     return PAGES.render_receipt(request, result, {"has_email": True})
 

@@ -72,7 +72,7 @@ def report_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
         initiatives_visitors.create_report(
             contribution=contribution, text=data["text"], form_key=data["key"], is_urgent=data["form"].is_urgent
         )
-        return {"said": _("Thank you. The referents read your report and correct the fiche, or take it away.")}
+        return {"message": _("Thank you. The referents read your report and correct the fiche, or take it away.")}
 
     labels = {"heading": _("Report a problem"), "button": _("Send to the referents")}
     labels["lede"] = _("A wrong time, a closed door, a danger: say it, nobody needs to know who you are.")
@@ -89,7 +89,7 @@ def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
         raise Http404
     if "delivery" in request.GET:
         return render(
-            request, "initiatives/delivery.html", _describe_delivery(published_fiche, request.GET["delivery"])
+            request, "initiatives/delivery.html", _build_delivery_context(published_fiche, request.GET["delivery"])
         )
 
     def send(contribution: Contribution, data: dict[str, Any]) -> dict[str, Any]:
@@ -103,7 +103,7 @@ def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
             initiatives_visitors.create_report(**fields, is_urgent=True)
         if not data["form"].visitor.is_blocked:  # so that claiming danger cannot flood a mailbox
             initiatives_visitors.relay_message(**fields)
-        return _describe_delivery(contribution, str(data["key"]))
+        return _build_delivery_context(contribution, str(data["key"]))
 
     labels = {"heading": _("Write a message"), "button": _("Send the message")}
     labels["lede"] = _("It goes to the people who hold this fiche. You do not see their address.")
@@ -123,7 +123,7 @@ def claim_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
             contact=data["form"].contact(),
             form_key=data["key"],
         )
-        return {"said": _("Your request has arrived. A referent checks it; the private link then comes by mail.")}
+        return {"message": _("Your request has arrived. A referent checks it; the private link then comes by mail.")}
 
     labels = {"heading": _("This fiche is ours"), "button": _("Ask for this fiche")}
     labels["lede"] = _(
@@ -132,6 +132,6 @@ def claim_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
     return _process_visitor_form(request, _get_published_fiche_or_404(reference), visitors.ClaimForm, send, labels)
 
 
-def _describe_delivery(contribution: Contribution, key: str) -> dict[str, Any]:
+def _build_delivery_context(contribution: Contribution, key: str) -> dict[str, Any]:
     email = OutgoingEmail.objects.filter(dedupe=f"relay:{text.clean_line(key)}").first()
     return {"relay_key": key, "email": email, "phone": contribution.initiative.public_phone}

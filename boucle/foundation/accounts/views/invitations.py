@@ -42,7 +42,7 @@ def _submit_invitation(request: HttpRequest, form: forms.InviteForm) -> bool:
         actions.invite(
             by=current_user.get_member(request),
             email=form.cleaned_data["email"],
-            offer=form.offer(),
+            offer=form.build_offer(),
             phone=form.cleaned_data["phone"],
         )
     except ValidationError as error:

@@ -59,13 +59,13 @@ def extract_table(lines: Iterable[Line], known: Container[str], notes: list[Note
 
 def _find_header(sample: Sequence[Line], known: Container[str]) -> int:
     """Return the index of the first line rich in known names, else of the first nearly full line."""
-    said = [sum(normalize_header(cell) in known for cell in line.cells if cell) for line in sample]
+    content = [sum(normalize_header(cell) in known for cell in line.cells if cell) for line in sample]
     counts = [sum(map(bool, line.cells)) for line in sample]
     widest = sorted(counts)[-2 if len(counts) > 3 else -1]
-    if widest < 2 and not max(said):
+    if widest < 2 and not max(content):
         raise UnreadableFileError("columns")
-    if max(said) >= min(2, widest):
-        return next(index for index, count in enumerate(said) if count > max(said) / 2)
+    if max(content) >= min(2, widest):
+        return next(index for index, count in enumerate(content) if count > max(content) / 2)
     first = next(index for index, count in enumerate(counts) if count >= max(2, 0.6 * widest))
     fuller = (index for index, count in enumerate(counts) if index > first and count > counts[first])
     better = next((index for index in fuller if not _is_data_row(sample[index].cells, known)), first)
@@ -142,10 +142,10 @@ def _is_non_data_row(row: Row) -> bool:
         return True
     if values[0][0] not in "tTsSgG":
         return False
-    said = text.fold(values[0]).strip(" :")
-    if len(values) == 1 and SINGLE_CELL_TOTAL.fullmatch(said):
+    content = text.fold(values[0]).strip(" :")
+    if len(values) == 1 and SINGLE_CELL_TOTAL.fullmatch(content):
         return True
-    return bool(TOTAL.fullmatch(said)) and all(AMOUNT.fullmatch(value) for value in values[1:])
+    return bool(TOTAL.fullmatch(content)) and all(AMOUNT.fullmatch(value) for value in values[1:])
 
 
 def _build_footer_note(row: Row) -> Note:

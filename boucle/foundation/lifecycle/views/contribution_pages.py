@@ -163,16 +163,20 @@ class ContributionPages(ABC):
     def render_invalid_link(self, request: HttpRequest) -> HttpResponseBase:
         return page_cache.mark_private(self.render(request, "stale", {}, status=self.invalid_link_status))
 
-    def show(self, request: HttpRequest, own: Any, by: rules.Principal, secret: str, refusal: str = "") -> HttpResponse:
+    def show(
+        self, request: HttpRequest, own: Any, by: rules.Principal, secret: str, error_message: str = ""
+    ) -> HttpResponse:
         contribution = own.contribution
         context = {
             "may": {verb.value: rules.can_move(contribution, verb, by) for verb in self.verbs},
             "history": self.list_history(contribution),
             "public_path": queries.build_detail_path(contribution.kind, contribution.reference),
-            "refusal": refusal,
+            "error_message": error_message,
             **self.get_extra_context(own),
         }
-        return self.render_with_row(request, "follow", own, secret, context, status=STATUS_CONFLICT if refusal else 200)
+        return self.render_with_row(
+            request, "follow", own, secret, context, status=STATUS_CONFLICT if error_message else 200
+        )
 
     def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
         return queries.list_history(contribution)

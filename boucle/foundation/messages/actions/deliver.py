@@ -134,7 +134,7 @@ def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBa
         unsubscribe_path = queries.build_unsubscribe_path(email)
         text = render_to_string(f"messages/mail/{email.template}.txt", _build_template_context(email, unsubscribe_path))
         subject, body = engine.split_subject(text)
-        page = render_to_string("messages/mail/frame.html", {"subject": subject, "body": engine.render_html(body)})
+        page = render_to_string("messages/mail/base.html", {"subject": subject, "body": engine.render_html(body)})
     mail = EmailMultiAlternatives(
         subject, body, None, [address], connection=backend, headers=_build_headers(email, unsubscribe_path)
     )

@@ -55,7 +55,7 @@ def temporary_folder(parent: Path) -> Iterator[Path]:
         yield Path(name)
 
 
-def pack(folder: Path, manifest: dict[str, Any]) -> Path:
+def create_archive(folder: Path, manifest: dict[str, Any]) -> Path:
     content = sorted(folder.iterdir())
     manifest = {"format": FORMAT_VERSION, **manifest, "files": {path.name: _compute_sha256(path) for path in content}}
     (folder / MANIFEST_FILE).write_text(json.dumps(manifest, indent=1), encoding="utf-8")
@@ -75,7 +75,7 @@ def _compute_sha256(path: Path) -> str:
 
 def extract_and_verify(source: Path, folder: Path) -> dict[str, Any]:
     """Extract a backup, verify checksums, row counts and SQLite integrity, and return its manifest."""
-    manifest = _unpack(source, folder)
+    manifest = _extract_archive(source, folder)
     if manifest["engine"] == "sqlite":
         _verify_sqlite_dump(folder / DATABASE_FILE, manifest["rows"])
     else:
@@ -83,7 +83,7 @@ def extract_and_verify(source: Path, folder: Path) -> dict[str, Any]:
     return manifest
 
 
-def _unpack(source: Path, folder: Path) -> dict[str, Any]:
+def _extract_archive(source: Path, folder: Path) -> dict[str, Any]:
     if not source.exists():
         raise BackupError(_("There is no file %(path)s.") % {"path": source})
     params = {"copy": source.name, "folder": folder.parent}

@@ -28,7 +28,7 @@ def create_backup(*, target: Path) -> dict[str, Any]:
         for name in (archive.SETTINGS_FILE, archive.BASEMAP_FILE):
             if (Path(settings.DATA) / name).exists():
                 shutil.copyfile(Path(settings.DATA) / name, folder / name)
-        packed = archive.pack(folder, facts)
+        packed = archive.create_archive(folder, facts)
         manifest = verify_backup(source=packed)
         packed.replace(target)
     return manifest

@@ -41,7 +41,7 @@ def restore_backup(*, source: Path, on_table: Callable[[str], object] = lambda t
     """Verify, migrate and restore a backup. On BackupError nothing has changed."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         manifest = archive.extract_and_verify(source, folder)
-        _stage(folder, manifest)
+        _prepare_staged_database(folder, manifest)
         safety_backup = retention.create_pre_restore_backup()
         if connection.vendor == "sqlite":
             sqlite.replace_database(folder / archive.DATABASE_FILE)
@@ -56,7 +56,7 @@ def restore_backup(*, source: Path, on_table: Callable[[str], object] = lambda t
     return RestoreResult(manifest, contributions.count(), broken, key, safety_backup)
 
 
-def _stage(folder: Path, manifest: dict[str, Any]) -> None:
+def _prepare_staged_database(folder: Path, manifest: dict[str, Any]) -> None:
     applied = staging.read_applied_migrations(folder, manifest)
     later = tables.find_unknown_migrations(applied)
     if later:

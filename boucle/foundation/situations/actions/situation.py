@@ -182,6 +182,7 @@ def lock_situation(situation: Situation) -> Situation:
 
 
 def invalidate_pages(situation: Situation) -> None:
+    """Invalidate the cached pages of the situation's territory and of the open territories inside it."""
     inside = Territory.objects.open().filter(outward__outside=situation.territory_id)
     ids = {situation.territory_id, *inside.values_list("pk", flat=True)}
     territories_actions.bump_revisions(territory_ids=sorted(ids))

@@ -45,12 +45,14 @@ def _parse_map_url(line: str) -> tuple[float, float] | None:
     if ":" not in line and "=" not in line:
         return None
     matches = (pattern.search(line) for pattern in MAP_URL_PATTERNS)
-    return next((_validate_point(_parse_float(match[1]), _parse_float(match[2])) for match in matches if match), None)
+    return next(
+        (_build_point_if_valid(_parse_float(match[1]), _parse_float(match[2])) for match in matches if match), None
+    )
 
 
 def _parse_decimal_pair(line: str) -> tuple[float, float] | None:
     match = DECIMAL_PAIR.match(LABELS.sub("", line).strip())
-    return _validate_point(_parse_float(match[1]), _parse_float(match[2])) if match else None
+    return _build_point_if_valid(_parse_float(match[1]), _parse_float(match[2])) if match else None
 
 
 def _parse_dms(line: str) -> tuple[float, float] | None:
@@ -65,7 +67,7 @@ def _parse_dms(line: str) -> tuple[float, float] | None:
         (HEMISPHERES[hemisphere][0], HEMISPHERES[hemisphere][1] * _dms_to_degrees(parts))
         for hemisphere, parts in angles
     )
-    return _validate_point(values[0][1], values[1][1])
+    return _build_point_if_valid(values[0][1], values[1][1])
 
 
 def _dms_to_degrees(parts: tuple[str | None, ...]) -> float:
@@ -77,5 +79,5 @@ def _parse_float(value: str) -> float:
     return float(value.replace(",", ".").replace("−", "-"))
 
 
-def _validate_point(lat: float, lon: float) -> tuple[float, float] | None:
+def _build_point_if_valid(lat: float, lon: float) -> tuple[float, float] | None:
     return (lat, lon) if -90 <= lat <= 90 and -180 <= lon <= 180 else None

@@ -74,7 +74,7 @@ def test_an_invalid_date_is_marked_unclear(cell: str) -> None:
 
 def test_the_interpretation_is_reported_in_the_language_of_the_reader() -> None:
     with translation.override("fr"):
-        said = files_queries.format_cell_note(dates.parse_date("déc-26"))
-    assert said == "« déc-26 » ne donne pas de jour : lu comme le 1 décembre 2026.".replace(" :", "\u00a0:").replace(
+        output = files_queries.format_cell_note(dates.parse_date("déc-26"))
+    assert output == "« déc-26 » ne donne pas de jour : lu comme le 1 décembre 2026.".replace(" :", "\u00a0:").replace(
         "« ", "«\u00a0"
     ).replace(" »", "\u00a0»")

@@ -6,7 +6,7 @@ from boucle.foundation.files.cells import kinds
 
 
 @pytest.mark.parametrize(
-    ("said", "code"),
+    ("output", "code"),
     [
         ("École", "school"),
         ("École communale", "school"),
@@ -25,12 +25,12 @@ from boucle.foundation.files.cells import kinds
         ("", ""),
     ],
 )
-def test_a_place_is_recognised_by_its_everyday_name(said: str, code: str) -> None:
-    assert kinds.find_kind(said, kinds.PLACE_ALIASES) == code
+def test_a_place_is_recognised_by_its_everyday_name(output: str, code: str) -> None:
+    assert kinds.find_kind(output, kinds.PLACE_ALIASES) == code
 
 
 def test_people_are_recognised_by_their_everyday_names() -> None:
-    said = ("tout public", "Seniors", "élèves", "PMR", "personnes isolées")
-    assert [kinds.find_kind(each, kinds.PEOPLE_ALIASES) for each in said] == [
+    output = ("tout public", "Seniors", "élèves", "PMR", "personnes isolées")
+    assert [kinds.find_kind(each, kinds.PEOPLE_ALIASES) for each in output] == [
         "everybody", "elderly", "children", "disabled", "isolated",
     ]  # fmt: skip

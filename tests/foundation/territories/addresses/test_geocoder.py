@@ -101,7 +101,7 @@ def test_the_suggestion_below_a_form_shows_what_was_understood(lyon: Territory, 
     assert 'value="3 Rue de la République, 69100 Villeurbanne" checked' in sure
     unsure = client.post(address, {"address": "10 rue gambetta", "commune": ""}).content.decode()
     assert (unsure.count('name="spot"'), unsure.count("checked")) == (3, 0)
-    told = client.post(address, {"address": "10 rue gambetta", "commune": "Villeurbanne"}).content.decode()
-    assert told.count('name="spot"') == 2
+    result = client.post(address, {"address": "10 rue gambetta", "commune": "Villeurbanne"}).content.decode()
+    assert result.count('name="spot"') == 2
     assert client.post(address, {"address": "salle des fêtes"}).content.decode().strip() == ""
     assert client.get(address).status_code == 405

@@ -27,7 +27,7 @@ def test_the_initial_of_a_first_name_is_no_street() -> None:
 
 
 @pytest.mark.parametrize(
-    ("line", "said", "suffixes", "codes"),
+    ("line", "output", "suffixes", "codes"),
     [
         ("12 bis, rue de la Paix 69100 Villeurbanne", ("12", "rue", "paix", "villeurbanne"), {"12": "bis"}, ("69100",)),
         ("12B rue Hugo", ("12", "rue", "hugo"), {"12": "b"}, ()),
@@ -40,10 +40,10 @@ def test_the_initial_of_a_first_name_is_no_street() -> None:
     ],
 )
 def test_an_entered_address_is_split_into_its_parts(
-    line: str, said: tuple[str, ...], suffixes: dict[str, str], codes: tuple[str, ...]
+    line: str, output: tuple[str, ...], suffixes: dict[str, str], codes: tuple[str, ...]
 ) -> None:
     asked = address_parser.parse_address(line)
-    assert (asked.words, asked.suffixes, asked.postal_codes) == (said, suffixes, codes)
+    assert (asked.words, asked.suffixes, asked.postal_codes) == (output, suffixes, codes)
 
 
 @pytest.mark.parametrize(

@@ -47,8 +47,8 @@ def texts(svg: str) -> list[str]:
 
 
 def test_streets_are_drawn_with_their_names(db: None, tmp_path: Path) -> None:
-    said = load(streets.write_extract(tmp_path / "bron.osm"))
-    assert re.fullmatch(r"La carte a ses rues\s: \d+ tuiles, 0.\d Mo\.\n", said)
+    output = load(streets.write_extract(tmp_path / "bron.osm"))
+    assert re.fullmatch(r"La carte a ses rues\s: \d+ tuiles, 0.\d Mo\.\n", output)
     near = drawn_at(16, streets.SOUTH + 300 / 111_200, streets.WEST + 700 / 77_700)
     assert "Rue des Tilleuls" in texts(near)
     kinds = sorted(int(kind) for kind in re.findall(r'class="k(\d+)"', near))

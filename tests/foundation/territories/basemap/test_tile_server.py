@@ -17,7 +17,7 @@ from tests.factories import streets
 def address(db: None, settings: Any, tmp_path: Path) -> Iterator[str]:
     """The URL of a tile with streets."""
     settings.DATA = tmp_path
-    loader.load_basemap(streets.write_extract(tmp_path / "bron.osm"), lambda *said: None)
+    loader.load_basemap(streets.write_extract(tmp_path / "bron.osm"), lambda *output: None)
     column, row = tiles.to_column_row(streets.SOUTH + 0.003, streets.WEST + 0.009, 16)
     yield str(tile_source.get_tile_config()["tiles"]).format(z=16, x=column, y=row)
     tilefile.clear_basemap_cache()
@@ -41,7 +41,7 @@ def test_the_server_gives_the_same_response_without_django(client: Client, addre
         raise AssertionError(environ["PATH_INFO"])
 
     environ = {"PATH_INFO": address, "REQUEST_METHOD": "GET", "HTTP_ACCEPT_ENCODING": "gzip"}
-    body = b"".join(tile_server.TileMiddleware(never)(environ, lambda *said: begun.extend(said)))
+    body = b"".join(tile_server.TileMiddleware(never)(environ, lambda *output: begun.extend(output)))
     expected = client.get(address, headers={"accept-encoding": "gzip"})
     assert (begun[0], body) == ("200 OK", expected.content)
     assert dict(begun[1])["ETag"] == expected["ETag"]

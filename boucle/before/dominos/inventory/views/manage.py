@@ -45,7 +45,7 @@ def create_inventory(request: HttpRequest, slug: str) -> HttpResponseBase:
         messages.success(request, _("It is created. Nobody else sees it before you open it."))
         return access.redirect_to("keep", created[0])
     return render(
-        request, "dominos/keep/new.html", {"place": place, "form": form}, status=form_actions.get_form_status(form)
+        request, "dominos/manage/new.html", {"place": place, "form": form}, status=form_actions.get_form_status(form)
     )
 
 
@@ -69,7 +69,7 @@ def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
     context = {
         "form": form,
         "town": town,
-        "kinds": queries.count_kinds(town),
+        "kinds": queries.count_services_by_kind(town),
         "closed": sum(not service.is_open for service in town.services),
         "alone": [
             service
@@ -80,7 +80,9 @@ def inventory_dashboard(request: HttpRequest, slug: str) -> HttpResponseBase:
         "schedule_count": inventory.schedules.count(),
         "measure_count": inventory.measures.count(),
     }
-    return access.render_manage_page(request, inventory, "desk", context, status=form_actions.get_form_status(form))
+    return access.render_manage_page(
+        request, inventory, "dashboard", context, status=form_actions.get_form_status(form)
+    )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -175,7 +177,7 @@ def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpRespons
     form = forms.DependencyForm(form_actions.get_post_data(request), service=service)
     if form_actions.run_form_action(
         form,
-        lambda: actions.save_gate(
+        lambda: actions.save_dependencies(
             inventory=inventory,
             user=user,
             service=service,
@@ -187,7 +189,7 @@ def edit_dependencies(request: HttpRequest, slug: str, code: str) -> HttpRespons
         messages.success(request, _("It is saved."))
         return access.redirect_to("needs", inventory, service.code)
     dependencies = list(service.needs.select_related("supplier").order_by("pk"))
-    histories = queries.list_dependency_sources(dependencies)
+    histories = queries.group_sources_by_dependency(dependencies)
     context = {
         "form": form,
         "service": service,

@@ -32,7 +32,7 @@ def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_nearest_page_context(request, place)
     can_manage = request.user.is_authenticated and accounts_rules.can_coordinate(request.user, place.pk)
     inventories = list(queries.list_inventories(place, drafts=can_manage)[:MAX_INVENTORIES])
-    response = render(request, "dominos/list.html", {"place": place, "rows": inventories, "keeps": can_manage})
+    response = render(request, "dominos/list.html", {"place": place, "rows": inventories, "can_manage": can_manage})
     return page_cache.mark_public_if_anonymous(request, response, place)
 
 
@@ -47,8 +47,8 @@ def inventory_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     context = {
         "town": town,
         "schedules": [(schedule, losses.format_run_title(schedule)) for schedule in schedules],
-        "kinds": queries.count_kinds(town),
-        "sure": queries.count_confidences(inventory),
+        "kinds": queries.count_services_by_kind(town),
+        "confidence_counts": queries.count_figures_by_confidence(inventory),
         "loops": list_black_start_deadlocks(town),
         "challenges": queries.list_challenges(inventory),
         "window": simulation.TAIL_MINUTES // 60,
@@ -92,7 +92,7 @@ def service_detail(request: HttpRequest, slug: str, code: str, is_whole: bool) -
 
 def _build_service_context(inventory: Inventory, service: Service, is_whole: bool) -> dict[str, Any]:
     dependencies = _list_visible_dependencies(service.needs, "supplier", is_whole)
-    histories = queries.list_dependency_sources(dependencies)
+    histories = queries.group_sources_by_dependency(dependencies)
     lines: list[tuple[Dependency, list[SourcedFigure]]] = [
         (dependency, figures.list_figures(dependency, histories[dependency.pk])) for dependency in dependencies
     ]

@@ -37,7 +37,10 @@ DEBRIEF_TEXT_FIELDS = ("expected", "happened", "why", "next")
 
 @transaction.atomic
 def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, **fields: Any) -> Inject:
-    """`fields`: minutes (from the start), title, text (Markdown), role, expected. Idempotent on `form_key`."""
+    """Add an inject; idempotent on `form_key`.
+
+    `fields` are minutes (from the start), title, text (Markdown), role and expected.
+    """
     rules.check_manage(scenario.plan, user)
     lock_scenario(scenario)
     result = Inject.objects.filter(form_key=form_key).first() if form_key else None
@@ -46,7 +49,7 @@ def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, 
 
 @transaction.atomic
 def update_inject(*, inject: Inject, user: User, **fields: Any) -> Inject:
-    """An inject already played is retired and replaced, so that past exercises keep its text."""
+    """Update an inject. One already played is retired and replaced, so that past exercises keep its text."""
     rules.check_manage(inject.scenario.plan, user)
     lock_scenario(inject.scenario)
     reloaded = Inject.objects.select_related("scenario__plan").get(pk=inject.pk)
@@ -177,8 +180,11 @@ def _build_task_draft(measure: Measure, start: datetime) -> tasks_actions.TaskDr
     )
 
 
-def read_recipients(*, activation: Activation, reader: User) -> list[Recipient]:
-    """For crisis staff. Access to contact details is logged once an hour, since the board refreshes constantly."""
+def access_recipients(*, activation: Activation, reader: User) -> list[Recipient]:
+    """Return an activation's recipients for crisis staff, and log access to their contact details.
+
+    Access is logged once an hour, because the board refreshes constantly.
+    """
     recipients = list(activation.recipients.select_related("user", "contact", "email", "reached_by"))
     contacts = [each.contact for each in recipients if each.contact]
     recent = ContactReading.objects.filter(reader=reader, contact__in=contacts, at__gt=clock.now() - timedelta(hours=1))

@@ -50,7 +50,7 @@ def _build_live_board_context(
     shown = board.build_board(activation, current_user.get_member(request), is_staff=is_staff, role=role)
     shows_calls = is_staff and activation.ended_at is None
     people = (
-        activations.read_recipients(activation=activation, reader=current_user.get_member(request))
+        activations.access_recipients(activation=activation, reader=current_user.get_member(request))
         if shows_calls
         else []
     )
@@ -63,7 +63,7 @@ def _build_live_board_context(
         "now": shown.now,
         "lede": _format_board_summary(shown),
         "figure": charts.build_progress_chart(shown) if shown.tally.total else None,
-        "unreached": board.list_unreached_roles(shown, people) if shows_calls else [],
+        "unreached": board.find_unreached_roles(shown, people) if shows_calls else [],
         "to_call": [each for each in people if each.needs_call and (not role or role in each.roles)],
         "others": [] if role else [each for each in people if not each.needs_call],
         "notified_count": sum(each.is_notified for each in people),
@@ -138,7 +138,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         "runs": activation_rules.can_run(activation, request.user),
         "is_staff": is_staff,
         "open_count": tasks_queries.list_situation_tasks(activation.situation).open().count() if is_staff else 0,
-        "heard": list(reversed(board.list_played(activation))) if is_staff else [],
+        "played_injects": list(reversed(board.list_played(activation))) if is_staff else [],
     }
     return render_activation_page(request, "debrief", context)
 
@@ -183,7 +183,7 @@ def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_activation_page(request, "debrief_empty", context)
 
 
-def get_plan_or_404(request: HttpRequest, slug: str, *, must_manage: bool = False) -> Plan:
+def get_staff_plan(request: HttpRequest, slug: str, *, must_manage: bool = False) -> Plan:
     """Return the plan; the user must be on its staff or, with `must_manage`, manage it."""
     plan = get_object_or_404(Plan.objects.select_related("territory"), slug=slug)
     (rules.check_manage if must_manage else rules.check_staff)(plan, request.user)

@@ -63,7 +63,7 @@ class ChronologyForm(forms.Form):
 @current_user.require_sign_in
 def upload_chronology(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Import a file of events as injects, compressed to the exercise's length."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario, user = activations.get_scenario_or_404(plan, number), current_user.get_member(request)
     form = ChronologyForm(form_actions.get_post_data(request), request.FILES or None)
     counts: list[int] = []

@@ -89,7 +89,7 @@ class LessonExerciseForm(ExerciseForm):
 @current_user.require_sign_in
 def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Schedule an exercise, with the legal deadlines shown next to the form."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario_id = request.GET.get("scenario", "")
     initial = {"scenario": scenario_id} if scenario_id.isdecimal() else {}
     form = ExerciseForm(form_actions.get_post_data(request), plan=plan, **({"initial": initial} if initial else {}))
@@ -114,7 +114,7 @@ def create_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
 @current_user.require_sign_in
 def cancel_exercise(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Cancel a scheduled exercise."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     user = current_user.get_member(request)
     message = _("The exercise is called off.")
     form_actions.run_with_message(
@@ -127,7 +127,7 @@ def cancel_exercise(request: HttpRequest, slug: str, number: int) -> HttpRespons
 @current_user.require_sign_in
 def create_lesson_exercise(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create an exercise from open lessons, with suggested defaults. `?lesson=` preselects one lesson."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     user, requested = current_user.get_member(request), _get_requested_lessons(request, plan)
     newest = queries.list_offered_lessons(plan)
     offered = requested + [past_lesson for past_lesson in newest if past_lesson not in requested]
@@ -166,7 +166,7 @@ def _get_exercise_initial(plan: Plan, requested: list[PastLesson], newest: list[
     full_title = (_("Put to the test: %(title)s") % {"title": title})[:MAX_TITLE_LENGTH]
     return {
         "title": queries.build_unique_title(plan, full_title),
-        "on": queries.suggest_date(),
+        "on": queries.suggest_exercise_date(),
         "lessons": [str(past_lesson.contribution) for past_lesson in requested or newest],
         "form_key": uuid4(),
     }

@@ -32,7 +32,7 @@ MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
 @current_user.require_sign_in
 def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's scenarios with its running and past activations."""
-    plan = activations.get_plan_or_404(request, slug)
+    plan = activations.get_staff_plan(request, slug)
     used = list(queries.list_activations(plan))
     context = {
         "plan": plan,
@@ -41,7 +41,7 @@ def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "ended": [activation for activation in used if activation.ended_at is not None],
         "exercises": queries.list_upcoming_exercises(plan, is_staff=True),
         "overdue": queries.list_overdue_exercises(plan),
-        "keeps": rules.can_manage(plan, request.user),
+        "can_manage": rules.can_manage(plan, request.user),
     }
     return activations.render_activation_page(request, "scenarios", context)
 
@@ -50,14 +50,14 @@ def scenario_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @current_user.require_sign_in
 def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a scenario. Only plan managers see its injects, since other staff may be players."""
-    plan = activations.get_plan_or_404(request, slug)
+    plan = activations.get_staff_plan(request, slug)
     scenario = activations.get_scenario_or_404(plan, number)
     can_manage = rules.can_manage(plan, request.user)
     past_uses = queries.get_scenario_history(scenario)
     context = {
         "plan": plan,
         "scenario": scenario,
-        "keeps": can_manage,
+        "can_manage": can_manage,
         "sections": queries.group_by_section(queries.list_active_measures(scenario)),
         "injects": list(queries.list_injects(scenario)) if can_manage else [],
         "left": past_uses,
@@ -70,7 +70,7 @@ def scenario_detail(request: HttpRequest, slug: str, number: int) -> HttpRespons
 @current_user.require_sign_in
 def create_scenario(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Create a scenario from a name and a selection of measures."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_scenario_form(request, plan, None)
 
 
@@ -78,7 +78,7 @@ def create_scenario(request: HttpRequest, slug: str) -> HttpResponseBase:
 @current_user.require_sign_in
 def edit_scenario(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Edit a scenario."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_scenario_form(request, plan, activations.get_scenario_or_404(plan, number))
 
 
@@ -105,7 +105,7 @@ def _save_scenario(request: HttpRequest, plan: Plan, scenario: Scenario | None, 
 @current_user.require_sign_in
 def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Activate a scenario: open a situation with one task per measure, then redirect to the board."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario = activations.get_scenario_or_404(plan, number)
     form = ActivateForm(form_actions.get_post_data(request), scenario=scenario)
     saved: list[Activation] = []
@@ -125,7 +125,7 @@ def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResp
         "measures": list(queries.list_active_measures(scenario)),
         "has_injects": queries.list_injects(scenario).exists(),
         "left": queries.get_scenario_history(scenario),
-        "letters": recipients.count_emails(plan, user),
+        "email_count": recipients.count_emails(plan, user),
     }
     return activations.render_activation_page(request, "activate", context, status=form_actions.get_form_status(form))
 
@@ -140,7 +140,7 @@ def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, 
 @current_user.require_sign_in
 def create_inject(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Add an inject to a scenario."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_inject_form(request, plan, activations.get_scenario_or_404(plan, number), None)
 
 
@@ -148,7 +148,7 @@ def create_inject(request: HttpRequest, slug: str, number: int) -> HttpResponseB
 @current_user.require_sign_in
 def edit_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
     """Edit an inject. Past exercises keep the version that they played."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     return _handle_inject_form(request, plan, *_get_inject_or_404(plan, number, inject))
 
 
@@ -186,7 +186,7 @@ def _save_inject(request: HttpRequest, scenario: Scenario, inject: Inject | None
 @current_user.require_sign_in
 def delete_inject(request: HttpRequest, slug: str, number: int, inject: int) -> HttpResponseBase:
     """Remove an inject from a scenario."""
-    plan = activations.get_plan_or_404(request, slug, must_manage=True)
+    plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario, row = _get_inject_or_404(plan, number, inject)
     user = current_user.get_member(request)
     form_actions.run_with_message(

@@ -23,7 +23,7 @@ from boucle.foundation.core.shortcuts import or_404
 def entry_list(request: HttpRequest, reference: str) -> HttpResponse:
     """List a section's entries: public ones for everyone, all for crisis staff."""
     section = _get_readable_section(request, reference)
-    visible = access.get_visible_entries(section=section, reader=request.user)
+    visible = access.access_entries(section=section, reader=request.user)
     can_write = rules.can_write(section, request.user)
     context = {
         "entries": visible,

@@ -35,7 +35,7 @@ def create_entry(request: HttpRequest, reference: str) -> HttpResponseBase:
         return _render_message_preview(request, section, form)
     if form.is_valid():
         created: list[Entry] = []
-        if _try_to_save(form, lambda: created.append(_add_entry_from_form(section, user, form))):
+        if _run_entry_action(form, lambda: created.append(_add_entry_from_form(section, user, form))):
             messages.success(request, _("“%(name)s” is added.") % {"name": created[0]})
             return (
                 redirect("plans:entry_add", reference)
@@ -68,7 +68,7 @@ def edit_entry(request: HttpRequest, reference: str, number: int) -> HttpRespons
     form = build_entry_form(section, form_actions.get_post_data(request), instance=entry)
     if _is_message_preview(request, form):
         return _render_message_preview(request, section, form, entry)
-    if form.is_valid() and _try_to_save(form, lambda: _update_entry_from_form(entry, user, form)):
+    if form.is_valid() and _run_entry_action(form, lambda: _update_entry_from_form(entry, user, form)):
         messages.success(request, _("“%(name)s” is saved.") % {"name": form.instance})
         return detail.redirect_to_entries(section)
     return _render_entry_form(request, section, form, entry)
@@ -84,7 +84,7 @@ def _update_entry_from_form(entry: Entry, user: Any, form: EntryForm) -> Entry:
     )
 
 
-def _try_to_save(form: EntryForm, action: Any) -> bool:
+def _run_entry_action(form: EntryForm, action: Any) -> bool:
     """Run the action and turn its errors into form errors. After an edit conflict, the form can be resubmitted."""
     try:
         action()

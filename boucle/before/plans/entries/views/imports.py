@@ -80,7 +80,7 @@ class EntryImport(ImportWizard[str]):
     user: User
     type: EntryType
     upload_template = "import"
-    preview_template = "tried"
+    preview_template = "import_preview"
 
     @property
     def is_national(self) -> bool:

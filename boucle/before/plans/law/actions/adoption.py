@@ -50,7 +50,7 @@ def drop_checklist(*, plan: Plan, user: User, code: str) -> None:
 
 
 @transaction.atomic
-def tag_section(*, section: Section, user: User, code: str, points: Mapping[str, bool]) -> None:
+def set_section_points(*, section: Section, user: User, code: str, points: Mapping[str, bool]) -> None:
     """Set the points that a section covers, as {code: is partial}. Tags for other versions are left alone.
 
     Raises for an unknown checklist or point.

@@ -48,7 +48,7 @@ class DueItem:
         return (self.plan.pk, self.regime, self.clock, section_id, exercise_id, self.due_on, str(self.stage))
 
 
-def find_stage(days: int) -> Stage | None:
+def get_reminder_stage(days: int) -> Stage | None:
     if days < 0:
         return Stage.LATE
     if days <= SECOND_REMINDER_DAYS:
@@ -61,7 +61,7 @@ def _list_due_clocks() -> Iterator[DueItem]:
         for deadline in deadlines.compute_deadlines(plan.regimes.all(), plan.milestones.all()):
             if deadline.due_on is None or deadline.is_stay:
                 continue
-            if stage := find_stage(deadline.reading.days):
+            if stage := get_reminder_stage(deadline.reading.days):
                 yield DueItem(plan, deadline.due_on, stage, deadline.title, deadline.regime, deadline.code)
 
 
@@ -81,7 +81,7 @@ def _list_upcoming_exercises() -> Iterator[DueItem]:
     today = clock.today()
     exercises = Exercise.objects.filter(on__gte=today, on__lte=today + timedelta(days=FIRST_REMINDER_DAYS))
     for exercise in exercises.select_related("plan").order_by("on", "id"):
-        if stage := find_stage((exercise.on - today).days):
+        if stage := get_reminder_stage((exercise.on - today).days):
             yield DueItem(
                 exercise.plan,
                 exercise.on,

@@ -53,7 +53,7 @@ def _check_page(regimes: list[LegalRegime]) -> None:
 def _format_summary_lines(regimes: list[LegalRegime]) -> Iterator[str]:
     for regime in regimes:
         for version in regime.versions:
-            checklist = regime.at(version)
+            checklist = regime.build_checklist(version)
             counts = [len(list(checklist.points)), len(checklist.clocks), _count_unconfirmed(checklist)]
             yield "\t".join(
                 [regime.code, regime.country, str(version.since), *map(str, counts), checklists.localize(regime.name)]
@@ -73,7 +73,7 @@ def _render_regime(regime: LegalRegime) -> Iterator[str]:
     yield f"{regime.name.en} (*{regime.name.fr}*).\n"
     before: Checklist | None = None
     for version in regime.versions:
-        checklist = regime.at(version)
+        checklist = regime.build_checklist(version)
         yield from _render_version(version, checklist)
         yield from _render_changes(before, checklist)
         before = checklist

@@ -115,7 +115,7 @@ def _handle_note_form(
         "section": section,
         "plan": section.plan,
         "is_change": variety == NoteType.CHANGE,
-        "node": tree.build_tree(section.plan, is_staff=False).node(section),
+        "node": tree.build_tree(section.plan, is_staff=False).find_node(section),
     }
     return PAGES.handle_proposal(request, form, submit, context)
 

@@ -97,7 +97,7 @@ def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
     )
     pieces = moderation_engine.diff_texts(into.contribution.text, str(form["text"].value() or ""))
     context = {**_build_note_context(note), "pieces": pieces, "targets": targets, "into": into}
-    return views.render_form(request, form, form_page, context, "take")
+    return views.render_form(request, form, form_page, context, "accept_note")
 
 
 def _list_writable_sections(note: Note, user: User) -> list[tree.SectionNode]:
@@ -130,7 +130,7 @@ def _save_accepted_note(note: Note, user: User, form: AcceptNoteForm, into: Sect
     return actions.accept_note(
         note=note,
         user=user,
-        content=form.words(),
+        content=form.get_content(),
         why=data["why"],
         words=data["answer"],
         seen=data["seen"] or 0,

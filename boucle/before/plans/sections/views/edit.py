@@ -57,10 +57,10 @@ def _save_new_section(plan: Plan, user: User, form: NewSectionForm) -> Section:
     return actions.add_section(
         plan=plan,
         user=user,
-        parent=form.parent_section(),
+        parent=form.get_parent_section(),
         keeper=data["keeper"],
         form_key=data["form_key"],
-        **form.words(),
+        **form.get_content(),
     )
 
 
@@ -87,7 +87,7 @@ def edit_section(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _save_revision(section: Section, user: User, form: SectionForm) -> Section:
     data = form.cleaned_data
     return actions.revise_section(
-        section=section, user=user, content=form.words(), note=data["why"], seen=data["seen"] or 0
+        section=section, user=user, content=form.get_content(), note=data["why"], seen=data["seen"] or 0
     )
 
 
@@ -143,7 +143,7 @@ def _save_arrangement(section: Section, user: User, form: MoveSectionForm) -> Se
     return actions.move_section(
         section=section,
         user=user,
-        parent=form.parent_section(),
+        parent=form.get_parent_section(),
         position=data["position"],
         keeper=data["keeper"],
         is_entrusted=True,

@@ -37,7 +37,7 @@ def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     pending = [summary.get_pending_work(plan) for plan in queries.list_territory_plans(place).filter(territory=place)]
     shared = queries.list_territory_plans(place).exclude(territory=place).filter(opened_at__isnull=False)
     return views.render_plan_page(
-        request, "plans/work/kept.html", {"place": place, "rows": pending, "shared": list(shared)}
+        request, "plans/work/managed_plans.html", {"place": place, "rows": pending, "shared": list(shared)}
     )
 
 
@@ -117,4 +117,4 @@ def removed_section_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     removed = (
         queries.list_sections().filter(plan=plan, contribution__state__in=tree.REMOVED_STATES).order_by("-contribution")
     )
-    return views.render_plan_page(request, "plans/work/out.html", {"plan": plan, "gone": list(removed)})
+    return views.render_plan_page(request, "plans/work/removed_sections.html", {"plan": plan, "gone": list(removed)})

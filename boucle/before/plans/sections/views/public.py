@@ -49,7 +49,7 @@ def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
         "plan": plan,
         "tree": plan_tree,
         "is_staff": is_staff,
-        "may_keep": request.user.is_authenticated and rules.can_manage(plan, request.user),
+        "can_manage": request.user.is_authenticated and rules.can_manage(plan, request.user),
         "changed": changed,
         "lede": summary.format_plan_summary(plan_tree, changed),
     }
@@ -62,7 +62,7 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     if not rules.can_see(section, request.user):
         return _render_gone(request, section)
     context = _build_plan_context(request, section.plan)
-    node = context["tree"].node(section) or tree.SectionNode(
+    node = context["tree"].find_node(section) or tree.SectionNode(
         section, "", 1, tree.get_review_status(section.contribution)
     )
     previous, following = context["tree"].get_neighbours(section)
@@ -89,7 +89,7 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
         "linked": summary.list_linked_contributions(section, besides={past_lesson.address for past_lesson in learnt}),
         "is_public": section.plan.is_public and section.contribution.is_public,
-        "entries": access.get_visible_entries(section=section, reader=request.user),
+        "entries": access.access_entries(section=section, reader=request.user),
         "panels": registry.list_panels(section),
     }
     return context | _build_staff_context(request, section) if is_staff else context
@@ -134,7 +134,7 @@ def version_list(request: HttpRequest, reference: str) -> HttpResponseBase:
         "versions": section_versions,
         "change": change,
     }
-    context |= {"after": after, "earlier": earlier, "node": context["tree"].node(section)}
+    context |= {"after": after, "earlier": earlier, "node": context["tree"].find_node(section)}
     return page_cache.mark_public_if_anonymous(
         request, views.render_plan_page(request, "plans/versions.html", context), section.plan.territory
     )

@@ -63,13 +63,17 @@ def _render_diagram() -> Iterator[str]:
 def _render_moves() -> Iterator[str]:
     yield "\n## Moves\n\n| verb | from | to | who |\n|---|---|---|---|"
     for move in transitions.MOVES:
-        yield f"| `{move.verb}` | {_format_source(move)} | `{move.target}` | {('anyone' if move.roles == transitions.ANYONE else ', '.join(role for role in Role if role in move.roles))} |"
+        yield f"| `{move.verb}` | {_format_source(move)} | `{move.target}` | {_format_roles(move)} |"
 
 
 def _format_source(move: Move) -> str:
     if move.source is None:
         return "nothing"
     return f"`{move.source}`" + (", about the waiting revision" if move.about_revision else "")
+
+
+def _format_roles(move: Move) -> str:
+    return "anyone" if move.roles == transitions.ANYONE else ", ".join(role for role in Role if role in move.roles)
 
 
 def _render_reasons() -> Iterator[str]:
