@@ -46,9 +46,6 @@ class TaskCounts:
     def late(self) -> int:
         return self.late_done + self.late_open
 
-    def share(self, count: int) -> float:
-        return count / self.total if self.total else 0.0
-
 
 def count_tasks(tasks: Iterable[TaskLike], now: datetime) -> TaskCounts:
     rows = list(tasks)

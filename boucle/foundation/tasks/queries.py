@@ -75,10 +75,6 @@ def list_overdue_tasks(now: datetime | None = None) -> QuerySet[Task]:
     )
 
 
-def list_steps(task: Task) -> QuerySet[Step]:
-    return task.steps.select_related("by", "owner").order_by("number")
-
-
 def list_possible_owners(task: Task) -> QuerySet[User]:
     scopes = Scope.objects.filter(
         accounts_queries.match_covering(task.territory_id, None), accounts_queries.match_right(Right.SEE)

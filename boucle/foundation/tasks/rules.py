@@ -17,12 +17,8 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 
-def can_create(territory_id: int, user: AnyUser) -> bool:
-    return accounts_rules.can_coordinate(user, territory_id)
-
-
 def check_create(territory_id: int, user: AnyUser) -> None:
-    if not can_create(territory_id, user):
+    if not accounts_rules.can_coordinate(user, territory_id):
         raise ForbiddenError(_("Tasks are given by the coordinators of this territory."))
 
 
@@ -66,14 +62,10 @@ def check_assign(task: Task, user: User, to: User | None) -> None:
     raise ForbiddenError(_("A task is given by its owner, or by whoever coordinates the territory."))
 
 
-def _can_see_task(task: Task, user: AnyUser) -> bool:
-    if not (user.is_authenticated and user.is_active):
-        return False
-    return can_perform(task, user) or accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
-
-
 def check_see(task: Task, user: AnyUser) -> None:
-    if not _can_see_task(task, user):
+    if not (
+        can_perform(task, user) or accounts_rules.can(user, Right.SEE, territory_id=task.territory_id, theme_id=None)
+    ):
         raise ForbiddenError(_("This task is not yours to read."))
 
 

@@ -36,12 +36,12 @@ MAX_LISTED_TASKS = 200
 TaskAction = Callable[[Task, User, dict[str, Any]], object]
 
 TASK_ACTIONS: dict[str, TaskAction] = {
-    "begin": lambda task, user, said: actions.start_task(task=task, by=user),
-    "finish": lambda task, user, said: actions.finish_task(task=task, by=user, evidence=said.get("evidence", "")),
-    "drop": lambda task, user, said: actions.drop_task(task=task, by=user, reason=said["reason"]),
-    "reopen": lambda task, user, said: actions.reopen_task(task=task, by=user),
-    "take": lambda task, user, said: actions.assign_task(task=task, by=user, to=user),
-    "give": lambda task, user, said: actions.assign_task(task=task, by=user, to=said["to"]),
+    "begin": lambda task, user, data: actions.start_task(task=task, by=user),
+    "finish": lambda task, user, data: actions.finish_task(task=task, by=user, evidence=data.get("evidence", "")),
+    "drop": lambda task, user, data: actions.drop_task(task=task, by=user, reason=data["reason"]),
+    "reopen": lambda task, user, data: actions.reopen_task(task=task, by=user),
+    "take": lambda task, user, data: actions.assign_task(task=task, by=user, to=user),
+    "give": lambda task, user, data: actions.assign_task(task=task, by=user, to=data["to"]),
 }
 
 
@@ -132,8 +132,8 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
             actions.report_failure(task=task, contact=contact, note=note)
         else:
             actions.update_status_as_contact(task=task, contact=contact, target=target, evidence=note)
-    except NotAllowedError as refusal:
-        error = str(refusal)
+    except NotAllowedError as denied:
+        error = str(denied)
     if live_views.is_background_write(request):
         return live_views.acknowledge(error)
     if error:
@@ -165,9 +165,11 @@ def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wan
     user = current_user.get_member(request)
     context = {
         "task": task,
-        "steps": list(queries.list_steps(task)),
+        "steps": list(task.steps.select_related("by", "owner").order_by("number")),
         "is_late": engine.is_late(task, clock.now()),
-        "origin_url": _build_origin_url(task),
+        "origin_url": lifecycle_queries.build_detail_path(task.origin.kind, task.origin.reference)
+        if task.origin
+        else "",
         "may_do": rules.can_perform(task, user),
         "may_drop": rules.can_drop(task, user),
         "may_take": task.is_open and task.owner_id != user.pk and rules.can_act_for_role(task, user),
@@ -197,9 +199,3 @@ def _get_redirect_url(request: HttpRequest, task: Task) -> str:
     wanted = request.POST.get("next", "")
     is_safe = url_has_allowed_host_and_scheme(wanted, {request.get_host()}, require_https=request.is_secure())
     return wanted if wanted and is_safe else reverse("tasks:task", args=[task.uid])
-
-
-def _build_origin_url(task: Task) -> str:
-    if task.origin is None:
-        return ""
-    return lifecycle_queries.build_detail_path(task.origin.kind, task.origin.reference)

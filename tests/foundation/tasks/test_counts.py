@@ -62,7 +62,7 @@ def test_each_task_is_counted_in_its_state() -> None:
 
 def test_no_tasks_give_empty_counts() -> None:
     none = engine.count_tasks([], NOON)
-    assert (none, none.share(none.done), none.open, none.late) == (engine.TaskCounts(), 0.0, 0, 0)
+    assert (none, none.open, none.late) == (engine.TaskCounts(), 0, 0)
 
 
 def test_the_first_tick_is_counted_in_whole_minutes() -> None:

@@ -32,7 +32,7 @@ ACTS: dict[str, Act] = {
 
 
 def list_history(task: Task) -> list[tuple[str, str, str]]:
-    return list(queries.list_steps(task).values_list("source", "target", "note"))
+    return list(task.steps.select_related("by", "owner").order_by("number").values_list("source", "target", "note"))
 
 
 def test_a_task_is_begun_then_done_with_its_evidence() -> None:
@@ -87,7 +87,10 @@ def test_a_task_is_reassigned_and_the_history_records_to_whom() -> None:
     task, user, to = tasks_factories.task(), accounts.coordinator(contributions.commune()), accounts.user()
     actions.assign_task(task=task, by=user, to=to, role="Secours")
     actions.assign_task(task=task, by=user, to=to, role="Secours")
-    assert list(queries.list_steps(task).values_list("role", "owner")) == [("Logistique", None), ("Secours", to.pk)]
+    assert list(task.steps.select_related("by", "owner").order_by("number").values_list("role", "owner")) == [
+        ("Logistique", None),
+        ("Secours", to.pk),
+    ]
 
 
 def test_a_task_always_has_an_owner() -> None:

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from itertools import pairwise
-from typing import Any, Protocol
+from typing import Any
 
 UNNUMBERED_ARTICLE_PATTERN = re.compile(r"(arrêté royal|loi|décret|circulaire) du [^,]*")
 CODE_PATTERN = re.compile(r"[a-z][a-z0-9-]*")
@@ -130,15 +130,7 @@ class Checklist:
         return frozenset(point.code for point in self.points)
 
 
-class Dated(Protocol):
-    @property
-    def since(self) -> date: ...
-
-    @property
-    def until(self) -> date | None: ...
-
-
-def _is_in_force(dated: Dated, version: Version) -> bool:
+def _is_in_force(dated: Point | Clock, version: Version) -> bool:
     return dated.since <= version.since and (dated.until is None or version.since < dated.until)
 
 
@@ -278,7 +270,7 @@ def _list_date_errors(dated: Iterable[Any], days: Collection[date]) -> Iterable[
 
 
 def _list_overlap_errors(dated: Iterable[Any]) -> Iterable[str]:
-    wordings: defaultdict[str, list[Dated]] = defaultdict(list)
+    wordings: defaultdict[str, list[Point | Clock]] = defaultdict(list)
     for each in dated:
         wordings[each.code].append(each)
     for code, each in wordings.items():

@@ -3,10 +3,12 @@
 from django.urls import path
 
 from boucle.before.plans.entries.views import detail, downloads, edit, imports
+from boucle.before.plans.models import Means, Stake
 
 ENTRIES = "s/<str:reference>/entries/"
 ENTRY = f"{ENTRIES}<int:number>/"
 PLAN = "plans/<slug:slug>/"
+STAKES, MEANS = {"model": Stake}, {"model": Means}
 
 patterns = [
     path(ENTRIES, detail.entry_list, name="entries"),
@@ -19,10 +21,10 @@ patterns = [
     path(f"{ENTRY}remove/", edit.delete_entry, name="entry_remove"),
     path(f"{ENTRY}move/", edit.move_entry, name="entry_move"),
     path(f"{ENTRY}check/", edit.verify_entry, name="entry_check"),
-    path(f"{PLAN}stakes.geojson", downloads.download_stakes, name="stakes_geojson"),
-    path(f"{PLAN}means.geojson", downloads.download_means, name="means_geojson"),
-    path(f"{PLAN}staff/stakes.geojson", downloads.download_all_stakes, name="staff_stakes_geojson"),
-    path(f"{PLAN}staff/means.geojson", downloads.download_all_means, name="staff_means_geojson"),
+    path(f"{PLAN}stakes.geojson", downloads.download_public_geojson, STAKES, name="stakes_geojson"),
+    path(f"{PLAN}means.geojson", downloads.download_public_geojson, MEANS, name="means_geojson"),
+    path(f"{PLAN}staff/stakes.geojson", downloads.download_staff_geojson, STAKES, name="staff_stakes_geojson"),
+    path(f"{PLAN}staff/means.geojson", downloads.download_staff_geojson, MEANS, name="staff_means_geojson"),
     path(f"{PLAN}staff/directory.csv", downloads.download_directory, name="directory_csv"),
     path(f"{PLAN}staff/means.csv", downloads.download_inventory, name="means_csv"),
     path(f"{PLAN}neighbours/", downloads.neighbour_list, name="neighbours"),

@@ -12,8 +12,8 @@ from boucle.commons.search.enums import Sort
 from boucle.commons.search.fulltext import vocabulary
 from boucle.commons.search.fulltext.vocabulary import get_backend
 from boucle.commons.search.lists import conditions
-from boucle.commons.search.lists.conditions import COUNT_LIMIT, FilterProtocol, FoundRow, fetch_rows
-from boucle.commons.search.lists.filters import Cursor, Filter
+from boucle.commons.search.lists.conditions import COUNT_LIMIT, FoundRow, fetch_rows
+from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
 from boucle.foundation.territories.enums import Level
 
 MAX_PARTIAL_SCORED = 120  # scoring more would cost more than it helps
@@ -46,7 +46,7 @@ class MatchBatch(NamedTuple):
     rest: int  # as in Matches
 
 
-def find_matches(search_filter: FilterProtocol, after: Cursor | None = None) -> Matches:
+def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matches:
     """Return up to COUNT_LIMIT + 1 matches, or FIRST_PAGE_LIMIT + 1 for a first page by relevance.
 
     Both give the same order: past the scored rows, matches follow by age.
@@ -58,12 +58,12 @@ def find_matches(search_filter: FilterProtocol, after: Cursor | None = None) -> 
     )
 
 
-def get_query_groups(search_filter: FilterProtocol, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
+def get_query_groups(search_filter: BaseFilter, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
     return after.groups if after and after.groups else vocabulary.expand_query(search_filter.q)
 
 
 def match_groups(
-    search_filter: FilterProtocol, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
+    search_filter: BaseFilter, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
 ) -> Matches:
     """Return the newest rows matching these stems, up to `limit` + 1, with ids under `below` if it is set."""
     words = [group for group in groups if group]
@@ -87,12 +87,12 @@ def locate_matches(search_filter: Filter) -> tuple[list[Match], bool]:
     return [Match(*row) for row in fetch_rows(sql, ids)] if ids else [], matches.rest != 0
 
 
-def list_newest_matches(search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], limit: int) -> list[Match]:
+def list_newest_matches(search_filter: BaseFilter, groups: Sequence[engine.StemGroup], limit: int) -> list[Match]:
     return _fetch_matches(search_filter, groups, limit).rows
 
 
 def _fetch_matches(
-    search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], limit: int, below: int = 0
+    search_filter: BaseFilter, groups: Sequence[engine.StemGroup], limit: int, below: int = 0
 ) -> MatchBatch:
     backend = get_backend()
     where = conditions.Conditions().add(
@@ -142,7 +142,7 @@ def _scan_newest_documents(
     return [Match(*row) for row in fetch_rows(sql, [below or conditions.MAX_KEY, number, *where.parameters, limit + 1])]
 
 
-def list_scope_tokens(search_filter: FilterProtocol) -> tuple[list[list[str]], list[str]]:
+def list_scope_tokens(search_filter: BaseFilter) -> tuple[list[list[str]], list[str]]:
     """Return the groups of scope tokens that a row must have, and the regional suffixes for its stems.
 
     A whole region or department needs no territory token: its suffix is enough.
@@ -159,7 +159,7 @@ def list_scope_tokens(search_filter: FilterProtocol) -> tuple[list[list[str]], l
 
 
 def find_partial_matches(
-    search_filter: FilterProtocol, groups: Sequence[engine.StemGroup], full: Iterable[Match]
+    search_filter: BaseFilter, groups: Sequence[engine.StemGroup], full: Iterable[Match]
 ) -> list[Match]:
     """Return rows with the two rarest words, then with each word, until there are enough to score."""
     matches: dict[int, Match] = {}
@@ -172,7 +172,7 @@ def find_partial_matches(
 
 
 def _add_sort_keys(
-    search_filter: FilterProtocol,
+    search_filter: BaseFilter,
     groups: Sequence[engine.StemGroup],
     full: Sequence[Match],
     partial: Sequence[Match],

@@ -3,73 +3,18 @@
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple
 
 from django.db import connection
-from django.db.models import QuerySet
 from django.db.models.expressions import RawSQL
 
 from boucle.commons.search import engine
-from boucle.commons.search.enums import Sort
-from boucle.commons.search.lists.filters import Cursor
+from boucle.commons.search.lists.filters import BaseFilter, Cursor
 from boucle.foundation.core import tiles
-from boucle.foundation.situations.models import Situation, Theme
-from boucle.foundation.territories.models import Territory
 
 MAX_KEY = 1 << 62  # above every key
 COUNT_LIMIT = 1000  # beyond, show "more than 1,000": counting would cost more than reading
 Ranges = list[tuple[int, int]]
-
-
-class FilterProtocol(Protocol):
-    @property
-    def q(self) -> str: ...
-
-    @property
-    def territory(self) -> Territory: ...  # of the page
-
-    @property
-    def narrowest(self) -> Territory: ...  # where the rows must lie
-
-    @property
-    def lanes(self) -> tuple[int, ...]: ...  # see engine.compute_lane
-
-    @property
-    def theme(self) -> Theme | None: ...
-
-    @property
-    def situation(self) -> Situation | None: ...
-
-    @property
-    def point(self) -> tuple[float, float] | None: ...
-
-    @property
-    def distance(self) -> int | None: ...  # kilometres
-
-    @property
-    def box(self) -> tiles.Box | None: ...
-
-    @property
-    def since(self) -> datetime | None: ...  # of the last verification
-
-    @property
-    def until(self) -> datetime | None: ...  # exclusive
-
-    @property
-    def extras(self) -> tuple[tuple[str, str], ...]: ...
-
-    @property
-    def sort(self) -> Sort: ...
-
-    @property
-    def size(self) -> int: ...
-
-    @property
-    def after(self) -> Cursor | None: ...
-
-    def get_extra_querysets(self) -> Sequence[QuerySet[Any]]: ...  # rows that the extras match, OR-ed; empty: all
-
-    def to_query(self, **changes: object) -> str: ...
 
 
 class FoundRow(NamedTuple):
@@ -115,7 +60,7 @@ class Conditions:
         return " AND ".join(self.pieces) or "1 = 1"
 
 
-def match_index_key(search_filter: FilterProtocol) -> Conditions:
+def match_index_key(search_filter: BaseFilter) -> Conditions:
     lanes = search_filter.lanes
     lane = "s.lane = %s" if len(lanes) == 1 else f"s.lane IN ({','.join(['%s'] * len(lanes))})"
     return Conditions().add(
@@ -123,12 +68,12 @@ def match_index_key(search_filter: FilterProtocol) -> Conditions:
     )
 
 
-def get_territory_and_theme(search_filter: FilterProtocol) -> tuple[int, int]:
+def get_territory_and_theme(search_filter: BaseFilter) -> tuple[int, int]:
     """Return the ids under which matching rows are indexed; theme 0 means all."""
     return search_filter.narrowest.pk, search_filter.theme.pk if search_filter.theme else 0
 
 
-def match_age(search_filter: FilterProtocol) -> Conditions:
+def match_age(search_filter: BaseFilter) -> Conditions:
     conditions, since, until = Conditions(), search_filter.since, search_filter.until
     if since is not None:
         conditions.add("s.rank >= %s", to_milliseconds(since))
@@ -139,7 +84,7 @@ def to_milliseconds(timestamp: datetime) -> int:
     return round(timestamp.timestamp() * 1000)
 
 
-def match_extras(search_filter: FilterProtocol) -> Conditions:
+def match_extras(search_filter: BaseFilter) -> Conditions:
     """Apply the kind's own filters as EXISTS subqueries on the row's contribution."""
     conditions = Conditions()
     for rows in search_filter.get_extra_querysets():
@@ -153,7 +98,7 @@ def match_extras(search_filter: FilterProtocol) -> Conditions:
 
 
 def add_extras_column(
-    search_filter: FilterProtocol, inner: str, parameters: Sequence[Any], columns: str
+    search_filter: BaseFilter, inner: str, parameters: Sequence[Any], columns: str
 ) -> tuple[str, list[Any]]:
     """Append to a bounded query a column telling whether the kind's filters match.
 
@@ -163,7 +108,7 @@ def add_extras_column(
     return f"SELECT {columns}, ({extras.sql}) FROM ({inner}) s", [*extras.parameters, *parameters]
 
 
-def _match_area(search_filter: FilterProtocol) -> Conditions:
+def _match_area(search_filter: BaseFilter) -> Conditions:
     conditions = Conditions()
     if search_filter.box is not None:
         # Unary plus stops SQLite from using the tile index: see `join_ranges`.
@@ -176,7 +121,7 @@ def _match_area(search_filter: FilterProtocol) -> Conditions:
     return conditions
 
 
-def _find_circle_box(search_filter: FilterProtocol) -> tiles.Box | None:
+def _find_circle_box(search_filter: BaseFilter) -> tiles.Box | None:
     if search_filter.point is None or search_filter.distance is None:
         return None
     return tiles.box_around(*search_filter.point, search_filter.distance * 1000)
@@ -197,7 +142,7 @@ def list_tile_ranges(box: tiles.Box, *, is_exact: bool) -> Ranges:
     return ranges + [(first + engine.APPROXIMATE_OFFSET, last + engine.APPROXIMATE_OFFSET) for first, last in ranges]
 
 
-def list_area_ranges(search_filter: FilterProtocol) -> Ranges | None:
+def list_area_ranges(search_filter: BaseFilter) -> Ranges | None:
     if search_filter.box is not None:
         return list_tile_ranges(search_filter.box, is_exact=True)
     around = _find_circle_box(search_filter)
@@ -211,7 +156,7 @@ def join_ranges(ranges: Ranges) -> tuple[str, str]:
     return tables, "s.tile BETWEEN r.column1 AND r.column2"
 
 
-def build_circle_test(search_filter: FilterProtocol) -> Callable[[int], bool]:
+def build_circle_test(search_filter: BaseFilter) -> Callable[[int], bool]:
     """Return a tile predicate for the requested circle; unlocated rows always pass."""
     if search_filter.point is None or search_filter.distance is None:
         return lambda tile: True
@@ -219,6 +164,6 @@ def build_circle_test(search_filter: FilterProtocol) -> Callable[[int], bool]:
     return lambda tile: tile == engine.NO_TILE or circle.contains(tile)
 
 
-def match_age_and_area(search_filter: FilterProtocol) -> Conditions:
+def match_age_and_area(search_filter: BaseFilter) -> Conditions:
     """The conditions that the index can answer; for the kind's filters, see `add_extras_column`."""
     return match_age(search_filter).join(_match_area(search_filter))

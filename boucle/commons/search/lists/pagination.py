@@ -10,8 +10,8 @@ from boucle.commons.search import engine
 from boucle.commons.search.enums import Sort
 from boucle.commons.search.fulltext import matching
 from boucle.commons.search.lists import projection, sorting
-from boucle.commons.search.lists.conditions import COUNT_LIMIT, MAX_KEY, FilterProtocol, FoundRow, slice_at_cursor
-from boucle.commons.search.lists.filters import Cursor, Filter, encode_cursor
+from boucle.commons.search.lists.conditions import COUNT_LIMIT, MAX_KEY, FoundRow, slice_at_cursor
+from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter, encode_cursor
 from boucle.commons.search.lists.parser import QueryParams
 from boucle.commons.search.lists.projection import ListRow
 from boucle.foundation.core.params import parse_int
@@ -73,7 +73,7 @@ def get_page(search_filter: Filter) -> ListPage:
     )
 
 
-def build_page_links(search_filter: FilterProtocol, batch: RowBatch) -> tuple[str, str]:
+def build_page_links(search_filter: BaseFilter, batch: RowBatch) -> tuple[str, str]:
     after = search_filter.after
     is_back = after is not None and after.is_back
     return (
@@ -82,7 +82,7 @@ def build_page_links(search_filter: FilterProtocol, batch: RowBatch) -> tuple[st
     )
 
 
-def _build_page_link(search_filter: FilterProtocol, batch: RowBatch, *, is_back: bool) -> str:
+def _build_page_link(search_filter: BaseFilter, batch: RowBatch, *, is_back: bool) -> str:
     groups = batch.groups if search_filter.sort == Sort.RELEVANCE else ()
     if not is_back and batch.rest and not batch.is_more and not (search_filter.after and search_filter.after.is_back):
         return search_filter.to_query(apres=encode_cursor(batch.next_cursor(search_filter.sort, groups)))
@@ -96,7 +96,7 @@ def _build_page_link(search_filter: FilterProtocol, batch: RowBatch, *, is_back:
     )
 
 
-def fetch_batch(search_filter: FilterProtocol, after: Cursor | None, number: int) -> RowBatch:
+def fetch_batch(search_filter: BaseFilter, after: Cursor | None, number: int) -> RowBatch:
     if search_filter.q:
         return slice_matches(matching.find_matches(search_filter, after), after, number)
     if search_filter.sort == Sort.DISTANCE:
@@ -132,7 +132,7 @@ def _build_batch(
     return RowBatch(page_rows, len(rows) > number, total, is_close, groups)
 
 
-def count_rows(search_filter: FilterProtocol) -> int:
+def count_rows(search_filter: BaseFilter) -> int:
     """Capped at 1,001."""
     return matching.find_matches(search_filter).total if search_filter.q else sorting.count_matching(search_filter)
 

@@ -10,12 +10,11 @@ from boucle.commons.search.lists import conditions
 from boucle.commons.search.lists.conditions import (
     COUNT_LIMIT,
     Conditions,
-    FilterProtocol,
     FoundRow,
     fetch_rows,
     slice_at_cursor,
 )
-from boucle.commons.search.lists.filters import Cursor, Filter
+from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
 from boucle.foundation.core import tiles
 
 MAX_SORTED_ROWS = 2000  # in a denser area, an index scan soon finds a full page
@@ -38,7 +37,7 @@ class ScanResult(NamedTuple):
     total: int | None = None  # count of all matches, if known
 
 
-def fetch_freshest(search_filter: FilterProtocol, after: Cursor | None, number: int) -> ScanResult:
+def fetch_freshest(search_filter: BaseFilter, after: Cursor | None, number: int) -> ScanResult:
     ranges = conditions.list_area_ranges(search_filter)
     area_page = None
     if ranges is not None and not _is_crowded(search_filter, ranges):
@@ -48,7 +47,7 @@ def fetch_freshest(search_filter: FilterProtocol, after: Cursor | None, number: 
     return area_page or _scan_index(search_filter, after, number)
 
 
-def _is_crowded(search_filter: FilterProtocol, ranges: conditions.Ranges) -> bool:
+def _is_crowded(search_filter: BaseFilter, ranges: conditions.Ranges) -> bool:
     """Return whether the area's widest range alone has too many rows to sort; one seek."""
     first, last = max(ranges, key=lambda each: each[1] - each[0])
     where = conditions.match_index_key(search_filter).add("s.tile BETWEEN %s AND %s", first, last)
@@ -56,11 +55,11 @@ def _is_crowded(search_filter: FilterProtocol, ranges: conditions.Ranges) -> boo
     return bool(fetch_rows(sql, where.parameters))
 
 
-def _is_sql_only(search_filter: FilterProtocol) -> bool:
+def _is_sql_only(search_filter: BaseFilter) -> bool:
     return search_filter.distance is None and not search_filter.extras
 
 
-def _scan_index(search_filter: FilterProtocol, after: Cursor | None, number: int) -> ScanResult:
+def _scan_index(search_filter: BaseFilter, after: Cursor | None, number: int) -> ScanResult:
     """Scan in growing batches until enough rows match."""
     accepts = conditions.build_circle_test(search_filter)
     operator, direction, anchor = _get_cursor_comparison(after)
@@ -83,7 +82,7 @@ def _get_cursor_comparison(after: Cursor | None) -> tuple[str, str, FoundRow | N
 
 
 def build_keyset_sql(
-    search_filter: FilterProtocol, operator: str, direction: str, anchor: FoundRow | None, limit: int
+    search_filter: BaseFilter, operator: str, direction: str, anchor: FoundRow | None, limit: int
 ) -> tuple[str, list[Any]]:
     """Select the first rows past `anchor`. Each lane is its own index range, so several are merged by UNION."""
     where = Conditions().add(
@@ -101,14 +100,14 @@ def build_keyset_sql(
     return f"SELECT {COLUMNS} FROM ({union_sql}) s {order}", parameters
 
 
-def _build_area_sql(search_filter: FilterProtocol, ranges: conditions.Ranges) -> tuple[str, list[Any]]:
+def _build_area_sql(search_filter: BaseFilter, ranges: conditions.Ranges) -> tuple[str, list[Any]]:
     tables, condition = conditions.join_ranges(ranges)
     where = conditions.match_index_key(search_filter).add(condition).join(conditions.match_age_and_area(search_filter))
     return f"SELECT {COLUMNS} FROM {tables} WHERE {where.sql} LIMIT {MAX_SORTED_ROWS + 1}", where.parameters
 
 
 def _fetch_area_sorted(
-    search_filter: FilterProtocol, ranges: conditions.Ranges, after: Cursor | None, number: int
+    search_filter: BaseFilter, ranges: conditions.Ranges, after: Cursor | None, number: int
 ) -> ScanResult | None:
     """Return a page sorted and counted by the database; None if the area has too many rows."""
     inner, parameters = _build_area_sql(search_filter, ranges)
@@ -128,7 +127,7 @@ def _fetch_area_sorted(
 
 
 def _fetch_area_filtered(
-    search_filter: FilterProtocol, ranges: conditions.Ranges, after: Cursor | None, number: int
+    search_filter: BaseFilter, ranges: conditions.Ranges, after: Cursor | None, number: int
 ) -> ScanResult | None:
     """Return a page filtered and sorted in Python; None if the area has too many rows."""
     fetched = fetch_rows(*conditions.add_extras_column(search_filter, *_build_area_sql(search_filter, ranges), COLUMNS))
@@ -139,7 +138,7 @@ def _fetch_area_filtered(
     return ScanResult(slice_at_cursor(matched, after, number), total=len(matched))
 
 
-def count_matching(search_filter: FilterProtocol) -> int:
+def count_matching(search_filter: BaseFilter) -> int:
     """Capped just above COUNT_LIMIT, which is also returned if there are too many rows to test."""
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)
@@ -152,7 +151,7 @@ def count_matching(search_filter: FilterProtocol) -> int:
 
 
 def build_candidates_sql(
-    search_filter: FilterProtocol, columns: str = "s.contribution_id, s.tile, s.lane", limit: int = MAX_ROWS_TO_COUNT
+    search_filter: BaseFilter, columns: str = "s.contribution_id, s.tile, s.lane", limit: int = MAX_ROWS_TO_COUNT
 ) -> tuple[str, list[Any]]:
     """Select the rows that the index alone matches, unordered."""
     where = conditions.match_index_key(search_filter).join(conditions.match_age_and_area(search_filter))

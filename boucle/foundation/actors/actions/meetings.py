@@ -49,7 +49,7 @@ def _create_meeting(asker: Actor, asked: Actor, words: str, form_key: UUID, path
         asked=asked,
         words=words,
         asked_at=clock.now(),
-        expires_on=requests.compute_expiry_date(),
+        expires_on=clock.today() + requests.REQUEST_LIFETIME,
         secret_hash=ids.hash_secret(secret),
         form_key=form_key,
     )

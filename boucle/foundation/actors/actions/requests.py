@@ -1,7 +1,7 @@
 """Steps shared by tie and meeting requests."""
 
 from collections.abc import Callable
-from datetime import date, timedelta
+from datetime import timedelta
 from typing import Any, TypeVar
 
 from django.conf import settings
@@ -17,10 +17,6 @@ from boucle.foundation.messages.enums import Template
 PathBuilder = Callable[[str], str]  # secret → path of the response page
 REQUEST_LIFETIME = timedelta(days=30)
 Request = TypeVar("Request", Tie, Meeting)
-
-
-def compute_expiry_date() -> date:
-    return clock.today() + REQUEST_LIFETIME
 
 
 def lock_request(request: Request) -> Request:

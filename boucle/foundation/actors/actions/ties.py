@@ -44,7 +44,7 @@ def _create_tie(asker: Actor, asked: Actor, theme: Theme | None, path: PathBuild
         asked=asked,
         theme=theme,
         asked_at=clock.now(),
-        expires_on=requests.compute_expiry_date(),
+        expires_on=clock.today() + requests.REQUEST_LIFETIME,
         secret_hash=ids.hash_secret(secret),
     )
     requests.email_actor(

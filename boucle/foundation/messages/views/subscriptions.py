@@ -25,7 +25,7 @@ def subscribe(request: HttpRequest, slug: str) -> HttpResponse:
     layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
     data = request.POST if request.method == "POST" else None
     form = SubscriptionForm(data, territory=territory, initial={"theme": request.GET.get("theme", "")[:40]})
-    if data is not None and form.is_valid():
+    if form.is_valid():
         if not rules.consume_rate_limit(request):
             form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
         else:

@@ -29,48 +29,25 @@ CONTACT_COLUMNS = ("contact_name", "contact_phone", "contact_email")
 
 
 @require_safe
-def download_stakes(request: HttpRequest, slug: str) -> HttpResponse:
-    """Download a plan's public stakes as GeoJSON."""
-    return _build_public_geojson_response(slug, Stake)
-
-
-@require_safe
-def download_means(request: HttpRequest, slug: str) -> HttpResponse:
-    """Download a plan's public means as GeoJSON."""
-    return _build_public_geojson_response(slug, Means)
-
-
-def _build_public_geojson_response(slug: str, model: type[Entry]) -> HttpResponse:
+def download_public_geojson(request: HttpRequest, slug: str, model: type[Entry]) -> HttpResponse:
+    """Download a plan's public stakes or means as GeoJSON."""
     plan = detail.get_plan_or_404(slug)
     if not plan.is_public:
         raise Http404
-    response = HttpResponse(
-        _serialize_geojson(queries.list_public_entries(model, plan)), content_type=GEOJSON_CONTENT_TYPE
-    )
+    body = _serialize_geojson(queries.list_public_entries(model, plan))
+    response = HttpResponse(body, content_type=GEOJSON_CONTENT_TYPE)
     response["Access-Control-Allow-Origin"] = "*"  # open data
     return page_cache.mark_public(response, plan.territory)
 
 
 @require_safe
 @current_user.require_sign_in
-def download_all_stakes(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Download all of a plan's stakes as GeoJSON, for crisis staff."""
-    return _build_staff_geojson_response(request, slug, Stake)
-
-
-@require_safe
-@current_user.require_sign_in
-def download_all_means(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Download all of a plan's means as GeoJSON, for crisis staff."""
-    return _build_staff_geojson_response(request, slug, Means)
-
-
-def _build_staff_geojson_response(request: HttpRequest, slug: str, model: type[Entry]) -> HttpResponse:
+def download_staff_geojson(request: HttpRequest, slug: str, model: type[Entry]) -> HttpResponseBase:
+    """Download all of a plan's stakes or means as GeoJSON, for crisis staff."""
     plan, _user = _get_exportable_plan(request, slug)
     body = _serialize_geojson(queries.list_all_entries(model, plan))
-    return _as_attachment(
-        HttpResponse(body, content_type=GEOJSON_CONTENT_TYPE), plan, model.__name__.lower(), "geojson"
-    )
+    response = HttpResponse(body, content_type=GEOJSON_CONTENT_TYPE)
+    return _as_attachment(response, plan, model.__name__.lower(), "geojson")
 
 
 @require_safe

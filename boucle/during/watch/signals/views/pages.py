@@ -14,11 +14,11 @@ from boucle.during.watch.signals import queue, suggestions
 from boucle.during.watch.signals.actions import calls, triage
 from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import clock
 from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.tasks import rules as tasks_rules
 
 
 @require_safe
@@ -104,7 +104,7 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
         "lines": list(found.entries.order_by("-number")[:10]),
         "point": triage.format_coordinates(found),
         "tasks": list(found.tasks.all()),
-        "can_give": tasks_rules.can_create(inside.room.situation.territory_id, inside.user),
+        "can_give": accounts_rules.can_coordinate(inside.user, inside.room.situation.territory_id),
         "close": suggestions.list_similar_signals(found),
         "brief": SHORT_CATEGORY_LABELS.items(),
         "topics": Topic.choices,
