@@ -56,7 +56,7 @@ def insert_no_break_spaces(text: str) -> str:
 
 
 def extract_python_ids(source: str) -> Iterator[MessageId]:
-    """Only literal strings can be extracted."""
+    """Extract the message ids of Python source; only literal strings can be found."""
     for node in ast.walk(ast.parse(source)):
         if not isinstance(node, ast.Call):
             continue

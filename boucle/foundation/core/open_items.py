@@ -46,5 +46,5 @@ class ItemSource:
 
 
 def if_past(at: datetime | None) -> datetime | None:
-    """For `unattended_since`: a deadline counts once it has passed."""
+    """Return the deadline if it has passed, else None. Used for `unattended_since`."""
     return at if at and at <= clock.now() else None

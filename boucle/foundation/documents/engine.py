@@ -78,7 +78,7 @@ class Image:
 
 @lru_cache(maxsize=1)
 def _get_parser() -> MarkdownIt:
-    """Raw HTML is escaped, and a single line feed is a line break, as people typing on a phone expect."""
+    """Return the Markdown parser: it escapes raw HTML, and treats a single line feed as a line break."""
     made = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable(["strikethrough"])
     return made.use(footnote_plugin)
 

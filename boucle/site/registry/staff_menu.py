@@ -106,7 +106,7 @@ STAFF_MENU = (
 
 
 def build_staff_menu(request: HttpRequest) -> list[navigation.NavLink]:
-    """Empty for anonymous users. Two queries in the user's own territory, one of them for the queue count."""
+    """Return the menu items that the user's scopes allow, with the queue count; two queries in their own territory."""
     scopes = list(accounts_queries.list_scopes(request.user))
     place = _pick_coordinated_territory(request, scopes)
     is_of_page = place is not None and place == getattr(request, "territory", None)

@@ -109,7 +109,7 @@ def _is_outdated(dependency: Dependency, rule: Rule) -> bool:
 
 
 def _pick_supplier(service: Service, suppliers: Sequence[Service]) -> Service | None:
-    """Prefer the same tranche, then the nearest located supplier, then the commune's only one."""
+    """Pick a supplier: one in the same tranche, else the nearest located one, else the commune's only one."""
     others = [supplier for supplier in suppliers if supplier.pk != service.pk]
     same = [other for other in others if service.tranche and other.tranche == service.tranche]
     placed = [

@@ -241,7 +241,7 @@ def _summarise_losses(affected_services: list[AffectedService]) -> str:
 
 
 def _format_first_break(run: Run) -> str:
-    """Prefer a service that serves people directly, which a pump does not."""
+    """Describe the first vital service to fail, preferring one that serves people directly (a pump does not)."""
     breaks = tally.breaks(run.town.model, run.losses)
     if not breaks:
         return _("No vital function breaks.")

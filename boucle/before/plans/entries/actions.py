@@ -52,7 +52,7 @@ def _build_change_fields(
 
 
 def _is_sensitive(entry: Entry) -> bool:
-    """True for vulnerable people at home: their values stay out of the history, so deletion leaves nothing."""
+    """Return whether the entry is about vulnerable people, whose values stay out of the history."""
     return isinstance(entry, Stake) and entry.variety == StakeType.VULNERABLE
 
 

@@ -20,7 +20,7 @@ class DailyFlow:
 
 
 def compute_flow(scope: stats.Scope, to_decide: int, count: int = 11) -> list[DailyFlow]:
-    """One query; each day's backlog is derived backwards from the current one."""
+    """Return daily submissions, publications and backlog in one query; the backlog is derived back from today's."""
     span = stats.list_last_days(count)
     bucket = Case(
         *(When(at__gte=clock.start_of_day(day), then=Value(rank)) for rank, day in reversed(list(enumerate(span)))),

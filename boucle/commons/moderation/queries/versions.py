@@ -39,7 +39,7 @@ class Change:
 
 
 def list_versions(contribution: Contribution) -> list[Version]:
-    """Newest first; two queries. Pending and rejected revisions are never exposed."""
+    """Return published versions, newest first, in two queries. Pending and rejected revisions are excluded."""
     transitions = Transition.objects.filter(contribution=contribution.pk).order_by("number")
     contents = dict(contribution.revisions.values_list("number", "content"))
     revision_number, why, found = 0, "", list[Version]()

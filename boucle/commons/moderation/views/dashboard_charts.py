@@ -116,7 +116,7 @@ def _format_delays_title(slowest: DelayStats, limit: int) -> str:
 
 
 def _build_delay_range(delay: DelayStats) -> Range:
-    """With too few decisions, both marks are at the median."""
+    """Build a theme's range from median to 90th percentile; with too few decisions, both are the median."""
     extreme = delay.ninth if delay.ninth is not None else delay.median
     typical = (delay.median or 0) / SECONDS_PER_HOUR
     return Range(

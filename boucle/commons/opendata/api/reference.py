@@ -21,7 +21,7 @@ Generated from the code, and checked by tests/docs/test_opendata.py (`BOUCLE_WRI
 
 
 def render_markdown() -> str:
-    """Always in English."""
+    """Render the API reference, always in English."""
     with translation.override("en"):
         schema = openapi_schema.build_schema()
         operations = [

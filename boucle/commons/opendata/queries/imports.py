@@ -124,7 +124,7 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
 
 
 def guess_default_theme(run: ImportRun, themes: Sequence[mapping.ThemeNames]) -> str:
-    """For a file without a theme column: the majority theme of its first rows, else that of its source name."""
+    """Guess the theme of a file without a theme column: that of most of its first rows, else of its source name."""
     text_columns = [column for column, target in run.mapping.items() if target in ("title", "text", synonyms.KEYWORDS)]
     rows = run.rows.filter(problem="").values_list("cells", flat=True)[:MAX_CATEGORIES]
     content = [" ".join(cells[column] for column in text_columns if cells.get(column)) for cells in rows]

@@ -94,7 +94,7 @@ def save_visits(counts: Mapping[tuple[int, date], int]) -> None:
 
 
 def _upsert_counts(table: str, keys: tuple[str, ...], counts: Mapping[Any, int]) -> None:
-    """Keys are sorted so that two processes cannot deadlock."""
+    """Add the counts to their rows, in key order so that two processes cannot deadlock."""
     columns = ", ".join(keys)
     placeholders = ", ".join(["%s"] * (len(keys) + 1))
     sql = (

@@ -96,6 +96,6 @@ def list_latest(
 
 
 def get_revision(territory_id: int) -> int | None:
-    """Raw SQL, because it runs before every cached page is served."""
+    """Return a territory's revision. Uses raw SQL, because it runs before every cached page is served."""
     rows = fetch_rows("SELECT revision FROM territories_territory WHERE id = %s", [territory_id])
     return int(rows[0][0]) if rows else None

@@ -179,7 +179,7 @@ def _add_sort_keys(
     *,
     max_scored: int = MAX_FULL_SCORED,
 ) -> list[FoundRow]:
-    """Also drops weak partial matches."""
+    """Give each match its sort key, and drop weak partial matches."""
     newest = full[:max_scored] if search_filter.sort == Sort.RELEVANCE else []
     scores = score_documents(groups, [match.id for match in [*newest, *partial]])
     min_score = MIN_PARTIAL_SCORE_RATIO * max((scores[match.id] for match in partial), default=0)

@@ -68,13 +68,13 @@ def expand_alert_query(query: str) -> list[list[str]]:
 
 
 def estimate_document_count() -> int:
-    """Only the order of magnitude matters."""
+    """Estimate the number of indexed documents; only the order of magnitude matters."""
     (last,) = fetch_rows("SELECT max(contribution_id) FROM search_document", [])[0]
     return last or 1
 
 
 def get_document_frequencies(stems: Iterable[str]) -> dict[str, int]:
-    """Raw SQL: it runs on every search, and the ORM would recompile it each time."""
+    """Return how many documents hold each term. Uses raw SQL, because it runs on every search."""
     wanted = sorted(set(stems))
     placeholders = ",".join(["%s"] * len(wanted))
     sql = f"SELECT word, documents FROM search_term WHERE word IN ({placeholders}) AND documents > 0"

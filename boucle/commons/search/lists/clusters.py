@@ -99,7 +99,7 @@ def find_territory_box(territory: Territory) -> tiles.Box | None:
 
 
 def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Without a text query. Rows in a circle are measured one by one, unless there are too many."""
+    """Count rows by map cell for a filter with no text query. Rows in a circle are measured, unless too many."""
     if search_filter.point is None or search_filter.distance is None:
         return _count_cells_in_index(search_filter, bits, box)
     inner, parameters = sorting.build_candidates_sql(search_filter, limit=MAX_MEASURED_ROWS + 1)

@@ -24,7 +24,7 @@ def _filter_by_audience(rows: Rows, value: str) -> Rows:
 
 
 def _filter_by_side(rows: Rows, value: str) -> Rows:
-    """`cote=need`: for whoever needs help; `cote=give`: for whoever wants to help. Fiches for both fit both."""
+    """Keep the fiches for people who need help (`cote=need`) or offer it (`cote=give`), and those for both."""
     if value not in {enums.Side.NEED, enums.Side.GIVE}:
         return rows
     return rows.filter(initiative__side__in=[value, enums.Side.BOTH])

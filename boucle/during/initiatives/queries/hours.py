@@ -71,7 +71,7 @@ def _get_country(initiative: Initiative) -> str:
 
 
 def _add_school_holiday_caveat(status: OpenBadge) -> OpenBadge:
-    """School holidays vary by region and year and there is no calendar of them, so the badge says it excludes them."""
+    """Add "outside school holidays" to the badge: their dates vary by region and year, and are not known here."""
     return _build_badge(
         status.css,
         _("%(words)s, outside school holidays") % {"words": status.words},

@@ -24,5 +24,5 @@ def format_of_place(territory: Territory) -> str:
 
 
 def format_near_place(territory: Territory) -> str:
-    """What follows "near": `de Villeurbanne` in French, the bare name in English."""
+    """Return the place name as it follows "near": `de Villeurbanne` in French, the bare name in English."""
     return format_of_place(territory) if (get_language() or "").startswith("fr") else territory.name

@@ -45,7 +45,7 @@ def find_concepts(normalized: str) -> list[str]:
 
 @cache
 def _load_patterns() -> dict[str, re.Pattern[str]]:
-    """In the order of the file, which begins with the masks."""
+    """Load the lexicon's patterns in file order, which puts the masks first."""
     sections: dict[str, list[str]] = {}
     for line in SOURCE.read_text(encoding="utf-8").splitlines():
         if line.startswith("["):

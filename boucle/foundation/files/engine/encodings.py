@@ -49,7 +49,7 @@ def detect(file: BinaryIO) -> Encoding:
 
 
 def _detect_utf16(sample: bytes) -> str:
-    """In UTF-16 every second byte of a Latin text is zero."""
+    """Detect UTF-16 from its zero bytes: in Latin text, every second byte is zero."""
     half = max(1, len(sample) // 2)
     if sample[1::2].count(0) > 0.4 * half:
         return "utf-16-le"

@@ -15,7 +15,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def has_tables() -> bool:
-    """If true, schema changes must go through `boucle upgrade`."""
+    """Return whether the database has tables, in which case schema changes must go through `boucle upgrade`."""
     return bool(connection.introspection.table_names())
 
 

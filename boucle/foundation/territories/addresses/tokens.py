@@ -140,7 +140,7 @@ def select_keywords(words: Sequence[str]) -> list[str]:
 
 
 def select_rare_keywords(words: Sequence[str]) -> list[str]:
-    """Also drop titles if other words remain: thousands of streets are named after a saint."""
+    """Select a street's distinctive words. Titles such as "saint" are dropped if other words remain."""
     keywords = select_keywords(words)
     rare = [word for word in keywords if word not in TITLES]
     return rare if any(not word.isdigit() for word in rare) else keywords

@@ -86,6 +86,6 @@ def _add_place(collector: TraceCollector, node: Any) -> None:
 
 
 def _get_name(tags: kinds.Tags) -> str:
-    """Prefer the site's language: Brussels streets have two names."""
+    """Return a feature's name, in the site's language if it has several, as Brussels streets do."""
     language = str(settings.LANGUAGE_CODE).partition("-")[0]
     return " ".join((tags.get(f"name:{language}", "") or tags.get("name", "")).split())[:MAX_NAME_LENGTH]

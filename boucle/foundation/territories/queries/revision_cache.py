@@ -45,6 +45,6 @@ def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]
 
 
 def clear_revision_caches() -> None:
-    """For tests, where ids and revisions are reused."""
+    """Empty every revision cache. For tests, where ids and revisions are reused."""
     for clear in cache_clearers:
         clear()
