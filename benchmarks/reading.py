@@ -48,7 +48,7 @@ def main() -> None:
     _print_scores("  plain classifier", _score_predictions(list(MIN_F1), truth, baseline))
     _print_scores("French, model-labelled", quality["french"])
     if "--write" in sys.argv:
-        linear_model.save_weights(weights, DATA_DIR / "reading.npz")
+        linear_model.save_model(weights, DATA_DIR / "reading.npz")
         (DATA_DIR / "reading.json").write_text(json.dumps(quality, indent=1) + "\n", encoding="utf-8")
     if any(quality["sent"][label]["f1"] < minimum for label, minimum in MIN_F1.items()):
         raise SystemExit("Under a floor.")

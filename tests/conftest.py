@@ -297,6 +297,6 @@ def forgotten_places() -> None:
     vocabulary.load_enclosing_area.cache_clear()
     facts.get_cached_event_facts.cache_clear()
     listing.render_listing.cache_clear()
-    listing.get_session_page.cache_clear()
+    listing.get_session_cache_slot.cache_clear()
     board_views.render_live_fragment.cache_clear()
     live_queries.buffers.clear()

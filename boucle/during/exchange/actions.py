@@ -20,36 +20,37 @@ from boucle.foundation.territories.models import Territory
 
 
 @transaction.atomic
-def flag_danger(key: str) -> None:
-    """Raise the alarm for a text of `queries.list_recent_texts`, unless it was dealt with meanwhile."""
+def flag_danger_by_key(key: str) -> None:
+    """Flag as an emergency the text that `key` names (see `queries.list_recent_texts`), unless staff dealt with it
+    meanwhile."""
     kind, pk = key.split(":")
     if kind == "need" and (need := queries.select_unflagged_needs().filter(pk=int(pk)).first()):
-        flag_need(need=need, text=need.contribution.text)
+        flag_need_as_urgent(need=need, text=need.contribution.text)
     elif kind == "note" and (note := queries.select_unflagged_notes().filter(pk=int(pk)).first()):
-        flag_need(need=note.match.need, text=note.text)
+        flag_need_as_urgent(need=note.match.need, text=note.text)
     elif kind == "circle" and (posted := queries.select_unflagged_circle_notes().filter(pk=int(pk)).first()):
         flag_circle_note(note=posted)
     elif kind == "call" and (attempt := queries.select_unflagged_attempts().filter(pk=int(pk)).first()):
-        flag_callee(callee=attempt.callee)
+        flag_callee_as_urgent(callee=attempt.callee)
 
 
 @transaction.atomic
-def flag_need(*, need: Need, text: str) -> None:
+def flag_need_as_urgent(*, need: Need, text: str) -> None:
     """Make a need an emergency because of `text`, reopening it if it was closed. A withdrawn one returns to staff."""
     locked = lock_need(need)
     row, was_urgent = locked.contribution, locked.is_urgent
     if locked.stage not in OPEN_STAGES:
-        update_need(need, stage=Stage.WAITING, ended_at=None, outcome="", service="")
+        save_need_fields(need, stage=Stage.WAITING, ended_at=None, outcome="", service="")
     previous_text = locked.danger_text
-    update_need(
+    save_need_fields(
         need,
         attention_at=clock.now(),
         danger_text=previous_text if text in previous_text else f"{previous_text}\n\n{text}".strip(),
     )
     if not was_urgent:
-        update_need(need, urgent_since=clock.now())
+        save_need_fields(need, urgent_since=clock.now())
         summary = _("Possible danger in request for help %(reference)s.") % {"reference": row.reference}
-        _send_danger_reported(row.territory, row.situation, summary)
+        _emit_danger_reported(row.territory, row.situation, summary)
 
 
 @transaction.atomic
@@ -66,9 +67,11 @@ def flag_circle_note(*, note: CircleNote) -> None:
         first.save(update_fields=["need"])
     previous_text = lock_need(first.need).danger_text
     others = [
-        _quote(each) for each in (first, *first.replies.all()) if each != note and _quote(each) not in previous_text
+        _format_note_with_author(each)
+        for each in (first, *first.replies.all())
+        if each != note and _format_note_with_author(each) not in previous_text
     ]
-    flag_need(need=first.need, text="\n\n".join([*others, _quote(note)]))
+    flag_need_as_urgent(need=first.need, text="\n\n".join([*others, _format_note_with_author(note)]))
 
 
 @transaction.atomic
@@ -76,7 +79,11 @@ def forward_circle_reply(*, note: CircleNote) -> None:
     """Add a reply to the open need of its thread, if there is one, and notify staff again."""
     need = Need.objects.filter(circle_notes__replies=note, stage__in=OPEN_STAGES).first()
     if need is not None:
-        update_need(need, attention_at=clock.now(), danger_text=f"{lock_need(need).danger_text}\n{_quote(note)}")
+        save_need_fields(
+            need,
+            attention_at=clock.now(),
+            danger_text=f"{lock_need(need).danger_text}\n{_format_note_with_author(note)}",
+        )
 
 
 def _create_circle_need(note: CircleNote) -> Need:
@@ -94,12 +101,12 @@ def _create_circle_need(note: CircleNote) -> Need:
     return submission.contribution.need
 
 
-def _quote(note: CircleNote) -> str:
+def _format_note_with_author(note: CircleNote) -> str:
     return f"{note.text} ({note.member.nickname})"
 
 
 @transaction.atomic
-def flag_callee(*, callee: Callee) -> None:
+def flag_callee_as_urgent(*, callee: Callee) -> None:
     """Make a welfare call an emergency, reopening its campaign if it had ended."""
     campaign = callee.campaign
     Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
@@ -108,15 +115,15 @@ def flag_callee(*, callee: Callee) -> None:
     callee.save(update_fields=["outcome", "attention_at"])
     if not was_emergency:
         summary = _("Emergency found during welfare calls (person no. %(number)d).") % {"number": callee.pk}
-        _send_danger_reported(campaign.territory, campaign.situation, summary)
+        _emit_danger_reported(campaign.territory, campaign.situation, summary)
 
 
 def claim_need(*, need: Need, user: User) -> None:
-    update_need(need, owner=user, acknowledged_at=clock.now(), attention_at=None, needs_review=False)
+    save_need_fields(need, owner=user, acknowledged_at=clock.now(), attention_at=None, needs_review=False)
 
 
 def lower_urgency(*, need: Need, user: User) -> None:
-    update_need(need, urgent_since=None, urgency_lowered_at=clock.now(), urgency_lowered_by=user)
+    save_need_fields(need, urgent_since=None, urgency_lowered_at=clock.now(), urgency_lowered_by=user)
     reset_unanswered(need)
 
 
@@ -141,14 +148,14 @@ def lock_need(need: Need) -> Need:
     return Need.objects.select_for_update(of=("self",)).select_related("contribution__territory").get(pk=need.pk)
 
 
-def update_need(need: Need, **fields: Any) -> None:
+def save_need_fields(need: Need, **fields: Any) -> None:
     """Save these fields only, so that a stale instance never overwrites an alarm."""
     for name, value in fields.items():
         setattr(need, name, value)
     need.save(update_fields=list(fields))
 
 
-def _send_danger_reported(territory: Territory, situation: Situation | None, summary: str) -> None:
+def _emit_danger_reported(territory: Territory, situation: Situation | None, summary: str) -> None:
     if situation is None or situation.is_closed:
         situation = situations_queries.get_current_situation(territory)
     events.danger_reported.send(sender=None, territory=territory, situation=situation, summary=summary)

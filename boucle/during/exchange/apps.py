@@ -29,7 +29,7 @@ class ExchangeConfig(AppConfig):
         registry.register_kind(_build_offer_kind())
         ended = frozenset({Verb.WITHDRAW})
         registry.register_job(
-            registry.Job("neighbours", withdrawal.handle_transition, ended, frozenset({"need", "offer"}))
+            registry.Job("neighbours", withdrawal.end_matches_if_withdrawn, ended, frozenset({"need", "offer"}))
         )
         registry.register_facts("exchange", facts.list_facts)
         moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)
@@ -65,8 +65,8 @@ def _build_need_kind() -> "registry.Kind":
         plural=_("needs"),
         model=Need,
         content=content.get_need_content,
-        apply=needs_actions.apply_need_content,
-        before_erase=erasure.prepare_erasure,
+        apply=needs_actions.save_need_content,
+        before_erase=erasure.check_hold_and_end_matches,
         labels=exports.LABELS,
         follow_name="exchange:need",
         is_moderated=False,
@@ -96,8 +96,8 @@ def _build_offer_kind() -> "registry.Kind":
         plural=_("offers of help"),
         model=Offer,
         content=offers_content.serialize_offer,
-        apply=offers_actions.save_offer,
-        before_erase=erasure.prepare_erasure,
+        apply=offers_actions.save_offer_content,
+        before_erase=erasure.check_hold_and_end_matches,
         labels=exports.LABELS,
         follow_name="exchange:offer",
         is_moderated=False,

@@ -37,12 +37,12 @@ ALL_ROWS = Q(pk__isnull=False)
 
 def list_item_sources() -> list[ItemSource]:
     return [
-        _need_source(),
-        _report_source(),
+        _build_need_source(),
+        _build_report_source(),
         _note_source(),
-        _callback_source(),
-        _welfare_call_source(),
-        _idle_campaign_source(),
+        _build_callback_source(),
+        _build_welfare_call_source(),
+        _build_idle_campaign_source(),
     ]
 
 
@@ -85,7 +85,7 @@ def select_callees() -> QuerySet[Callee]:
 
 
 def get_unattended_since(need: Need) -> datetime | None:
-    """The latest reason to notify staff that nobody has acknowledged."""
+    """Return the time of the latest event that staff have not acknowledged, or None."""
     acknowledged = need.acknowledged_at
     warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]
     triggers = [timestamp for timestamp in warnings if timestamp > need.contribution.created_at] + [need.due_at]
@@ -127,7 +127,7 @@ def select_unflagged_attempts() -> QuerySet[CallAttempt]:
     return CallAttempt.objects.filter(is_reviewed=False).exclude(callee__outcome=Outcome.EMERGENCY)
 
 
-def _need_source() -> ItemSource:
+def _build_need_source() -> ItemSource:
     is_urgent = Q(urgent_since__isnull=False)
     return ItemSource(
         kind="need",
@@ -151,7 +151,7 @@ def _need_source() -> ItemSource:
 
 
 def _format_match_status(need: Any) -> str:
-    """For a need of `annotate_warnings` whose stage would reassure wrongly; otherwise empty."""
+    """Return a warning for a need from `annotate_warnings` whose stage looks better than it is; else ""."""
     if need.is_urgent:
         return ""
     if need.is_on_hold:
@@ -191,7 +191,7 @@ def _build_need_item(need: Need, **fields: Any) -> OpenItem:
     )
 
 
-def _report_source() -> ItemSource:
+def _build_report_source() -> ItemSource:
     return ItemSource(
         kind="match_report",
         label=_("Problems reported between neighbours"),
@@ -242,7 +242,7 @@ def _note_source() -> ItemSource:
     )
 
 
-def _callback_source() -> ItemSource:
+def _build_callback_source() -> ItemSource:
     return ItemSource(
         kind="callback",
         label=_("People to call back"),
@@ -270,7 +270,7 @@ def _format_callback_status(callback: Notification) -> str:
     return _("safety warning to pass on") if callback.is_warning else _("to be informed by phone")
 
 
-def _welfare_call_source() -> ItemSource:
+def _build_welfare_call_source() -> ItemSource:
     return ItemSource(
         kind="welfare_call",
         label=_("Vulnerable people to reach"),
@@ -296,8 +296,8 @@ def _welfare_call_source() -> ItemSource:
     )
 
 
-def _idle_campaign_source() -> ItemSource:
-    """One item when the calls have stopped, rather than one notification for each person not yet called."""
+def _build_idle_campaign_source() -> ItemSource:
+    """List a stalled campaign as one open item, rather than one per person not yet called."""
     cutoff = clock.now() - MAX_CAMPAIGN_IDLE
     due = Callee.objects.filter(campaign=OuterRef("pk"), outcome__in=OUTCOMES_TO_CALL).order_by("due_at")
     attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk")).order_by("-at")

@@ -51,7 +51,7 @@ def _register_background_tasks() -> None:
     )
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
     register_periodic(PeriodicTask("photos of reports", DAY_SECONDS, actions.purge_photos, is_irreversible=True))
-    register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_holds))
+    register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))
     register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))
     register_periodic(
         PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)
@@ -95,7 +95,7 @@ def _build_notice_kind() -> "registry.Kind":
         plural=_("pieces of checked information"),
         model=Notice,
         content=content.serialize_notice,
-        apply=notices_actions.save_notice,
+        apply=notices_actions.save_notice_content,
         labels=content.LABELS,
         search_text=content.get_search_text,
         whole=content.build_full_text,
@@ -127,7 +127,7 @@ def _build_observation_kind() -> "registry.Kind":
         plural=_("reports of residents"),
         model=Observation,
         content=reporting_content.get_content,
-        apply=actions.save_content,
+        apply=actions.save_observation_content,
         labels=reporting_content.LABELS,
         follow_name="watch:follow",
         is_moderated=False,

@@ -7,7 +7,7 @@ from django.test import Client
 from django.utils import timezone
 
 from boucle.during.exchange import queries
-from boucle.during.exchange.actions import flag_danger
+from boucle.during.exchange.actions import flag_danger_by_key
 from boucle.during.exchange.enums import Stage
 from boucle.during.exchange.matching.actions import erasure, workflow
 from boucle.during.exchange.models import Match, Need, Offer
@@ -105,7 +105,7 @@ def test_the_second_detector_still_reads_a_withdrawn_request(place: Territory) -
     _, secret = exchange_factories.need(place)
     read(Client(), f"/neighbours/need/{secret}/withdraw/", sure="1")
     [(key, _)] = queries.list_recent_texts(clock.now() - timedelta(hours=1))
-    flag_danger(key)
+    flag_danger_by_key(key)
     assert exchange_factories.items("need")[0].is_urgent
 
 

@@ -105,7 +105,7 @@ def test_an_alarming_note_reaches_staff(place: Territory, alarms: list[str]) -> 
     [item] = exchange_factories.items("need", unattended=True)
     assert item.is_urgent and "inconscient" in item.title and len(alarms) == 1
     [(key, _text)] = queries.list_recent_texts(clock.now() - timedelta(days=1))
-    actions.flag_danger(key)
+    actions.flag_danger_by_key(key)
     assert len(exchange_factories.items("need")) == 2
 
 

@@ -141,7 +141,7 @@ def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
         periodic.process_matches()
     need.refresh_from_db()
     assert need.stage == Stage.WAITING
-    assert helper.pk not in [each.offer.pk for each in candidates.find_candidates(need)]
+    assert helper.pk not in [each.offer.pk for each in candidates.list_candidates(need)]
     other, _ = exchange_factories.offer(place)
     match = workflow.propose_match(need=need, offer=other, user=None)
     for is_helper in (True, False):
@@ -203,7 +203,7 @@ def test_a_blocked_pair_stays_blocked_for_other_needs(place: Territory) -> None:
     reports.decide_report(match=match, keeps_apart=True)
     second, _ = exchange_factories.need(place, text="Une autre demande")
     exchange_factories.offer(place, email="sami@exemple.fr")
-    assert candidates.find_candidates(second) == []
+    assert candidates.list_candidates(second) == []
 
 
 def test_somebody_is_trusted_from_the_page_of_the_need(place: Territory, client: Client) -> None:
@@ -235,11 +235,11 @@ def test_home_visits_and_childcare_require_a_verified_helper(place: Territory) -
     need, _ = exchange_factories.need(place, cares=["children"])
     helper, _ = exchange_factories.offer(place)
     far, _ = exchange_factories.offer(place, lat=45.9)
-    assert candidates.find_candidates(need) == []
+    assert candidates.list_candidates(need) == []
     Offer.objects.filter(pk__in=[helper.pk, far.pk]).update(trust=TrustLevel.CHECKED, trusted_at=clock.now())
-    assert [each.offer.pk for each in candidates.find_candidates(need)] == [helper.pk]
+    assert [each.offer.pk for each in candidates.list_candidates(need)] == [helper.pk]
     Offer.objects.filter(pk=helper.pk).update(rests_until=clock.today() + timedelta(days=1))
-    assert candidates.find_candidates(need) == []
+    assert candidates.list_candidates(need) == []
 
 
 def test_a_helper_offers_pauses_and_resumes(place: Territory, client: Client) -> None:
@@ -286,11 +286,11 @@ def test_a_territory_sets_trust_levels_and_automatically_matched_themes(place: T
     first, _secret = exchange_factories.offer(place)
     second, _secret = exchange_factories.offer(place, lat=45.737)
     careful, _secret = exchange_factories.need(place, "Garder mon fils une heure", cares=["children"])
-    assert not candidates.find_candidates(careful) and len(candidates.find_unverified_candidates(careful)) == 2
+    assert not candidates.list_candidates(careful) and len(candidates.list_unverified_candidates(careful)) == 2
     typed = {"home": 0, "children": 0, "money": 2, "medicine": 2}
     assert client.post(page, {**typed, "children": 9}).status_code == 422
     assert "C’est enregistré" in read(client, page, **typed, themes=["manger"])
-    assert len(candidates.find_candidates(careful)) == 2
+    assert len(candidates.list_candidates(careful)) == 2
     workflow.close_need(careful, Stage.MET)
     need, _secret = exchange_factories.need(place, "Un repas pour ce soir")
     match = need.matches.get()

@@ -47,4 +47,4 @@ def test_harassment_and_advance_payment_are_withheld(text):
 
 @pytest.mark.parametrize("text", ["conduire lea a son cours de judo", "elle a son rehausseur"])
 def test_a_lift_for_a_child_is_recognised(text):
-    assert "children" in text_rules.infer_cares(text)
+    assert "children" in text_rules.infer_sensitivities(text)

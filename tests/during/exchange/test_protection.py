@@ -116,19 +116,19 @@ def test_a_report_suspends_the_person_under_every_offer(place: Territory, staff:
     assert "ne le faites pas entrer" in other.notifications.filter(is_for_helper=False).latest("pk").text
     third, _ = exchange_factories.offer(place, email="Sami+2@exemple.fr")
     waiting, _ = exchange_factories.need(place, "Du pain", email="leo@exemple.fr", phone="")
-    assert candidates.find_candidates(waiting) == []
+    assert candidates.list_candidates(waiting) == []
     with pytest.raises(NotAllowedError, match="suspendu"):
         workflow.propose_match(need=waiting, offer=third, user=None)
     assert "Traitez d’abord" in read(staff, record_path(helper), do="reinstate")
     read(staff, f"{staff_path(need)}do/", do="apart", match=match.pk)
     other.refresh_from_db()
-    assert (other.standing, other.need.stage, candidates.find_candidates(waiting)) == (
+    assert (other.standing, other.need.stage, candidates.list_candidates(waiting)) == (
         MatchStatus.ENDED,
         Stage.WAITING,
         [],
     )
     read(staff, record_path(helper), do="reinstate")
-    assert len(candidates.find_candidates(waiting)) == 3 and candidates.find_candidates(need) == []
+    assert len(candidates.list_candidates(waiting)) == 3 and candidates.list_candidates(need) == []
 
 
 def test_a_dismissed_report_lifts_only_its_own_suspension(place: Territory) -> None:

@@ -40,7 +40,7 @@ def test_access_codes_are_distinguished_from_other_numbers() -> None:
         *("à 17h30 le 12/01/2027", "par la D12, la D906, l'A432 ou la E411", "composez le 0465 71 20 01"),
         "faire le 112",
     )
-    assert [text for text in codes if "home" not in text_rules.infer_cares(fold(text))] == []
+    assert [text for text in codes if "home" not in text_rules.infer_sensitivities(fold(text))] == []
     assert [text for text in others if access.find_access_detail(fold(text))] == []
 
 

@@ -16,11 +16,11 @@ def test_a_second_detector_raises_urgency_but_never_overrules_a_person(place: Te
     need, _ = exchange_factories.need(place)
     since = need.contribution.created_at
     [(key, text)] = queries.list_recent_texts(since)
-    actions.flag_danger(key)
+    actions.flag_danger_by_key(key)
     assert [len(source.rows) for source in queries.list_item_sources()] == [1, 0, 0, 0, 0, 0]
     assert exchange_factories.items("need", unattended=True)[0].is_urgent and text not in alarms[0]
     actions.lower_urgency(need=need, user=accounts.coordinator(place))
-    actions.flag_danger(key)
+    actions.flag_danger_by_key(key)
     assert (queries.list_recent_texts(since), len(alarms), exchange_factories.items("need")[0].is_urgent) == (
         [],
         1,

@@ -101,7 +101,7 @@ def test_each_preset_text_exists_in_each_language() -> None:
 
 
 def test_an_sms_is_truncated_to_fit_and_always_has_a_link() -> None:
-    steps = phrases.get_step_labels(["upstairs", "car", "school", "emergency"], "fr")
+    steps = phrases.list_step_labels(["upstairs", "car", "school", "emergency"], "fr")
     told = paste_texts.AlertParts(
         "Inondation : Trooz", steps, "Jusqu’à 22 h", "https://boucle.example/t/trooz/alerts/", "Trooz"
     )

@@ -63,4 +63,4 @@ def test_any_text_can_be_classified(text: str) -> None:
 
 def test_the_quality_on_the_page_is_that_of_the_shipped_weights() -> None:
     shown = json.loads(classifier.WEIGHTS_PATH.with_suffix(".json").read_bytes())
-    assert score_french(classifier.load_bundled_weights()) == shown["french"]
+    assert score_french(classifier.load_bundled_model()) == shown["french"]

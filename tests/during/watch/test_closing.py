@@ -95,7 +95,7 @@ def test_requests_are_listed_then_stay_open_with_their_contacts(crew: Crew, mayo
         )
         assert revised.state == State.PROPOSED
     process_matches()
-    retention.update_holds()
+    retention.update_retention_holds()
     with clock.freeze(clock.now() + timedelta(days=120)):
         lifecycle_actions.purge_contacts()
     assert made.contribution.contacts.exists()
@@ -106,7 +106,7 @@ def test_the_contact_of_a_report_is_released_once_it_is_resolved(crew: Crew) -> 
     made = report(crew)
     closure_situation.close_situation(situation=crew.room.situation, user=crew.mayor)
     Signal.objects.update(ended_at=clock.now())
-    assert retention.update_holds() == 1
+    assert retention.update_retention_holds() == 1
     assert made.contribution.contacts.get().keep_until == clock.today() + timedelta(days=90)
 
 

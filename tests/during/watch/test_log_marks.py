@@ -170,7 +170,7 @@ def test_a_photo_may_come_later(crew: Crew, bridge: LogEntry) -> None:
 def test_the_database_rejects_invalid_marks(crew: Crew, bridge: LogEntry) -> None:
     now = clock.now()
     said = {"room": crew.room, "happened_at": now, "written_at": now}
-    annotations.tick_entry(entry=bridge, user=crew.mayor, role="mayor")
+    annotations.acknowledge_entry(entry=bridge, user=crew.mayor, role="mayor")
     wrong = [
         LogEntry(number=2, text="", **said),
         LogEntry(number=2, text="On évacue", kind=EntryKind.DECISION, **said),
@@ -186,6 +186,6 @@ def test_the_database_rejects_invalid_marks(crew: Crew, bridge: LogEntry) -> Non
 
 def test_unauthorised_users_cannot_mark_an_entry(crew: Crew, bridge: LogEntry) -> None:
     with pytest.raises(NotAllowedError):
-        annotations.tick_entry(entry=bridge, user=crew.phone, role="phone")
+        annotations.acknowledge_entry(entry=bridge, user=crew.phone, role="phone")
     with pytest.raises(NotAllowedError):
         annotations.attach_files(entry=bridge, user=crew.phone, attachments=[])

@@ -115,7 +115,7 @@ class Night:
 
     def raise_need(self):
         need = self.pick(Need.objects.all())
-        exchange_actions.flag_need(need=need, text="Elle ne répond plus")
+        exchange_actions.flag_need_as_urgent(need=need, text="Elle ne répond plus")
         self.needs[need.pk] = True
 
     def match_need(self):

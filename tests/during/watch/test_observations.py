@@ -172,7 +172,9 @@ def test_reports_of_a_commune_without_a_home_page_reach_the_parent_territory(cre
     assert crew.room.signals.get().title == BRIDGE
     for route in ("report_signal", "public_alerts", "alerts_feed", "notices"):
         assert Client().get(reverse(f"watch:{route}", args=[bron.slug])).status_code == 200
-    assert [figure.value for figure in figures.count_fiches(crew.room)] == [0, 0], "a report is no fiche that waits"
+    assert [figure.value for figure in figures.build_fiche_figures(crew.room)] == [0, 0], (
+        "a report is no fiche that waits"
+    )
 
 
 def test_a_photo_is_deleted_some_months_after_the_end_of_its_situation(crew: Crew) -> None:

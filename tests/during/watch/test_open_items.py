@@ -143,7 +143,7 @@ def test_absent_members_are_notified_when_nobody_else_is_there(crew):
 
 def test_an_emergency_in_mutual_aid_reaches_the_log_and_the_wall(crew):
     need, _secret = exchange.need(crew.room.situation.territory)
-    exchange_actions.flag_need(need=need, text=DROWNING)
+    exchange_actions.flag_need_as_urgent(need=need, text=DROWNING)
     entry = crew.room.entries.get()
     assert entry.priority == 1 and "Brindavoine" not in entry.text
     assert [(group.kind, group.urgent_count) for group in list_open_items(situation=crew.room.situation)] == [

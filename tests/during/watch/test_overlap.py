@@ -58,8 +58,8 @@ def test_the_emergency_of_a_commune_without_a_room_goes_to_its_own_members(crew)
 def test_a_situation_report_counts_emergencies_of_every_kind(crew):
     report("bron")
     needs = [exchange.need(crew.room.situation.territory, text)[0] for text in ("Un lit", "Du pain")]
-    exchange_actions.flag_need(need=needs[0], text="Plus d’insuline")
-    counted = {figure.name: figure.value for figure in figures.count_open_items(crew.room)}
+    exchange_actions.flag_need_as_urgent(need=needs[0], text="Plus d’insuline")
+    counted = {figure.name: figure.value for figure in figures.build_open_item_figures(crew.room)}
     assert counted.pop("open.request") == Signal.objects.filter(reading="request").count()
     assert counted == {"open.urgent": 2, "open.need": 2, "open.welfare_call": 0}
 
@@ -69,7 +69,7 @@ def test_a_situation_report_mentions_the_requests_of_an_overlapping_crisis(crew)
     other = situations.situation(place, by=crew.mayor, name="Fuite de chlore")
     need, _secret = exchange.need(place)
     Contribution.objects.filter(pk=need.pk).update(situation=other)
-    counted = {figure.name: figure.value for figure in figures.count_open_items(crew.room)}
+    counted = {figure.name: figure.value for figure in figures.build_open_item_figures(crew.room)}
     assert (counted["open.need"], counted["open.other_need"]) == (1, 1)
 
 

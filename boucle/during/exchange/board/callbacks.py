@@ -19,7 +19,7 @@ class Callback:
     match_details: disclosure.VisibleMatch | None  # what their private page would show
 
 
-def prepare_callbacks(notifications: Iterable[Notification], reader: User) -> list[Callback]:
+def list_callbacks_and_log_access(notifications: Iterable[Notification], reader: User) -> list[Callback]:
     """Build callbacks for a page that shows phone numbers, and log the access."""
     callbacks = [
         Callback(

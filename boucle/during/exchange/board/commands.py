@@ -29,9 +29,10 @@ class DeadlineForm(forms.Form):
 
 
 def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str) -> None:
-    """Acting on a need acknowledges it, and makes the dispatcher its owner if it had none.
+    """Run a dispatcher's command, which also acknowledges the need and makes them its owner if it has none.
 
-    `seen` is the length of the alarm text that the page showed: nobody dismisses an alarm that they have not read."""
+    `seen` is the length of the alarm text that the page showed, so that nobody dismisses text that they have not read.
+    """
     if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:  # the callback list does not show the request
         COMMANDS[name](data, need, user)
         if name not in NON_ACKNOWLEDGING_COMMANDS:
@@ -59,7 +60,7 @@ def _get_offer(data: QueryDict) -> Offer:
 
 
 def _get_match(data: QueryDict, need: Need) -> Match:
-    """The match that the page showed, so that a late answer is not applied to the next volunteer."""
+    """Return the match that the page showed, so that a late answer is not applied to the next volunteer."""
     pk = parse_int(data.get("match"), 0)
     match = (need.matches.filter(pk=pk) if pk else need.matches.active()).first()
     if match is None:
@@ -71,7 +72,7 @@ def _is_helper(data: QueryDict) -> bool:
     return data.get("side") == "helper"
 
 
-def _answer(data: QueryDict, need: Need, *, agrees: bool) -> None:
+def _answer_match(data: QueryDict, need: Need, *, agrees: bool) -> None:
     workflow.answer_match(match=_get_match(data, need), is_helper=_is_helper(data), agrees=agrees)
 
 
@@ -79,7 +80,7 @@ def _record_outcome(data: QueryDict, need: Need, *, happened: bool) -> None:
     workflow.record_outcome(match=_get_match(data, need), is_helper=_is_helper(data), happened=happened)
 
 
-def _close(data: QueryDict, need: Need, user: User, stage: Stage) -> None:
+def _close_need(data: QueryDict, need: Need, user: User, stage: Stage) -> None:
     workflow.close_need(need, stage, service=data.get("service", ""), outcome=data.get("outcome", ""), user=user)
 
 
@@ -88,7 +89,7 @@ def _decide_reports(data: QueryDict, need: Need, user: User, *, keeps_apart: boo
         reports.decide_report(match=match, keeps_apart=keeps_apart, user=user)
 
 
-def _cancel(data: QueryDict, need: Need, user: User) -> None:
+def _cancel_match(data: QueryDict, need: Need, user: User) -> None:
     match = workflow.lock_match(_get_match(data, need))
     if match.standing in ACTIVE_STATUSES:
         workflow.end_match(match, _("cancelled by a dispatcher"))
@@ -116,10 +117,13 @@ def _review_sensitivities(data: QueryDict, need: Need, user: User) -> None:
     needs_actions.review_sensitivities(need=need, cares=form.cleaned_data["cares"], user=user)
 
 
-def _verify(data: QueryDict, need: Need, user: User) -> None:
-    """Only volunteers whom this need's page lists: they may live outside the dispatcher's territory."""
+def _set_volunteer_trust(data: QueryDict, need: Need, user: User) -> None:
+    """Set a volunteer's verification level.
+
+    Limited to those on this need's page, who may live outside the territory.
+    """
     offer = _get_offer(data)
-    if offer not in [candidate.offer for candidate in candidates.find_unverified_candidates(need)]:
+    if offer not in [candidate.offer for candidate in candidates.list_unverified_candidates(need)]:
         raise NotAllowedError(_("This offer was taken back: choose another one."))
     set_trust(offer=offer, user=user, trust=parse_trust(data))
 
@@ -132,8 +136,8 @@ COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "propose": lambda data, need, user: workflow.propose_match(
         need=need, offer=_get_offer(data), user=user, summary=data.get("summary", "")
     ),
-    "yes": lambda data, need, user: _answer(data, need, agrees=True),
-    "no": lambda data, need, user: _answer(data, need, agrees=False),
+    "yes": lambda data, need, user: _answer_match(data, need, agrees=True),
+    "no": lambda data, need, user: _answer_match(data, need, agrees=False),
     "happened": lambda data, need, user: _record_outcome(data, need, happened=True),
     "missed": lambda data, need, user: _record_outcome(data, need, happened=False),
     "write": lambda data, need, user: notes.send_note(
@@ -143,14 +147,14 @@ COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "report": lambda data, need, user: reports.report_match(
         match=_get_match(data, need), is_helper=_is_helper(data), text=data.get("text", "")
     ),
-    "cancel": _cancel,
+    "cancel": _cancel_match,
     "called": lambda data, need, user: _record_call(data, need, user, is_reached=True),
     "unanswered": lambda data, need, user: _record_call(data, need, user, is_reached=False),
-    "met": lambda data, need, user: _close(data, need, user, Stage.MET),
-    "refer": lambda data, need, user: _close(data, need, user, Stage.REFERRED),
-    "unmet": lambda data, need, user: _close(data, need, user, Stage.UNMET),
+    "met": lambda data, need, user: _close_need(data, need, user, Stage.MET),
+    "refer": lambda data, need, user: _close_need(data, need, user, Stage.REFERRED),
+    "unmet": lambda data, need, user: _close_need(data, need, user, Stage.UNMET),
     "reopen": lambda data, need, user: workflow.reopen_need(need=need),
     "apart": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=True),
     "fine": lambda data, need, user: _decide_reports(data, need, user, keeps_apart=False),
-    "trust": _verify,
+    "trust": _set_volunteer_trust,
 }

@@ -37,7 +37,7 @@ def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> Query
     ).select_related("contribution__territory", "contribution__theme")
 
 
-def select_board(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
+def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
     """Emergencies, then reports (even on closed needs), then by deadline; possible spam comes last."""
     is_open = queries.UNRESOLVED_NEED
     needs = queries.annotate_warnings(_select_needs(territory, user))

@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.exchange.board import commands, queries
-from boucle.during.exchange.board.callbacks import prepare_callbacks
+from boucle.during.exchange.board.callbacks import list_callbacks_and_log_access
 from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates as matching_candidates
 from boucle.during.exchange.matching.actions.notes import WithheldNoteError
@@ -22,7 +22,7 @@ from boucle.during.exchange.models import Match, Need
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.needs.forms import PhoneRequestForm, SensitivitiesForm
 from boucle.during.exchange.needs.views import PAGES
-from boucle.during.exchange.policy.queries import find_phone, get_required_trust, list_cares
+from boucle.during.exchange.policy.queries import find_help_phone, get_required_trust, list_sensitivities
 from boucle.during.exchange.queries import annotate_warnings, get_unattended_since
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -39,7 +39,7 @@ from boucle.foundation.territories.models import Territory
 CALLBACKS_ON_BOARD = 5
 
 
-def login_required_no_cache(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+def private_login_required(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
     return never_cache(login_required(view))
 
 
@@ -59,17 +59,17 @@ def get_board_territory(request: HttpRequest, slug: str) -> Territory:
 
 
 @require_safe
-@login_required_no_cache
+@private_login_required
 def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show the dispatcher's board: open needs, callbacks, closed needs and shortages."""
     territory = get_board_territory(request, slug)
     context = {
         "place": territory,
-        "page": Paginator(queries.select_board(territory, request.user), queries.PAGE_SIZE).get_page(
+        "page": Paginator(queries.select_board_needs(territory, request.user), queries.PAGE_SIZE).get_page(
             request.GET.get("page")
         ),
         "callbacks": Paginator(queries.select_callbacks(territory, request.user), CALLBACKS_ON_BOARD).page(1),
-        "phone": find_phone(territory),
+        "phone": find_help_phone(territory),
         "over": queries.list_recently_closed(territory, request.user),
         "shortages": queries.list_shortages(territory, request.user),
         "ask_address": request.build_absolute_uri(reverse("exchange:offer_help", args=[territory.slug])),
@@ -78,17 +78,17 @@ def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-@login_required_no_cache
+@private_login_required
 def callback_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List the calls that staff must make to requesters and volunteers."""
     territory, user = get_board_territory(request, slug), get_user(request)
     page = Paginator(queries.select_callbacks(territory, user), queries.PAGE_SIZE).get_page(request.GET.get("page"))
-    context = {"place": territory, "page": page, "callbacks": prepare_callbacks(page, user)}
+    context = {"place": territory, "page": page, "callbacks": list_callbacks_and_log_access(page, user)}
     return render(request, "exchange/board/callbacks.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def create_need_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Record a need on somebody's behalf, from a phone call or a paper slip."""
     territory = get_board_territory(request, slug)
@@ -137,7 +137,7 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
 
 
 @require_safe
-@login_required_no_cache
+@private_login_required
 def need_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a need with its matches, callbacks and candidate volunteers."""
     erased = Contribution.objects.filter(kind="need", reference=reference).exclude(erased_at=None).first()
@@ -152,7 +152,7 @@ def need_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[str, object]:
     """Contact details are shown on request, or at once for an emergency or a report; each access is logged."""
-    cares, reference = list_cares(need), need.contribution.reference
+    cares, reference = list_sensitivities(need), need.contribution.reference
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)
     running = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
@@ -167,7 +167,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         "has_unread_notes": any(note.review_by for match in matches for note in match.notes.all()),
         "past": [match for match in matches if match.ended_at],
         "notifications": notifications,
-        "callbacks": prepare_callbacks([each for each in notifications if each.is_callback], user),
+        "callbacks": list_callbacks_and_log_access([each for each in notifications if each.is_callback], user),
         "cares": cares,
         "cares_form": SensitivitiesForm(
             initial={"cares": [] if need.are_cares_unknown and not cares else cares or [NOT_SENSITIVE]}
@@ -184,8 +184,8 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         context |= {"shows_contacts": True, "contacts": contacts, "helpers": helper_contacts}
     if need.stage == Stage.WAITING and need.is_open:
         candidates, unverified = (
-            matching_candidates.find_candidates(need),
-            matching_candidates.find_unverified_candidates(need),
+            matching_candidates.list_candidates(need),
+            matching_candidates.list_unverified_candidates(need),
         )
         context |= {"candidates": candidates, "strangers": unverified, "trusts": TrustLevel.choices}
     return context
@@ -201,7 +201,7 @@ def _set_helper_names(matches: list[Match], reader: User) -> None:
 
 
 @require_POST
-@login_required_no_cache
+@private_login_required
 def run_need_command(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Run a dispatcher's command on a need."""
     need, user = _get_need_and_user(request, reference)

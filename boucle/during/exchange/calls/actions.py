@@ -8,7 +8,7 @@ from django.db.models import Count, Q
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange import events, queries
-from boucle.during.exchange.actions import flag_callee
+from boucle.during.exchange.actions import flag_callee_as_urgent
 from boucle.during.exchange.enums import OUTCOMES_TO_CALL, SAFE_OUTCOMES, Outcome
 from boucle.during.exchange.models import CallAttempt, Callee, Campaign, RegisteredPerson
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
@@ -43,12 +43,12 @@ def start_campaign(
         created_by=user,
         created_at=clock.now(),
     )
-    add_people(campaign=campaign, people=people)
+    add_callees(campaign=campaign, people=people)
     return campaign
 
 
 @transaction.atomic
-def add_people(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> None:
+def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> None:
     if Campaign.objects.select_for_update().get(pk=campaign.pk).ended_at is not None:
         raise NotAllowedError(_("This campaign has ended: start a new one."))
     now, present = clock.now(), set(campaign.callees.values_list("contact", flat=True))
@@ -110,7 +110,7 @@ def record_call(
     if ends_emergency:
         locked.attempts.update(is_reviewed=True)
     elif outcome == Outcome.EMERGENCY or (note and detector.may_be_in_danger(note)):
-        flag_callee(callee=locked)
+        flag_callee_as_urgent(callee=locked)
     if locked.outcome != Outcome.EMERGENCY or ends_emergency:
         _apply_outcome(locked, outcome, is_unanswered=is_unanswered)
     locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_callee
-from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
+from boucle.during.exchange.board.views import get_board_territory, private_login_required
 from boucle.during.exchange.calls import actions
 from boucle.during.exchange.enums import Access, Outcome
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
@@ -61,7 +61,7 @@ class CampaignForm(forms.Form):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def campaign_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's call campaigns, and start one from the register or a file."""
     territory = get_board_territory(request, slug)
@@ -114,14 +114,14 @@ def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign,
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """List a campaign's callees, most worrying first. A POST adds the people of the register who are missing."""
     campaign, user = _get_campaign_and_user(request, number)
     missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
     if request.method == "POST":
         form_actions.run_with_message(
-            request, _("It is noted."), lambda: actions.add_people(campaign=campaign, people=missing)
+            request, _("It is noted."), lambda: actions.add_callees(campaign=campaign, people=missing)
         )
         return redirect("exchange:campaign", campaign.pk)
     counts = campaign.counts or actions.count_outcomes(campaign)
@@ -142,7 +142,7 @@ def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 @require_POST
-@login_required_no_cache
+@private_login_required
 def claim_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
     """Claim the next callee who is due and redirect to their call page."""
     campaign, user = _get_campaign_and_user(request, number)
@@ -154,7 +154,7 @@ def claim_next_call(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a callee and the script, and record the call's outcome."""
     callee = Callee.objects.select_related("campaign", "contact").filter(pk=number).first()
@@ -198,7 +198,7 @@ def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpRespon
 
 
 @require_POST
-@login_required_no_cache
+@private_login_required
 def end_campaign(request: HttpRequest, number: int) -> HttpResponseBase:
     """End a call campaign."""
     campaign, user = _get_campaign_and_user(request, number)

@@ -143,7 +143,7 @@ def circle_detail(request: HttpRequest, code: str) -> HttpResponseBase:
 
 
 def _select_threads(member: Member) -> QuerySet[CircleNote]:
-    """Only threads started since the member joined: their authors knew who would read them."""
+    """Return the threads started since the member joined; earlier authors did not expect this reader."""
     return member.circle.notes.filter(answers=None, at__gte=member.joined_at)
 
 

@@ -54,7 +54,7 @@ _PRICE = re.compile(
 _FREE = re.compile(r"\b(?:sans|aucune?|pas|non|ni|jamais|no|not|avancer|donner|preter|offrir)\b[^.,;!]{0,25}$")
 
 
-def infer_cares(text: str, *, is_address: bool = False) -> set[str]:
+def infer_sensitivities(text: str, *, is_address: bool = False) -> set[str]:
     """Return the values of `Sensitivity` that the text implies, whether or not the requester ticked them."""
     searched = _STREET_NAME.sub(" ", text) if is_address else text  # "rue de l'École" involves no child
     cares = {care for care, pattern in CARE_PATTERNS.items() if pattern.search(searched)}
@@ -66,5 +66,6 @@ def is_for_today(text: str) -> bool:
 
 
 def asks_for_payment(text: str) -> bool:
-    """A price that is neither denied ("sans rémunération") nor given away ("je peux avancer 20 €")."""
+    """Return whether the text names a price that is neither denied ("sans rémunération") nor offered ("je peux
+    avancer 20 €")."""
     return any(not _FREE.search(text[: found.start()]) for found in _PRICE.finditer(text))

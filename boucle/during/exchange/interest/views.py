@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
+from boucle.during.exchange.board.views import get_board_territory, private_login_required
 from boucle.during.exchange.interest import actions
 from boucle.during.exchange.models import InterestCall
 from boucle.foundation.accounts import rules as accounts_rules
@@ -81,7 +81,7 @@ class ApplicationForm(GuardedForm):
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def call_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's calls for interest, and create one."""
     place = get_board_territory(request, slug)
@@ -139,7 +139,7 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def score_applications(request: HttpRequest, number: int) -> HttpResponseBase:
     """Score a call's applications on a grid, and decide the call."""
     call = _get_call_or_404(request, number)

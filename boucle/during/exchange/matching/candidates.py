@@ -66,18 +66,18 @@ def _select_eligible(need: Need) -> QuerySet[Offer]:
     )
 
 
-def find_candidates(need: Need) -> list[Candidate]:
+def list_candidates(need: Need) -> list[Candidate]:
     """Return the best offers first: nearby, at a suitable time, and not always the same people."""
-    return _find_nearest(need, _select_eligible(need).filter(trust__gte=get_required_trust(need)))
+    return _list_nearest(need, _select_eligible(need).filter(trust__gte=get_required_trust(need)))
 
 
-def find_unverified_candidates(need: Need) -> list[Candidate]:
+def list_unverified_candidates(need: Need) -> list[Candidate]:
     """Return the offers that would fit if their verification level were high enough."""
     required = get_required_trust(need)
-    return _find_nearest(need, _select_eligible(need).filter(trust__lt=required)) if required else []
+    return _list_nearest(need, _select_eligible(need).filter(trust__lt=required)) if required else []
 
 
-def _find_nearest(need: Need, eligible: QuerySet[Offer]) -> list[Candidate]:
+def _list_nearest(need: Need, eligible: QuerySet[Offer]) -> list[Candidate]:
     row = need.contribution
     if row.lat is None or row.lon is None:
         return []

@@ -34,11 +34,11 @@ class VisibleMatch:
         return (self.match.helper_agrees if self.is_helper else self.match.needy_agrees) is not None
 
 
-def list_for_need(need: Need) -> list[VisibleMatch]:
+def list_matches_for_requester(need: Need) -> list[VisibleMatch]:
     return [build_visible_match(match, is_helper=False) for match in need.matches.select_related("offer__contribution")]
 
 
-def list_for_offer(offer: Offer) -> list[VisibleMatch]:
+def list_matches_for_volunteer(offer: Offer) -> list[VisibleMatch]:
     matches = offer.matches.select_related("need__contribution__territory", "need__contribution__theme")
     return [build_visible_match(match, is_helper=True) for match in matches]
 
@@ -47,7 +47,7 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
     if match.agreed_at is None:
         return VisibleMatch(match, is_helper)
     request = match.need.contribution
-    contact = identity.get_contact(request if is_helper else match.offer.contribution)
+    contact = identity.find_author_contact(request if is_helper else match.offer.contribution)
     name, street = (contact.name, contact.street) if contact else ("", "")
     if match.standing != MatchStatus.AGREED or match.is_paused or not match.need.is_open:
         return VisibleMatch(match, is_helper, name)  # the report form names the other side

@@ -12,18 +12,19 @@ from boucle.foundation.messages.engine import format_e164
 MOBILE = re.compile(r"\+(?:33[67]\d{8}|324[5-9]\d{7})")
 
 
-def get_contact(contribution: Contribution) -> Contact | None:
+def find_author_contact(contribution: Contribution) -> Contact | None:
     return contribution.contacts.authors().first()
 
 
 def is_mobile(phone: str, country: str) -> bool:
-    """False when in doubt: a call reaches any phone, whereas an SMS to a landline is lost without an error."""
+    """Return whether the number is surely a mobile: an SMS to a landline is lost silently, whereas a call reaches
+    any phone."""
     return bool(MOBILE.fullmatch(format_e164(phone, country)))
 
 
 def list_identifiers(contribution: Contribution) -> set[str]:
-    contact = get_contact(contribution)
-    return _normalise(contact.email, contact.phone, contribution.territory.country) if contact else set()
+    contact = find_author_contact(contribution)
+    return _normalize_identifiers(contact.email, contact.phone, contribution.territory.country) if contact else set()
 
 
 def list_ids_by_same_author(contribution: Contribution) -> set[int]:
@@ -31,7 +32,7 @@ def list_ids_by_same_author(contribution: Contribution) -> set[int]:
     identifiers = list_identifiers(contribution)
     contacts = Contact.objects.authors().filter(contribution__kind=contribution.kind)
     rows = contacts.values_list("contribution", "email", "phone", "contribution__territory__country")
-    return {contribution.pk} | {pk for pk, *details in rows if identifiers & _normalise(*details)}
+    return {contribution.pk} | {pk for pk, *details in rows if identifiers & _normalize_identifiers(*details)}
 
 
 def list_blocked_offer_ids(need: Need) -> set[int]:
@@ -49,5 +50,5 @@ def is_involved_in_report(need: Need) -> bool:
     return matches.exists() and matches.filter(need__in=list_ids_by_same_author(need.contribution)).exists()
 
 
-def _normalise(email: str, phone: str, country: str) -> set[str]:
+def _normalize_identifiers(email: str, phone: str, country: str) -> set[str]:
     return {re.sub(r"\+[^@]*", "", email.lower()), format_e164(phone.replace("(0)", ""), country)} - {""}

@@ -55,14 +55,14 @@ class HelpPages(ContributionPages):
             return redirect(self.build_private_path(secret))
         if what == "withdraw" and isinstance(own, Need) and own.is_urgent:
             done = _("Your request is withdrawn. A dispatcher will still check that nobody is in danger.")
-        act = erasure.restore if what == "restore" else act
+        act = erasure.restore_and_cancel_erasure if what == "restore" else act
         return super().ask(request, own, by, secret, what=what, act=act, done=done)
 
     def render_with_row(
         self, request: HttpRequest, page: str, own: Any, secret: str, context: dict[str, Any], *, status: int = 200
     ) -> HttpResponse:
         return super().render_with_row(
-            request, page, own, secret, {**context, "hold": erasure.find_hold(own)}, status=status
+            request, page, own, secret, {**context, "hold": erasure.find_erasure_hold(own)}, status=status
         )
 
     def build_private_path(self, secret: str) -> str:

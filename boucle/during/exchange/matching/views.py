@@ -11,7 +11,7 @@ from django.views.decorators.http import require_POST
 
 from boucle.during.exchange.matching.actions import notes, reports, workflow
 from boucle.during.exchange.models import Match
-from boucle.during.exchange.policy.queries import find_phone
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.danger import detector
 from boucle.foundation.guard.views import accepts_help_requests
@@ -61,7 +61,7 @@ def _run_match_command(request: HttpRequest, secret: str, kind: str) -> HttpResp
             "path": path,
             "error": error,
             "draft": text,
-            "phone": find_phone(contribution.territory),
+            "phone": find_help_phone(contribution.territory),
         }
         return layout.render_page(
             request, "exchange/matching/withheld.html", context, status=form_actions.STATUS_INVALID

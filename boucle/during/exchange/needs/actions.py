@@ -10,7 +10,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange import queries
-from boucle.during.exchange.actions import claim_need, flag_need, lock_need, update_need
+from boucle.during.exchange.actions import claim_need, flag_need_as_urgent, lock_need, save_need_fields
 from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import notifications, workflow
@@ -52,11 +52,11 @@ def submit_need(
         submission = submission or _create_need(territory, content, contact, user, is_by_agent, form_key)
         need = submission.contribution.need
         if submission.is_new and needs_review:
-            update_need(need, needs_review=True)
+            save_need_fields(need, needs_review=True)
         if alarm:
-            flag_need(need=need, text=alarm)
+            flag_need_as_urgent(need=need, text=alarm)
         elif duplicate:
-            update_need(need, attention_at=clock.now())
+            save_need_fields(need, attention_at=clock.now())
         if is_by_agent and user and submission.is_new and not alarm:
             claim_need(need=need, user=user)
         if submission.is_new and contact.email and follow:
@@ -86,19 +86,19 @@ def revise_need(
     need = lock_need(need)
     if not need.is_open:
         need = workflow.reopen_need(need=need)
-    update_need(need, attention_at=clock.now())
+    save_need_fields(need, attention_at=clock.now())
     if (need.contribution.text, need.cares) != (previous.contribution.text, previous.cares):
-        update_need(need, are_cares_reviewed=False)
+        save_need_fields(need, are_cares_reviewed=False)
     if need.contribution.text != previous.contribution.text:
-        update_need(need, text_changed_at=clock.now())
+        save_need_fields(need, text_changed_at=clock.now())
         alarm = alarm or (need.contribution.text if detector.may_be_in_danger(need.contribution.text) else "")
     if alarm:
-        flag_need(need=need, text=alarm)
+        flag_need_as_urgent(need=need, text=alarm)
     if contact:
         _change_contact(lock_need(need), contact)
     has_moved = _get_street(need) != street
     if has_moved:
-        update_need(need, are_cares_reviewed=False)
+        save_need_fields(need, are_cares_reviewed=False)
     is_rescheduled = need.next_due_at != previous.next_due_at or (need.is_weekly and not previous.is_weekly)
     workflow.handle_need_change(need=need, has_new_terms=has_moved or is_rescheduled)
 
@@ -106,7 +106,7 @@ def revise_need(
 @transaction.atomic
 def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
     """Save a dispatcher's assessment of what the request involves, ending matches that now need a higher level."""
-    update_need(
+    save_need_fields(
         need, reviewed_cares=cares, are_cares_reviewed=True, cares_reviewed_at=clock.now(), cares_reviewed_by=user
     )
     for match in need.matches.active():
@@ -117,17 +117,19 @@ def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
 def change_deadline(*, need: Need, day: date, time_of_day: time | None) -> None:
     need = lock_need(need)
     previous = need.next_due_at
-    update_need(need, due_on=day, due_time=time_of_day, due_at=compute_deadline(day, time_of_day), next_visit_at=None)
+    save_need_fields(
+        need, due_on=day, due_time=time_of_day, due_at=compute_deadline(day, time_of_day), next_visit_at=None
+    )
     workflow.handle_need_change(need=need, has_new_terms=need.next_due_at != previous)
 
 
 def _get_street(need: Need) -> str:
-    contact = identity.get_contact(need.contribution)
+    contact = identity.find_author_contact(need.contribution)
     return text.fold(contact.street) if contact else ""
 
 
 def _change_contact(need: Need, changes: dict[str, str]) -> None:
-    old = identity.get_contact(need.contribution)
+    old = identity.find_author_contact(need.contribution)
     details = (
         lifecycle_actions.ContactDetails(old.name, old.email, old.phone, old.street)
         if old
@@ -136,7 +138,7 @@ def _change_contact(need: Need, changes: dict[str, str]) -> None:
     if need.is_urgent and (former := ", ".join(filter(None, (getattr(details, name) for name in changes)))):
         # Whoever holds the link must not be able to hide where the emergency is.
         line = _("Contact details before a correction: %(details)s") % {"details": former}
-        update_need(need, danger_text=f"{line}\n\n{need.danger_text}")
+        save_need_fields(need, danger_text=f"{line}\n\n{need.danger_text}")
     details = replace(details, **changes)
     lifecycle_actions.save_contact(
         contribution=need.contribution, purpose=Purpose.AUTHOR, details=details or replace(details, name="—")
@@ -172,7 +174,7 @@ def _create_need(
 
 
 def _find_duplicate_need(content: dict[str, Any], contact: lifecycle_actions.ContactDetails) -> Need | None:
-    """A different address or deadline makes it a separate request."""
+    """Return the open need that this request repeats, if any; a different address or deadline makes it a new one."""
     if not contact.phone and not contact.email:
         return None
     needs = (
@@ -189,7 +191,7 @@ def _find_duplicate_need(content: dict[str, Any], contact: lifecycle_actions.Con
     return (needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs).first()
 
 
-def apply_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
     need = Need.objects.filter(pk=contribution.pk).first() or Need(contribution=contribution)
     requested = need.due_on, need.due_time
     for name in NEED_FIELDS:

@@ -23,7 +23,7 @@ def get_need_content(contribution: Contribution) -> dict[str, Any]:
 
 
 def compute_deadline(day: date | None, time_of_day: time | None) -> datetime:
-    """A day without a time ends early enough for staff to act that same day."""
+    """Return a need's deadline. A day without a time gets an hour early enough for staff to act that day."""
     if day is None:
         if time_of_day is None:
             return clock.now() + DEFAULT_DELAY

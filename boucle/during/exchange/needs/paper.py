@@ -6,7 +6,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.enums import Sensitivity
-from boucle.during.exchange.policy.queries import find_phone
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
 from boucle.foundation.situations import queries as situations_queries
@@ -16,7 +16,7 @@ TEMPLATE = Path(__file__).parents[1] / "templates" / "exchange" / "slip.typ"
 
 
 def render_slip_pdf(territory: Territory, url: str) -> bytes:
-    phone = find_phone(territory)
+    phone = find_help_phone(territory)
     content = {
         "language": (get_language() or "fr")[:2],
         "title": _("Do you need a hand?"),

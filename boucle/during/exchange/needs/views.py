@@ -11,12 +11,12 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.exchange.interest.actions import list_open_calls
 from boucle.during.exchange.matching import disclosure
-from boucle.during.exchange.matching.identity import get_contact
+from boucle.during.exchange.matching.identity import find_author_contact
 from boucle.during.exchange.matching.private_pages import HelpPages
 from boucle.during.exchange.models import Need
 from boucle.during.exchange.needs import actions, paper
 from boucle.during.exchange.needs.forms import RequestHelpForm, ReviseNeedForm, list_time_slots
-from boucle.during.exchange.policy.queries import find_phone
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads
 from boucle.foundation.guard import rules as guard_rules
@@ -43,10 +43,14 @@ class NeedPages(HelpPages):
     what_follows = gettext_lazy("We will write to you or call you when a volunteer is found.")
 
     def get_extra_context(self, own: Need) -> dict[str, Any]:
-        return {"need": own, "matches": disclosure.list_for_need(own), "phone": find_phone(own.contribution.territory)}
+        return {
+            "need": own,
+            "matches": disclosure.list_matches_for_requester(own),
+            "phone": find_help_phone(own.contribution.territory),
+        }
 
     def build_form(self, request: HttpRequest, own: Need) -> VersionedForm:
-        row, contact = own.contribution, get_contact(own.contribution)
+        row, contact = own.contribution, find_author_contact(own.contribution)
         extra = {
             "address": contact.street if contact else "",
             "phone": contact.phone if contact else "",
@@ -69,10 +73,10 @@ class NeedPages(HelpPages):
 
     def render_receipt(self, request: HttpRequest, made: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:
         row = made.contribution
-        contact = get_contact(row)
+        contact = find_author_contact(row)
         extra = {
             "need": row.need,
-            "phone": find_phone(row.territory),
+            "phone": find_help_phone(row.territory),
             "is_reachable": contact is not None and bool(contact.phone or contact.email),
             "has_email": contact is not None and contact.letters.exists(),
         }
@@ -87,7 +91,7 @@ revise_need = accepts_help_requests(PAGES.revise)  # the secret in the URL autho
 def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show the choice between asking for and offering help."""
     territory = layout.enter_territory(request, slug)
-    context = {"place": territory, "calls": list_open_calls(territory), "phone": find_phone(territory)}
+    context = {"place": territory, "calls": list_open_calls(territory), "phone": find_help_phone(territory)}
     return layout.cache_if_anonymous(request, layout.render_page(request, "exchange/start.html", context))
 
 
@@ -119,7 +123,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     context = {
         "title": _("I need a hand"),
-        "phone": find_phone(territory),
+        "phone": find_help_phone(territory),
         "back": reverse("exchange:start", args=[territory.slug]),
         "back_label": _("Between neighbours"),
     }

@@ -68,7 +68,7 @@ def resume_offer(*, offer: Offer) -> str:
     return _("Welcome back: neighbours may be proposed to you again.")
 
 
-def save_offer(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_offer_content(contribution: Contribution, content: dict[str, Any]) -> None:
     offer = Offer.objects.filter(pk=contribution.pk).first() or Offer(contribution=contribution)
     for name in OFFER_FIELDS:
         if name in content:

@@ -17,7 +17,7 @@ from boucle.during.exchange.models import Offer
 from boucle.during.exchange.needs.forms import list_time_slots
 from boucle.during.exchange.offers import actions
 from boucle.during.exchange.offers.forms import EditOfferForm, OfferForm
-from boucle.during.exchange.policy.queries import find_phone
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
 from boucle.foundation.guard import rules as guard_rules
@@ -46,8 +46,8 @@ class OfferPages(HelpPages):
 
     def get_extra_context(self, own: Offer) -> dict[str, Any]:
         is_paused = own.rests_until is not None and own.rests_until > clock.today()
-        phone = find_phone(own.contribution.territory)
-        return {"offer": own, "matches": disclosure.list_for_offer(own), "rests": is_paused, "phone": phone}
+        phone = find_help_phone(own.contribution.territory)
+        return {"offer": own, "matches": disclosure.list_matches_for_volunteer(own), "rests": is_paused, "phone": phone}
 
     def build_form(self, request: HttpRequest, own: Offer) -> VersionedForm:
         row = own.contribution

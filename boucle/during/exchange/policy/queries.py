@@ -23,45 +23,47 @@ def find_rules(territory: Territory) -> HelpRules | None:
     return _select_rules(territory).first()
 
 
-def find_phone(territory: Territory) -> str:
+def find_help_phone(territory: Territory) -> str:
     return _select_rules(territory).exclude(phone="").values_list("phone", flat=True).first() or ""
 
 
-def list_cares(need: Need) -> list[Sensitivity]:
-    """Return the cares implied by the theme, the requester's answer and the text.
+def list_sensitivities(need: Need) -> list[Sensitivity]:
+    """Return the sensitivities implied by the theme, the requester's answer and the text.
 
-    A dispatcher's review overrides only the last two.
+    A dispatcher's review overrides the last two.
     """
     theme, cares = need.contribution.theme, set(need.reviewed_cares)
     if not need.are_cares_reviewed:
-        cares.update(need.cares, _infer_cares(need))
+        cares.update(need.cares, _infer_sensitivities(need))
     while theme is not None:
         cares.update(THEME_SENSITIVITIES.get(theme.slug, ()))
         theme = theme.parent
     return [care for care in Sensitivity if care in cares]
 
 
-def _infer_cares(need: Need) -> set[str]:
-    contact = identity.get_contact(need.contribution)
+def _infer_sensitivities(need: Need) -> set[str]:
+    contact = identity.find_author_contact(need.contribution)
     name, street = (contact.name, contact.street) if contact else ("", "")
     summaries = need.matches.active().values_list("summary", flat=True)
-    cares = text_rules.infer_cares(core_text.fold(street), is_address=True)
+    cares = text_rules.infer_sensitivities(core_text.fold(street), is_address=True)
     return cares.union(
-        *(text_rules.infer_cares(core_text.fold(text)) for text in (need.contribution.text, name, *summaries))
+        *(text_rules.infer_sensitivities(core_text.fold(text)) for text in (need.contribution.text, name, *summaries))
     )
 
 
 def get_required_trust(need: Need) -> TrustLevel:
     """Return the verification level that the need requires. If its cares are unknown, all of them apply."""
-    return _get_trust_for_cares(need, list(Sensitivity) if need.are_cares_unknown else list_cares(need))
+    return _get_trust_for_sensitivities(need, list(Sensitivity) if need.are_cares_unknown else list_sensitivities(need))
 
 
 def get_required_trust_for_text(need: Need, text: str) -> TrustLevel:
     """Return the verification level that a volunteer needs to read this message or summary."""
-    return _get_trust_for_cares(need, [Sensitivity(care) for care in text_rules.infer_cares(core_text.fold(text))])
+    return _get_trust_for_sensitivities(
+        need, [Sensitivity(care) for care in text_rules.infer_sensitivities(core_text.fold(text))]
+    )
 
 
-def _get_trust_for_cares(need: Need, cares: list[Sensitivity]) -> TrustLevel:
+def _get_trust_for_sensitivities(need: Need, cares: list[Sensitivity]) -> TrustLevel:
     rules = find_rules(need.contribution.territory) if cares else None
     return max(
         (TrustLevel(getattr(rules, care)) if rules else REQUIRED_TRUST[care] for care in cares), default=TrustLevel.NEW
@@ -84,7 +86,8 @@ def list_auto_matchable() -> list[Need]:
 
 
 def is_auto_matchable(need: Need) -> bool:
-    """A possible emergency, possible spam or a report always waits for a dispatcher."""
+    """Return whether a need may be matched without a dispatcher: never a possible emergency, possible spam or a
+    reported one."""
     rules, theme = find_rules(need.contribution.territory), need.contribution.theme_id
     if rules is None or theme is None or not rules.themes.filter(pk=theme).exists():
         return False

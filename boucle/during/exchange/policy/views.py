@@ -6,7 +6,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
+from boucle.during.exchange.board.views import get_board_territory, private_login_required
 from boucle.during.exchange.policy.actions import save_rules
 from boucle.during.exchange.policy.forms import RulesForm
 from boucle.during.exchange.policy.queries import find_rules
@@ -16,7 +16,7 @@ from boucle.foundation.lifecycle.views import form_actions
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def edit_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Edit the required verification levels and the automatically matched themes."""
     territory = get_board_territory(request, slug)

@@ -40,7 +40,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
     known: dict[tuple[str, ...], list[RegisteredPerson]] = defaultdict(list)
     for entry in entries:
-        known[to_listed(entry).identity].append(entry)
+        known[to_listed_person(entry).identity].append(entry)
     names = {ListedPerson(person.contact.name).identity for person in entries}
     sources: dict[int, str] = {}
     rows = []
@@ -51,7 +51,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
             person = RegisteredPerson(territory=territory)
             known[listed.identity].append(person)
             result = _("added; another entry has the same name") if name in names else pgettext("register", "added")
-            _save(person, listed)
+            _save_person_and_callees(person, listed)
         else:
             is_repeated = person.pk in sources
             result = (
@@ -59,8 +59,10 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
                 if is_repeated
                 else pgettext("register", "updated")
             )
-            stored = to_listed(person)
-            _save(person, _merge(stored, listed) if is_repeated else _merge(listed, stored))
+            stored = to_listed_person(person)
+            _save_person_and_callees(
+                person, _merge_people(stored, listed) if is_repeated else _merge_people(listed, stored)
+            )
         names.add(name)
         sources.setdefault(person.pk, listed.source)
         rows.append(ImportedRow(listed, person, result))
@@ -70,7 +72,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
 
 @transaction.atomic
 def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -> None:
-    _save(person, listed)
+    _save_person_and_callees(person, listed)
     log_access(territory=person.territory, user=user, action=Access.EDIT, contacts=[person.contact])
 
 
@@ -107,7 +109,7 @@ def purge_register() -> int:
     return len(people)
 
 
-def to_listed(person: RegisteredPerson) -> ListedPerson:
+def to_listed_person(person: RegisteredPerson) -> ListedPerson:
     return ListedPerson(person.contact.name, person.contact.street, tuple(person.phones), person.remarks)
 
 
@@ -118,7 +120,10 @@ def _select_running_calls() -> QuerySet[Callee]:
 def _find_duplicate(
     listed: ListedPerson, namesakes: list[RegisteredPerson], in_this_file: Container[int]
 ) -> RegisteredPerson | None:
-    """Two rows of one file with different numbers are two people: merged, reaching one would clear the other."""
+    """Return the registered person that a row repeats, if any.
+
+    Rows of one file with different phone numbers are different people: if merged, reaching one would clear the other.
+    """
     phones = set(map(normalize_phone, listed.phones))
     for person in namesakes:
         if phones & set(map(normalize_phone, person.phones)) or not (phones or person.phones):
@@ -126,7 +131,7 @@ def _find_duplicate(
     return next((person for person in namesakes if person.pk not in in_this_file), None)
 
 
-def _merge(first: ListedPerson, second: ListedPerson) -> ListedPerson:
+def _merge_people(first: ListedPerson, second: ListedPerson) -> ListedPerson:
     phones: dict[str, str] = {}
     for phone in first.phones + second.phones:
         phones.setdefault(normalize_phone(phone), phone)
@@ -134,7 +139,7 @@ def _merge(first: ListedPerson, second: ListedPerson) -> ListedPerson:
     return replace(first, phones=tuple(phones.values()), remarks="\n".join(remarks))
 
 
-def _save(person: RegisteredPerson, listed: ListedPerson) -> None:
+def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> None:
     is_new = person.pk is None
     # `purge_register` deletes it: the general purge of contacts knows nothing of running campaigns.
     contact = (

@@ -128,7 +128,7 @@ def _is_ditto(cell: str) -> bool:
 
 
 def _has_cell_comments(file: BinaryIO) -> bool:
-    """The workbook reader does not return them, and they often hold what matters most."""
+    """Return whether the workbook has cell comments, which the reader drops although they often hold key details."""
     file.seek(0)
     if not zipfile.is_zipfile(file):
         return False
@@ -140,7 +140,10 @@ def _has_cell_comments(file: BinaryIO) -> bool:
 
 
 def _classify_columns(columns: list[str]) -> dict[str, str]:
-    """After "Personne à prévenir", a second "Nom" or "Tél." is that person's."""
+    """Map columns to their roles.
+
+    After "Personne à prévenir", a second "Nom" or "Tél." belongs to that contact person.
+    """
     roles: dict[str, str] = {}
     before_third_party: set[str] = set()
     for column in columns:
@@ -240,6 +243,6 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
 
 
 def _is_next_to_street(column: str, roles: dict[str, str]) -> bool:
-    """A number column anywhere else holds row numbers."""
+    """Return whether a number column adjoins the street column, and so holds house numbers rather than row numbers."""
     position = list(roles).index(column)
     return "street" in list(roles.values())[max(0, position - 1) : position + 2]

@@ -11,7 +11,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.exchange.board.views import get_board_territory, login_required_no_cache
+from boucle.during.exchange.board.views import get_board_territory, private_login_required
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
@@ -29,7 +29,7 @@ EXPIRY_WARNING = timedelta(days=90)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List the register of vulnerable people, and import a file into it."""
     territory, form = (
@@ -69,12 +69,12 @@ def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[s
 def render_import_report(
     request: HttpRequest, territory: Territory, report: dict[str, Any], campaign: Campaign | None = None
 ) -> HttpResponse:
-    """Rendered in the response to the upload, so that the names are stored nowhere else."""
+    """Render the import report directly in the upload's response, so that the names are not stored elsewhere."""
     return render(request, "exchange/register/imported.html", {"place": territory, "campaign": campaign, **report})
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def edit_person(request: HttpRequest, slug: str, number: int = 0) -> HttpResponseBase:
     """Add, edit or remove an entry of the register."""
     territory, user = get_board_territory(request, slug), current_user.get_member(request)
@@ -86,7 +86,7 @@ def edit_person(request: HttpRequest, slug: str, number: int = 0) -> HttpRespons
             request, _("Removed from the register."), lambda: actions.remove_person(person=person, user=user)
         )
         return redirect("exchange:register", slug)
-    initial = {**asdict(actions.to_listed(person)), "phones": ", ".join(person.phones)} if number else {}
+    initial = {**asdict(actions.to_listed_person(person)), "phones": ", ".join(person.phones)} if number else {}
     form = PersonForm(form_actions.get_post_data(request), country=territory.country, initial=initial)
     if form.is_valid():
         listed = parser.ListedPerson(**form.cleaned_data)
@@ -103,7 +103,7 @@ def edit_person(request: HttpRequest, slug: str, number: int = 0) -> HttpRespons
 
 
 @require_safe
-@login_required_no_cache
+@private_login_required
 def access_log(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List who read or changed the register."""
     territory = get_board_territory(request, slug)

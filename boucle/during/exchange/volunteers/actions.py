@@ -5,7 +5,7 @@ from django.db.models import Q, QuerySet
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import update_need
+from boucle.during.exchange.actions import save_need_fields
 from boucle.during.exchange.enums import ACTIVE_STATUSES, Event, MatchStatus, TrustLevel
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import notifications, workflow
@@ -31,7 +31,7 @@ def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
         if locked.standing == MatchStatus.ASKED:
             workflow.end_match(locked, _("verification level too low"))
         else:
-            update_need(locked.need, attention_at=clock.now())
+            save_need_fields(locked.need, attention_at=clock.now())
     return offer
 
 
@@ -39,15 +39,15 @@ def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
 def suspend_pending_review(*, offer: Offer) -> None:
     """After a report: cancel proposals, put agreed matches on hold, and bring each to the attention of staff."""
     offers = select_offers_by_same_author(offer)
-    others = list(_select_running(offers).filter(is_reported=False, offer__suspended_at=None))
+    others = list(_select_active_matches(offers).filter(is_reported=False, offer__suspended_at=None))
     offers.filter(suspended_at=None).update(suspended_at=clock.now())
-    _block_contacts(offers)
+    _save_suspended_contacts(offers)
     _warn_former_requesters(offers)
     for match in map(workflow.lock_match, others):
         if match.standing == MatchStatus.ASKED:
             workflow.end_match(match, _("volunteer suspended"))
         elif match.standing == MatchStatus.AGREED:
-            update_need(match.need, attention_at=clock.now())
+            save_need_fields(match.need, attention_at=clock.now())
             for to_helper in workflow.BOTH_SIDES:
                 notifications.notify_match(match, Event.PAUSED, to_helper=to_helper, mark=clock.now().isoformat())
 
@@ -60,16 +60,16 @@ def suspend(*, offer: Offer, user: User | None, reason: str) -> None:
         raise NotAllowedError(_("Give the reason for the suspension."))
     offers = select_offers_by_same_author(offer)
     offers.update(suspended_at=clock.now(), suspended_by=user, suspension_reason=reason)
-    _block_contacts(offers)
+    _save_suspended_contacts(offers)
     _warn_former_requesters(offers)
-    for match in _select_running(offers):
+    for match in _select_active_matches(offers):
         workflow.end_match(workflow.lock_match(match), _("volunteer suspended"))
 
 
 def inherit_suspension(*, offer: Offer) -> None:
     """Suspend a new offer whose author is suspended, so that signing up again does not evade it."""
     suspended = select_offers_by_same_author(offer).exclude(suspended_at=None).first()
-    if suspended or SuspendedContact.objects.filter(digest__in=_list_digests(offer)).exists():
+    if suspended or SuspendedContact.objects.filter(digest__in=_hash_identifiers(offer)).exists():
         offer.suspended_at = clock.now()
         offer.suspension_reason = (
             suspended.suspension_reason if suspended else _("Same email or phone as a suspended volunteer")
@@ -82,11 +82,13 @@ def reinstate(*, offer: Offer) -> None:
     offers = select_offers_by_same_author(offer)
     if _has_open_report(offers):
         raise NotAllowedError(_("Decide on the reports about this volunteer first."))
-    paused = list(_select_running(offers).filter(is_reported=False).exclude(offer__suspended_at=None))
+    paused = list(_select_active_matches(offers).filter(is_reported=False).exclude(offer__suspended_at=None))
     offers.update(suspended_at=None, suspended_by=None, suspension_reason="")
-    SuspendedContact.objects.filter(digest__in=[digest for each in offers for digest in _list_digests(each)]).delete()
-    for match in _select_former(offers):
-        notifications.lift_warnings(match)
+    SuspendedContact.objects.filter(
+        digest__in=[digest for each in offers for digest in _hash_identifiers(each)]
+    ).delete()
+    for match in _select_past_matches(offers):
+        notifications.supersede_pause_warnings(match)
     for match in paused:
         resume_match(workflow.lock_match(match))
 
@@ -101,11 +103,11 @@ def resume_match(match: Match) -> None:
     if match.standing == MatchStatus.ASKED:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
         if match.agreed_at:
-            notifications.lift_warnings(match)
+            notifications.supersede_pause_warnings(match)
             notifications.request_new_consent(match)
     elif match.standing == MatchStatus.AGREED:
         Match.objects.filter(pk=match.pk).update(checked_at=None)
-        notifications.lift_warnings(match)
+        notifications.supersede_pause_warnings(match)
         for to_helper in workflow.BOTH_SIDES:
             notifications.notify_match(match, Event.AGREED, to_helper=to_helper, mark=clock.now().isoformat())
 
@@ -114,18 +116,18 @@ def select_offers_by_same_author(offer: Offer) -> QuerySet[Offer]:
     return Offer.objects.filter(pk__in=identity.list_ids_by_same_author(offer.contribution))
 
 
-def _select_running(offers: QuerySet[Offer]) -> QuerySet[Match]:
+def _select_active_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
     return Match.objects.active().filter(offer__in=offers).order_by("need")
 
 
-def _select_former(offers: QuerySet[Offer]) -> QuerySet[Match]:
+def _select_past_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
     """Matches that are over, in which the volunteer learnt an address."""
     return Match.objects.filter(offer__in=offers, agreed_at__isnull=False).exclude(standing__in=ACTIVE_STATUSES)
 
 
 def _warn_former_requesters(offers: QuerySet[Offer]) -> None:
-    """Those who reported the volunteer know already."""
-    for match in _select_former(offers).filter(~Q(reported_by_helper=False)).order_by("need"):
+    """Warn the requesters of past matches, except those who reported the volunteer."""
+    for match in _select_past_matches(offers).filter(~Q(reported_by_helper=False)).order_by("need"):
         notifications.warn_former_requester(match)
 
 
@@ -133,11 +135,11 @@ def _has_open_report(offers: QuerySet[Offer]) -> bool:
     return Match.objects.filter(~Q(reported_by_helper=True), offer__in=offers, is_reported=True).exists()
 
 
-def _block_contacts(offers: QuerySet[Offer]) -> None:
-    for digest in {digest for offer in offers for digest in _list_digests(offer)}:
+def _save_suspended_contacts(offers: QuerySet[Offer]) -> None:
+    for digest in {digest for offer in offers for digest in _hash_identifiers(offer)}:
         SuspendedContact.objects.update_or_create(digest=digest, defaults={"created_at": clock.now()})
 
 
-def _list_digests(offer: Offer) -> list[str]:
+def _hash_identifiers(offer: Offer) -> list[str]:
     identifiers = identity.list_identifiers(offer.contribution)
     return [salted_hmac("boucle.suspension", each, algorithm="sha256").hexdigest() for each in identifiers]

@@ -9,7 +9,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.exchange.board import queries as board_queries
 from boucle.during.exchange.board.commands import parse_trust
-from boucle.during.exchange.board.views import get_board_territory, get_user, login_required_no_cache
+from boucle.during.exchange.board.views import get_board_territory, get_user, private_login_required
 from boucle.during.exchange.enums import MatchStatus, TrustLevel
 from boucle.during.exchange.models import Match, Offer
 from boucle.during.exchange.volunteers import actions
@@ -23,7 +23,7 @@ from boucle.foundation.situations.views import layout
 
 
 @require_safe
-@login_required_no_cache
+@private_login_required
 def volunteer_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's volunteers."""
     territory, user = get_board_territory(request, slug), get_user(request)
@@ -45,7 +45,7 @@ def volunteer_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
-@login_required_no_cache
+@private_login_required
 def volunteer_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a volunteer; verify, suspend or reinstate them."""
     offer = get_object_or_404(

@@ -50,7 +50,7 @@ def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, pat
         )
 
 
-def cancel_requests(uid: UUID) -> None:
+def cancel_approval_emails(uid: UUID) -> None:
     messages_actions.cancel_unsent(prefix=f"approval:{uid}:")
 
 
@@ -61,7 +61,10 @@ def clean_reason(reason: str) -> str:
 def log_override(
     *, room: Room, user: User, role: str, text: str, reason: str, settles: LogEntry | None = None
 ) -> LogEntry:
-    """The caller settles this decision with the entry that follows, or it would stay among the open items."""
+    """Log that the two-person rule was overridden.
+
+    The caller must settle this entry, or it stays among the open items.
+    """
     draft = entries.EntryDraft(
         text, kind=EntryKind.DECISION, sender=str(user), reason=reason, settles=settles, is_follow_up=True
     )

@@ -33,7 +33,7 @@ def list_banner_warnings(territory: Territory | None) -> list[sources_queries.Lo
 
 @territories_queries.cache_by_revision
 def _has_alerts_or_warnings(place: Territory) -> bool:
-    """One query for both kinds: on most days every public page needs no more."""
+    """Check both kinds in one query, which on most days is all that a public page needs."""
     alerts = queries.select_public(place).filter(expires_at__gt=clock.now())
     return Territory.objects.filter(
         Exists(alerts) | Exists(sources_queries.select_warnings(place)), pk=place.pk

@@ -227,7 +227,7 @@ class AlertForm(forms.Form):
             "event": event,
             "headline": headline or phrases.join_with_colon(event, where, language)[: initial_data.MAX_HEADLINE_LENGTH],
             "description": description,
-            "steps": [*phrases.get_step_labels(data["ready"], language), *_split_steps(steps)],
+            "steps": [*phrases.list_step_labels(data["ready"], language), *_split_steps(steps)],
         }
 
     def parse_seen(self) -> datetime | None:

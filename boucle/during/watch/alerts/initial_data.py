@@ -71,7 +71,7 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
 def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
     first, *others = alert.texts
     circle = areas.parse_circle(alert.circle)
-    steps = phrases.find_step_codes(first["steps"])
+    steps = phrases.list_step_codes(first["steps"])
     communes = [] if circle else [commune.code for commune in alert.communes.all()]
     fields: dict[str, Any] = {
         "uid": alert.uid,
@@ -94,7 +94,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
 
 
 def _format_custom_steps(text: dict[str, Any], preset_codes: list[str]) -> str:
-    presets = phrases.get_step_labels(preset_codes, text["language"])
+    presets = phrases.list_step_labels(preset_codes, text["language"])
     return "\n".join(step for step in text["steps"] if step not in presets)
 
 
@@ -112,7 +112,7 @@ def build_all_clear_text(text: dict[str, Any]) -> dict[str, Any]:
         **text,
         "headline": headline,
         "description": "",
-        "steps": phrases.get_step_labels([phrases.ALL_CLEAR], language),
+        "steps": phrases.list_step_labels([phrases.ALL_CLEAR], language),
     }
 
 

@@ -27,7 +27,7 @@ def list_item_sources() -> list[ItemSource]:
     alerts = PublicAlert.objects.filter(is_live, ~is_superseded, sent_at=None)
     reports = SituationReport.objects.filter(signed_at=None, ready_at__isnull=False, room__situation__closed_at=None)
     return [
-        _kept_alert_source(),
+        _build_outlasting_alert_source(),
         ItemSource(
             kind="alert",
             label=_("Alerts awaiting approval"),
@@ -58,8 +58,9 @@ def list_item_sources() -> list[ItemSource]:
     ]
 
 
-def _kept_alert_source() -> ItemSource:
-    """A closed log takes no renewal question, so the alert itself is listed around its expiry."""
+def _build_outlasting_alert_source() -> ItemSource:
+    """List alerts that outlast their closed situation as they near expiry, since a closed log gets no renewal
+    reminder."""
     now = clock.now()
     alerts = PublicAlert.objects.filter(
         ~Exists(SENT_SUCCESSORS),
@@ -71,7 +72,7 @@ def _kept_alert_source() -> ItemSource:
         kind="kept_alert",
         label=_("Alerts kept in force after closing"),
         rows=alerts.exclude(type=CapMessageType.CANCEL).select_related("room__situation").order_by("expires_at", "pk"),
-        build=_build_kept_alert_item,
+        build=_build_outlasting_alert_item,
         territory_field="room__situation__territory",
         situation_field="room__situation",
         urgent=Q(expires_at__gt=now, expires_at__lte=now + REMINDER_LEAD),
@@ -79,7 +80,7 @@ def _kept_alert_source() -> ItemSource:
     )
 
 
-def _build_kept_alert_item(alert: PublicAlert) -> OpenItem:
+def _build_outlasting_alert_item(alert: PublicAlert) -> OpenItem:
     expired_at, reminder_at = if_past(alert.expires_at), if_past(alert.expires_at - REMINDER_LEAD)
     return OpenItem(
         key=f"kept_alert:{alert.pk}",

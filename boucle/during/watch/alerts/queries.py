@@ -79,7 +79,7 @@ def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
 
 
 def is_in_force(alert: PublicAlert) -> bool:
-    """The alert must carry the `is_followed` annotation."""
+    """Return whether a sent alert still applies; it must carry the `is_followed` annotation."""
     is_followed = getattr(alert, "is_followed", False)
     is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
     return is_published and not is_followed and alert.expires_at > clock.now()
@@ -90,7 +90,7 @@ def find_reminder(alert: PublicAlert) -> LogEntry | None:
 
 
 def build_reminder_uid(alert: PublicAlert) -> UUID:
-    """Deterministic, so that the reminder is logged only once."""
+    """Return the deterministic uid of an alert's renewal reminder, so that it is logged only once."""
     return uuid5(alert.uid, "reminder")
 
 

@@ -56,10 +56,10 @@ class Map:
 
 
 def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
-    return [*_list_signals(room), *_list_tasks(room), *_list_needs(room, needs)]
+    return [*_list_signal_places(room), *_list_task_places(room), *_list_need_places(room, needs)]
 
 
-def _list_signals(room: Room) -> list[Place]:
+def _list_signal_places(room: Room) -> list[Place]:
     closed = Q(topic=Topic.ROAD, rung=VerificationLevel.CONFIRMED)
     is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
     # A confirmed road signal stays on the map while its notice is public, even if its signal has ended.
@@ -76,7 +76,7 @@ def _list_signals(room: Room) -> list[Place]:
     return places
 
 
-def _list_tasks(room: Room) -> list[Place]:
+def _list_task_places(room: Room) -> list[Place]:
     placed = Task.objects.open().filter(situation=room.situation, signals__merged_into=None, signals__lat__isnull=False)
     rows = placed.values_list("uid", "title", "signals__lat", "signals__lon")[:MAX_SIGNALS]
     return [
@@ -86,7 +86,7 @@ def _list_tasks(room: Room) -> list[Place]:
     ]
 
 
-def _list_needs(room: Room, shortages: list[board_queries.Shortage]) -> list[Place]:
+def _list_need_places(room: Room, shortages: list[board_queries.Shortage]) -> list[Place]:
     """Return the waiting needs by commune: exact locations must not appear on a wall display."""
     names = {shortage.commune for shortage in shortages}
     commune_by_name = {

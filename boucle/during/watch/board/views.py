@@ -14,7 +14,7 @@ from boucle.during.watch import queries
 from boucle.during.watch.board import overview, places
 from boucle.during.watch.models import Room
 from boucle.during.watch.open_items.queries import list_open_items
-from boucle.during.watch.open_items.views import load_real_crisis
+from boucle.during.watch.open_items.views import build_real_crisis_warning
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.core import clock
@@ -32,14 +32,14 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     if "part" in request.GET:
         html = render_live_fragment(room, needs, get_language(), clock.now().timestamp() // FRAGMENT_CACHE_SECONDS)
         if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
-            html = render_to_string("watch/open_items/real_crisis.html", load_real_crisis(ctx.user)) + html
+            html = render_to_string("watch/open_items/real_crisis.html", build_real_crisis_warning(ctx.user)) + html
         return HttpResponse(html)
     return render_room(request, ctx, "watch/board/board.html", _build_context(room, list(needs)))
 
 
 @lru_cache(maxsize=16)
 def render_live_fragment(room: Room, needs: tuple[Shortage, ...], language: str, period: float) -> str:
-    """Cached, so that it is rendered once for all the dashboards that ask in one period."""
+    """Render the dashboard's live part, cached so that all open dashboards share one rendering per period."""
     return render_to_string("watch/board/live.html", {**_build_context(room, list(needs)), "page_date": clock.now()})
 
 

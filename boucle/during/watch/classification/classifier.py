@@ -60,7 +60,7 @@ def classify_with_danger(messages: Sequence[str]) -> list[Classification]:
 
 def classify_texts(messages: Sequence[str]) -> list[Classification]:
     """Classify without the danger detector, which takes most of the time."""
-    weights = load_bundled_weights()
+    weights = load_bundled_model()
     probabilities = weights.predict_cautiously(messages)
     column = {question: place for place, question in enumerate(weights.classes)}
     readings = probabilities[:, [column[reading] for reading in READINGS]]
@@ -88,8 +88,8 @@ def classify_texts(messages: Sequence[str]) -> list[Classification]:
 
 
 @lru_cache(maxsize=1)
-def load_bundled_weights() -> linear_model.LinearModel:
-    return linear_model.load_weights(WEIGHTS_PATH)
+def load_bundled_model() -> linear_model.LinearModel:
+    return linear_model.load_model(WEIGHTS_PATH)
 
 
 def geocode_text(text: str, territory: Territory) -> GeocodedPlace | None:

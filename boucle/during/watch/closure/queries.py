@@ -35,7 +35,7 @@ class Inventory:
         return sum(group.urgent_count for group in self.groups)
 
 
-def get_inventory(room: Room) -> Inventory:
+def load_open_inventory(room: Room) -> Inventory:
     situation = room.situation
     groups = list_open_items(situation=situation)
     return Inventory(
@@ -50,6 +50,6 @@ def get_inventory(room: Room) -> Inventory:
 
 
 def list_matched_offer_ids(situation: Situation) -> frozenset[int]:
-    """Archiving one of these offers would take the helper away from an open request."""
+    """Return the offers matched to an open request, which would lose its helper if they were archived."""
     matches = Match.objects.active().filter(offer__contribution__situation=situation)
     return frozenset(matches.values_list("offer", flat=True))

@@ -30,11 +30,11 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     if situation.is_closed:
         return redirect("moderation:situation_public", slug, name)
     room = actions.get_or_create_room(situation)
-    inventory, lots = queries.get_inventory(room), moderation_situation.group_by_theme(situation)
+    inventory, lots = queries.load_open_inventory(room), moderation_situation.group_by_theme(situation)
     form = ClosingForm(request.POST or None, lots=lots, inventory=inventory)
     choices, step = form.get_choices(), request.POST.get("step") if form.is_valid() else "choose"
     if step == "close":
-        return _close(request, situation, user, choices)
+        return _close_and_redirect(request, situation, user, choices)
     context = {
         **situation_context.set_situation_context(request, situation),
         "form": form,
@@ -50,13 +50,13 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     if step == "choose":
         return render(request, "watch/closing/choose.html", context)
     context["preview"] = moderation_situation.preview_closing(
-        situation, closure_situation.add_matched_offers(situation, choices)
+        situation, closure_situation.with_matched_offers(situation, choices)
     )
     context["kept_task_count"] = len(inventory.tasks) - len(choices.task_ids)
     return render(request, "watch/closing/preview.html", context)
 
 
-def _close(
+def _close_and_redirect(
     request: HttpRequest, situation: Situation, user: User, choices: closure_situation.ClosingChoices
 ) -> HttpResponseBase:
     def close_and_archive() -> None:
@@ -81,7 +81,7 @@ def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse
         messages.success(request, _("The situation is reopened."))
     if request.method == "POST" or not situation.is_closed:
         return redirect("watch:board", situation.pk)
-    inventory = queries.get_inventory(ctx.room)
+    inventory = queries.load_open_inventory(ctx.room)
     context = {
         "groups": [group for group in inventory.groups if group.kind != "notice"],  # listed below, with their buttons
         "alerts": inventory.alerts,

@@ -109,7 +109,7 @@ def acknowledge_entry(request: HttpRequest, number: int) -> HttpResponseBase:
         return redirect("watch:log", number)
     entry = _get_entry_or_404(ctx, parse_int(value, 0))
     form_actions.run_with_message(
-        request, "", lambda: annotations.tick_entry(entry=entry, user=ctx.user, role=ctx.role)
+        request, "", lambda: annotations.acknowledge_entry(entry=entry, user=ctx.user, role=ctx.role)
     )
     query = request.POST.get("query", "")
     return redirect(reverse("watch:log", args=[number]) + (f"?{query}" if query else "") + f"#ligne-{entry.number}")

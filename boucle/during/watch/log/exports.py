@@ -22,7 +22,7 @@ CHUNK_SIZE = 1000
 
 
 def build_filename(room: Room, extension: str) -> str:
-    """Prefix an exercise's filename: a file outlives the page it came from."""
+    """Return the export's file name, prefixed for an exercise so that the file is never mistaken for real data."""
     mark = f"{pgettext('file', 'exercise')}-" if queries.is_exercise(room) else ""
     return f"{mark}{pgettext('file', 'log')}-{room.situation.slug}-{timezone.localdate()}.{extension}"
 

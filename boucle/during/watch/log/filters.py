@@ -107,5 +107,8 @@ def _search_entries(entries: QuerySet[LogEntry], terms: str) -> QuerySet[LogEntr
 
 
 def _build_char_pattern(sign: str) -> str:
-    """List capitals explicitly: in the C locale, PostgreSQL does not case-fold É to é."""
+    """Return a regex for a letter's variants.
+
+    Capitals are listed because PostgreSQL's C locale does not fold É to é.
+    """
     return f"[{ACCENTED[sign]}{ACCENTED[sign].upper()}]" if sign in ACCENTED else re.escape(sign)

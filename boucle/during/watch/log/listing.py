@@ -68,7 +68,7 @@ def build_cache_key(inside: RoomContext, query: QueryDict) -> ListingKey:
 
 
 @lru_cache(maxsize=CACHE_SIZE)
-def get_session_page(wanted: ListingKey, cookies: str, roles: tuple[str, ...]) -> SessionPage:
+def get_session_cache_slot(wanted: ListingKey, cookies: str, roles: tuple[str, ...]) -> SessionPage:
     """Return a cache slot that the view fills. Keyed by cookies, so sessions never share a page."""
     return SessionPage()
 

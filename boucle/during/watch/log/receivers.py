@@ -22,7 +22,7 @@ def log_danger(*, situation: Situation | None, summary: str, **kwargs: Any) -> N
 
 
 def log_task_end(*, task: Task, user: User | None, **kwargs: Any) -> None:
-    """A task given from a signal is in the log, so its end is too."""
+    """Log the end of a task that was created from a signal, since its creation was logged too."""
     for signal in Signal.objects.filter(tasks=task, merged_into=None).select_related("room"):
         is_done = task.standing == TaskStatus.DONE
         text = _("Task done: %(title)s. %(note)s") if is_done else _("Task cancelled: %(title)s. %(note)s")

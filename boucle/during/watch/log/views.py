@@ -52,7 +52,7 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
 def _serve_cached_page(request: HttpRequest, inside: RoomContext) -> HttpResponse:
     """Reuse the page this session last got if nothing changed. The caller has checked permissions."""
     wanted, initial = listing.build_cache_key(inside, request.GET), _build_initial(request)
-    cached = listing.get_session_page(wanted, request.headers.get("Cookie", ""), tuple(inside.room.roles))
+    cached = listing.get_session_cache_slot(wanted, request.headers.get("Cookie", ""), tuple(inside.room.roles))
     uid, can_cache = str(initial["uid"]).encode(), "CSRF_COOKIE" in request.META and not get_messages(request)
     if can_cache and cached.parts_around_uid:
         return HttpResponse(uid.join(cached.parts_around_uid))

@@ -134,7 +134,7 @@ def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
 
 
 def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, OpenItem]]:
-    """On the whole site. Exercises notify nobody."""
+    """Yield the unattended items of the whole site, except those of exercises."""
     now = clock.now()
     for source in _list_sources():
         if source.unattended is None or (urgent_only and source.urgent is None):

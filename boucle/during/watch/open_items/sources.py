@@ -25,10 +25,10 @@ DEFAULT_TASK_DELAY = timedelta(hours=4)
 
 
 def list_item_sources() -> list[ItemSource]:
-    return [_signal_source(), _task_source(), _log_entry_source()]
+    return [_build_signal_source(), _build_task_source(), _build_log_entry_source()]
 
 
-def _signal_source() -> ItemSource:
+def _build_signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
     tasks = Task.objects.open().filter(signals=OuterRef("pk"))
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
@@ -73,12 +73,12 @@ def _build_signal_item(signal: Any) -> OpenItem:
         since=signal.unread_since or signal.first_at,
         due_at=None if is_urgent else due_at,
         is_urgent=is_urgent,
-        owner=str(signal.holder) if verification_queries.is_held(signal) else signal.task_role or "",
+        owner=str(signal.holder) if verification_queries.is_claimed(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),
     )
 
 
-def _task_source() -> ItemSource:
+def _build_task_source() -> ItemSource:
     now = clock.now()
     emergencies = Signal.objects.filter(queue.URGENT, tasks=OuterRef("pk"))
     answered = Signal.objects.filter(tasks=OuterRef("pk"))
@@ -121,7 +121,7 @@ def _build_task_item(task: Any) -> OpenItem:
     )
 
 
-def _log_entry_source() -> ItemSource:
+def _build_log_entry_source() -> ItemSource:
     settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
     entries = LogEntry.objects.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
     return ItemSource(

@@ -63,8 +63,8 @@ def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
     }
 
 
-def load_real_crisis(user: accounts_queries.AnyUser) -> dict[str, Any]:
-    """For the warning on the staff pages of an exercise, which list nothing real."""
+def build_real_crisis_warning(user: accounts_queries.AnyUser) -> dict[str, Any]:
+    """Return the context of the warning that an exercise's staff pages show during a real crisis."""
     summary = load_summary(user)
     return {
         "situations": [each for each in summary["situations"] if each.nature == Nature.REAL],

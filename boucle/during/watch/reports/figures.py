@@ -108,13 +108,13 @@ def format_number(value: float) -> str:
 def compute_figures(room: Room, user: User, since: datetime, now: datetime) -> list[Figure]:
     """Compute the current figures, for a user who may see everything in the room."""
     counts: list[Callable[[], Iterable[Figure]]] = [
-        lambda: count_open_items(room),
-        lambda: _count_log_entries(room, since, now),
-        lambda: _count_tasks(room, since, now),
-        lambda: count_fiches(room),
-        lambda: _count_needs(room, user),
-        lambda: _count_signals(room),
-        lambda: _collect_registered_facts(room),
+        lambda: build_open_item_figures(room),
+        lambda: _build_log_figures(room, since, now),
+        lambda: _build_task_figures(room, since, now),
+        lambda: build_fiche_figures(room),
+        lambda: _build_need_figures(room, user),
+        lambda: _build_signal_figures(room),
+        lambda: _build_fact_figures(room),
     ]
     return [figure for count in counts for figure in count()]
 
@@ -131,8 +131,8 @@ def _build_figure(name: str, label: Any, value: float | None, address: str, unit
     )
 
 
-def count_open_items(room: Room) -> Iterator[Figure]:
-    """Count the people still waiting, as the wall does."""
+def build_open_item_figures(room: Room) -> Iterator[Figure]:
+    """Yield the figures on people still waiting, counted as on the dashboard."""
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
     page = f"{reverse('watch:open_items')}?situation={room.pk}"
     # Tasks, log entries and alerts answer an emergency: counting them would count it twice.
@@ -150,7 +150,7 @@ def count_open_items(room: Room) -> Iterator[Figure]:
         yield _build_figure("open.other_need", label, count, f"{page}&kind=need")
 
 
-def _count_log_entries(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
+def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
     counts = room.entries.filter(happened_at__range=(since, now)).aggregate(
         lines=Count("pk"),
         urgent=Count("pk", filter=Q(priority=Priority.URGENT)),
@@ -175,7 +175,7 @@ def _format_filter_datetime(at: datetime) -> str:
     return local.isoformat() if is_ambiguous else local.replace(tzinfo=None).isoformat()
 
 
-def _count_tasks(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
+def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
     is_open = Q(standing__in=OPEN_STATUSES)
     counts = tasks_queries.list_situation_tasks(room.situation).aggregate(
         open=Count("pk", filter=is_open),
@@ -198,7 +198,7 @@ def select_fiches(room: Room) -> QuerySet[Contribution]:
     return room.situation.contributions.exclude(registry.match_hidden()).exclude(kind="notice")
 
 
-def count_fiches(room: Room) -> Iterator[Figure]:
+def build_fiche_figures(room: Room) -> Iterator[Figure]:
     counts = select_fiches(room).aggregate(
         published=Count("pk", filter=Q(state=State.PUBLISHED)),
         waiting=Count("pk", filter=Q(state=State.PROPOSED)),
@@ -210,14 +210,14 @@ def count_fiches(room: Room) -> Iterator[Figure]:
     )
 
 
-def _count_needs(room: Room, user: User) -> Iterator[Figure]:
+def _build_need_figures(room: Room, user: User) -> Iterator[Figure]:
     gaps = queries.list_unmet_needs(room, user)
     if gaps:
         unmatched = sum(gap.needs for gap in gaps if not gap.offers)
         yield _build_figure("needs.alone", _("Needs where no help is offered"), unmatched, gaps[0].address)
 
 
-def _count_signals(room: Room) -> Iterator[Figure]:
+def _build_signal_figures(room: Room) -> Iterator[Figure]:
     found = room.signals.filter(merged_into=None, ended_at=None).order_by().values_list("rung", "topic")
     counts = list(found.annotate(Count("pk"), unheld=Count("pk", filter=queue.match_unclaimed())))
     page = reverse("watch:signals", args=[room.pk])
@@ -233,7 +233,7 @@ def _count_signals(room: Room) -> Iterator[Figure]:
         )
 
 
-def _collect_registered_facts(room: Room) -> Iterator[Figure]:
+def _build_fact_figures(room: Room) -> Iterator[Figure]:
     for fact in registry.list_facts(room.situation):
         if fact.figure is not None:
             label = _translate_all(fact.what)
@@ -249,7 +249,7 @@ def serialize_figures(figures: Iterable[Figure]) -> list[dict[str, Any]]:
 
 
 def compare_figures(report: SituationReport, last: SituationReport | None) -> list[ComparedFigure]:
-    """A figure missing from the last report counts as zero there."""
+    """Compare figures with those of the last report, where a missing one counts as zero."""
     before = {figure.name: figure.value for figure in load_figures(last)} if last else {}
     rows = [
         ComparedFigure(figure, figure.value - before.get(figure.name, 0) if last else None)

@@ -50,7 +50,7 @@ class PendingStep:
 
 
 def get_pending_step(report: SituationReport) -> PendingStep:
-    """For an unsigned report."""
+    """Return who must act next on an unsigned report."""
     if report.ready_at is None:
         return PendingStep(False, [format_member(report.room, report.written_by, report.written_at)])
     room, writer = report.room, report.written_by

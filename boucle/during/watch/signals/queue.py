@@ -110,7 +110,7 @@ def prefetch_unread(limit: int) -> "Prefetch[Any]":
 
 
 def get_last_message_id(room: Room) -> int:
-    """Read before the rest of a page and sent back by its forms: see `Signal.last_seen_message`."""
+    """Return the room's latest message id. Read it before the rest of a page: see `Signal.last_seen_message`."""
     return room.messages.order_by("-id").values_list("id", flat=True).first() or 0
 
 

@@ -12,6 +12,6 @@ def list_open_situations() -> QuerySet[Situation]:
     return Situation.objects.running().public().order_by("-activated_at", "-id")
 
 
-def open_current_room(territory: Territory) -> Room | None:
+def get_or_create_current_room(territory: Territory) -> Room | None:
     situation = list_open_situations().filter(territory=territory).select_related("territory").first()
     return actions.get_or_create_room(situation) if situation else None

@@ -31,7 +31,7 @@ from boucle.foundation.territories.models import Territory
 MAX_UPLOAD_BYTES = 10 * 1024 * 1024
 
 
-def _enter_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+def _get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, User]:
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404
@@ -45,7 +45,7 @@ def _enter_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
 @room_view
 def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's watched sources and the external alerts in force."""
-    territory, user = _enter_territory(request, slug)
+    territory, user = _get_territory_and_user(request, slug)
     sources = queries.list_sources(territory)
     context = {
         "place": territory,
@@ -66,7 +66,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @room_view
 def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Detect what a URL is and preview its items, without saving anything."""
-    territory, user = _enter_territory(request, slug)
+    territory, user = _get_territory_and_user(request, slug)
     sources_actions.check_manage_sources(territory, user)
     form = SourceUrlForm(request.POST)
     found = None
@@ -88,7 +88,7 @@ def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
 @room_view
 def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Add a previewed or preset source."""
-    territory, user = _enter_territory(request, slug)
+    territory, user = _get_territory_and_user(request, slug)
     form = SourceForm(request.POST)
 
     def add() -> None:
@@ -110,7 +110,7 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
     source = Source.objects.select_related("territory").filter(pk=number).first()
     if source is None:
         raise Http404
-    territory, user = _enter_territory(request, source.territory.slug)
+    territory, user = _get_territory_and_user(request, source.territory.slug)
     action = request.POST.get("do", "")
     if action == "remove":
         sources_actions.delete_source(source=source, user=user)
@@ -125,7 +125,7 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
 @room_view
 def import_messages(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Import messages from a file, and report what was imported and skipped."""
-    territory, user = _enter_territory(request, slug)
+    territory, user = _get_territory_and_user(request, slug)
     form = MessageImportForm(territory, form_actions.get_post_data(request), request.FILES or None)
     result: dict[str, Any] = {}
     if form_actions.run_form_action(form, lambda: result.update(_import_upload(form, user))):

@@ -30,4 +30,4 @@ def list_rescue_task_ids(situation: Situation) -> set[int]:
 
 @register.inclusion_tag("watch/open_items/real_crisis.html")
 def real_crisis_warning(user: User) -> dict[str, Any]:
-    return views.load_real_crisis(user)
+    return views.build_real_crisis_warning(user)

@@ -52,10 +52,10 @@ def claim_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: 
     locked = locks.lock_signal(signal, user)
     rules.check_undecided(locked)
     if not is_taking_over:
-        rules.check_not_held_by_other(locked, user)
+        rules.check_not_claimed_by_other(locked, user)
     attention.mark_read(locked)
-    was_mine = queries.is_held(locked) and locked.holder_id == user.pk
-    previous_holder = rules.get_holder_name(locked) if queries.is_held(locked) and not was_mine else ""
+    was_mine = queries.is_claimed(locked) and locked.holder_id == user.pk
+    previous_holder = rules.get_claimant_name(locked) if queries.is_claimed(locked) and not was_mine else ""
     locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
     if was_mine:
         locked.save(update_fields=["held_until"])
@@ -109,7 +109,7 @@ def _decide_signal(
     if locked.rung == level and last is not None and last.by_id == user.pk:
         return locked  # the same form, sent twice
     rules.check_undecided(locked)
-    rules.check_not_held_by_other(locked, user)
+    rules.check_not_claimed_by_other(locked, user)
     if seen is not None and seen != (last.pk if last else 0):
         raise NotAllowedError(
             _("Somebody moved this signal since you opened the page. What you wrote is still there: read what changed.")
@@ -186,9 +186,9 @@ def _release_if_expired(pk: int, room_id: int) -> bool:
     room = actions.lock_room(Room(pk=room_id))
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=pk)
     locked.room = room
-    if locked.rung != VerificationLevel.CHECKING or queries.is_held(locked):
+    if locked.rung != VerificationLevel.CHECKING or queries.is_claimed(locked):
         return False
-    note = _("%(name)s did not end the check in time.") % {"name": rules.get_holder_name(locked)}
+    note = _("%(name)s did not end the check in time.") % {"name": rules.get_claimant_name(locked)}
     locked.holder = locked.held_until = None
     _set_level(locked, VerificationLevel.REPORTED, user=None, note=note)
     return True

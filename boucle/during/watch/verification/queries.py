@@ -33,7 +33,7 @@ class VerificationState:
 
 
 def get_verification_state(signal: Signal, user: User) -> VerificationState:
-    held = is_held(signal)
+    held = is_claimed(signal)
     return VerificationState(
         is_held=held,
         is_mine=held and signal.holder_id == user.pk,
@@ -66,7 +66,7 @@ class MessageOption:
 
 
 def list_message_options(signal: Signal) -> list[MessageOption]:
-    sources = get_sources(signal)
+    sources = map_messages_to_sources(signal)
     repeats = engine.count_messages_by_source(sources)
     chosen = sorted(sources, key=lambda id_: (sources[id_] != id_, id_))[:MAX_MESSAGE_OPTIONS]
     found = Message.objects.filter(signal=signal).select_related("source").defer("photo").in_bulk(chosen)
@@ -77,11 +77,11 @@ def list_message_options(signal: Signal) -> list[MessageOption]:
     ]
 
 
-def is_held(signal: Signal) -> bool:
+def is_claimed(signal: Signal) -> bool:
     return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
 
 
-def get_sources(signal: Signal) -> dict[int, int]:
+def map_messages_to_sources(signal: Signal) -> dict[int, int]:
     """Map each message to its independent source, see `engine`. The articles of one feed are one source."""
     return engine.group_by_source(ref for _signal, ref in iter_message_refs(signal.messages.all()))
 

@@ -7,7 +7,12 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch.models import Signal
 from boucle.during.watch.verification import engine
-from boucle.during.watch.verification.queries import DECIDED_LEVELS, MIN_INDEPENDENT_SOURCES, get_sources, is_held
+from boucle.during.watch.verification.queries import (
+    DECIDED_LEVELS,
+    MIN_INDEPENDENT_SOURCES,
+    is_claimed,
+    map_messages_to_sources,
+)
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -15,17 +20,17 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 def _format_claim(signal: Signal) -> str:
     assert signal.held_until is not None, "the database refuses a claim without an end"
     return _("%(name)s is checking this until %(time)s.") % {
-        "name": get_holder_name(signal),
+        "name": get_claimant_name(signal),
         "time": f"{timezone.localtime(signal.held_until):%H:%M}",
     }
 
 
-def get_holder_name(signal: Signal) -> str:
+def get_claimant_name(signal: Signal) -> str:
     return (signal.holder.name if signal.holder else "") or _("A colleague")
 
 
-def check_not_held_by_other(signal: Signal, user: User) -> None:
-    if is_held(signal) and signal.holder_id != user.pk:
+def check_not_claimed_by_other(signal: Signal, user: User) -> None:
+    if is_claimed(signal) and signal.holder_id != user.pk:
         raise NotAllowedError(
             _("%(held)s Take over from them first, if you know more.") % {"held": _format_claim(signal)}
         )
@@ -63,6 +68,8 @@ def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
 
 def check_enough_evidence(signal: Signal, messages: Collection[int], *, has_witness: bool) -> None:
     """Raise NotAllowedError saying what is missing."""
-    missing = _format_missing_evidence(engine.count_sources(get_sources(signal), messages), has_witness=has_witness)
+    missing = _format_missing_evidence(
+        engine.count_sources(map_messages_to_sources(signal), messages), has_witness=has_witness
+    )
     if missing:
         raise NotAllowedError(missing)

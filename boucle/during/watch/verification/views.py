@@ -98,7 +98,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         "said": message_options,
         "last_message": last_message,
         "is_true": rung == VerificationLevel.CONFIRMED,
-        "is_held": queries.is_held(found) and found.holder_id != ctx.user.pk,
+        "is_held": queries.is_claimed(found) and found.holder_id != ctx.user.pk,
         "ticked": set(form["messages"].value() or ()),
     }
     return render_room(request, ctx, "watch/checking/decide.html", context, status=form_actions.get_form_status(form))
@@ -123,7 +123,7 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
     if found.rung not in queries.DECIDED_LEVELS:
         messages.error(request, rules.get_unverified_error())
         return redirect("watch:signal", number, signal)
-    notice = notices_actions.find_current(found)
+    notice = notices_actions.find_correctable_notice(found)
     opposite = contradictions.list_opposite_notices(found, ctx.user)
     form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice, opposite=opposite)
 
@@ -144,7 +144,7 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
 def end_notice(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """End a signal's public notice, for instance when a road reopens."""
     ctx = get_room_context(request, number)
-    notice = notices_actions.find_current(get_signal_or_404(request, ctx, signal))
+    notice = notices_actions.find_correctable_notice(get_signal_or_404(request, ctx, signal))
     if notice is None:
         raise Http404
     form_actions.run_with_message(

@@ -27,7 +27,7 @@ class Hold:
     reportable_until: datetime | None
 
 
-def find_hold(item: Need | Offer) -> Hold | None:
+def find_erasure_hold(item: Need | Offer) -> Hold | None:
     now = clock.now()
     ends = item.matches.exclude(agreed_at=None).values_list("ended_at", flat=True)
     until = max(((end or now) + REPORT_PERIOD for end in ends), default=now)
@@ -39,12 +39,12 @@ def find_hold(item: Need | Offer) -> Hold | None:
     )
 
 
-def prepare_erasure(contribution: Contribution) -> None:
+def check_hold_and_end_matches(contribution: Contribution) -> None:
     """Raise NotAllowedError during a hold, else end the running matches.
 
     The lifecycle calls this before deleting anything, so no erasure path escapes a hold.
     """
-    if find_hold(_lock(contribution)):
+    if find_erasure_hold(_lock_need_or_offer(contribution)):
         raise rules.NotAllowedError(_("This cannot be deleted yet. Ask for its deletion on its private page."))
     withdrawal.end_matches(contribution)
 
@@ -52,8 +52,8 @@ def prepare_erasure(contribution: Contribution) -> None:
 @transaction.atomic
 def request_erasure(*, contribution: Contribution, by: rules.Principal) -> bool:
     """Erase now, or withdraw now and erase when the hold ends. Returns whether it is erased."""
-    item = _lock(contribution)
-    if find_hold(item) is None:
+    item = _lock_need_or_offer(contribution)
+    if find_erasure_hold(item) is None:
         lifecycle_actions.erase(contribution=contribution, by=by)
         return True
     if rules.can_move(item.contribution, Verb.WITHDRAW, by):
@@ -65,8 +65,8 @@ def request_erasure(*, contribution: Contribution, by: rules.Principal) -> bool:
 
 
 @transaction.atomic
-def restore(*, contribution: Contribution, by: rules.Principal) -> None:
-    item = _lock(contribution)
+def restore_and_cancel_erasure(*, contribution: Contribution, by: rules.Principal) -> None:
+    item = _lock_need_or_offer(contribution)
     lifecycle_actions.restore(contribution=contribution, by=by)
     item.erasure_requested_at = None
     item.save(update_fields=["erasure_requested_at"])
@@ -74,7 +74,7 @@ def restore(*, contribution: Contribution, by: rules.Principal) -> None:
 
 def run_pending_erasures() -> int:
     pending = [item for model in (Need, Offer) for item in model.objects.exclude(erasure_requested_at=None)]
-    return sum(_erase_pending(item) for item in pending if find_hold(item) is None)
+    return sum(_erase_pending(item) for item in pending if find_erasure_hold(item) is None)
 
 
 @transaction.atomic
@@ -85,7 +85,7 @@ def _erase_pending(item: Need | Offer) -> bool:
     return request_erasure(contribution=item.contribution, by=rules.Principal(author_of=item.contribution.uid))
 
 
-def _lock(contribution: Contribution) -> Need | Offer:
+def _lock_need_or_offer(contribution: Contribution) -> Need | Offer:
     if contribution.kind == "need":
         return lock_need(contribution.need)
     return Offer.objects.select_for_update(of=("self",)).get(pk=contribution.pk)

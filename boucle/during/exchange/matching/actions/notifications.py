@@ -7,12 +7,12 @@ from django.db.models import Q, QuerySet
 from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_need, lock_need, reset_unanswered, select_requester_calls
+from boucle.during.exchange.actions import flag_need_as_urgent, lock_need, reset_unanswered, select_requester_calls
 from boucle.during.exchange.enums import OPEN_STAGES, Event, Stage
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import Match, Need, Notification
 from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
-from boucle.during.exchange.policy.queries import find_phone
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
@@ -36,7 +36,7 @@ def send_receipt(*, contribution: Contribution, path: str) -> None:
     )
     if is_helper and contribution.offer.suspended_at:
         words = _("Your offer is on hold: no request is proposed to you.")
-    _send(contribution, "received", f"receipt:{contribution.uid}", words=words, private_path=path)
+    _enqueue_email(contribution, "received", f"receipt:{contribution.uid}", words=words, private_path=path)
 
 
 def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
@@ -44,7 +44,7 @@ def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "",
     recipient = match.offer.contribution if to_helper else match.need.contribution
     with translation.override(recipient.language):
         words = text or (_format_for_helper if to_helper else _format_for_requester)(match, event)
-    _notify(match.need, match, recipient, event, f"{match.pk}:{mark}", words)
+    _create_and_send_notification(match.need, match, recipient, event, f"{match.pk}:{mark}", words)
 
 
 def request_new_consent(match: Match) -> None:
@@ -67,7 +67,7 @@ def remind_weekly_visit(match: Match) -> None:
 
 
 def warn_former_requester(match: Match) -> None:
-    """The volunteer of a match that is over has been suspended, and knows where the requester lives."""
+    """Warn the requester of a past match that its volunteer, who knows their address, has been suspended."""
     if match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False).exists():
         return
     with translation.override(match.need.contribution.language):
@@ -80,7 +80,7 @@ def notify_overdue(need: Need) -> None:
     with translation.override(row.language):
         words = _("Nobody has been found yet, and your deadline has passed. Your request stays open.")
         words = f"{words} {_('If you cannot wait, do not count on this site: call your town hall, or 112.')}"
-    _notify(need, None, row, Event.OVERDUE, str(int(need.due_at.timestamp())), words)
+    _create_and_send_notification(need, None, row, Event.OVERDUE, str(int(need.due_at.timestamp())), words)
 
 
 def notify_closed(need: Need) -> None:
@@ -89,12 +89,12 @@ def notify_closed(need: Need) -> None:
             words = _("Your request was passed on to: %(service)s.") % {"service": need.service}
         else:
             words = _("We could not find anyone to help you, and we are sorry.")
-    _notify(
+    _create_and_send_notification(
         need, None, need.contribution, Event.OVER, str(need.notifications.count()), f"{words} {need.outcome}".strip()
     )
 
 
-def dismiss(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
+def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
     """Remove answered or superseded notifications from the callback list.
 
     Never dismiss a warning, or the end of a match that somebody is counting on.
@@ -109,7 +109,7 @@ def dismiss_after_closing(need: Need) -> None:
 
     Keep warnings and, if the need was referred or unmet, the notice that the volunteer will not come.
     """
-    dismiss(need, for_helper=False)
+    dismiss_callbacks(need, for_helper=False)
     cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)
     with translation.override(need.contribution.language):
         for each in cancellations.select_related("match__offer"):
@@ -123,12 +123,13 @@ def dismiss_after_closing(need: Need) -> None:
                 _supersede(cancellations.filter(pk=each.pk))
 
 
-def lift_warnings(match: Match) -> None:
+def supersede_pause_warnings(match: Match) -> None:
     _supersede(match.notifications.filter(event=Event.PAUSED))
 
 
 def _supersede(notifications: QuerySet[Notification]) -> None:
-    """Queued emails go too: after a mail outage, a confirmation must not arrive behind the warning that ended it."""
+    """Mark notifications as superseded and cancel their queued emails, which could otherwise arrive after a later
+    warning."""
     messages_actions.cancel_emails(OutgoingEmail.objects.filter(pk__in=notifications.values("letter")))
     notifications.update(is_obsolete=True)
 
@@ -158,7 +159,7 @@ def flag_if_unreachable(need: Need) -> None:
     A closed need keeps its urgent callback instead.
     """
     if need.stage in OPEN_STAGES and _count_unanswered(need) >= MAX_UNANSWERED_CALLBACKS:
-        flag_need(need=need, text=_("The requester does not answer our calls: a visit is needed."))
+        flag_need_as_urgent(need=need, text=_("The requester does not answer our calls: a visit is needed."))
 
 
 def _count_unanswered(need: Need) -> int:
@@ -175,17 +176,19 @@ def _format_deadline(need: Need) -> str:
     return f"{due} ({default})" if need.has_default_deadline else due
 
 
-def _notify(need: Need, match: Match | None, recipient: Contribution, event: Event, mark: str, text: str) -> None:
-    key, contact = f"help:{event}:{mark}:{recipient.pk}", identity.get_contact(recipient)
+def _create_and_send_notification(
+    need: Need, match: Match | None, recipient: Contribution, event: Event, mark: str, text: str
+) -> None:
+    key, contact = f"help:{event}:{mark}:{recipient.pk}", identity.find_author_contact(recipient)
     if contact is None or not (contact.email or contact.phone) or Notification.objects.filter(key=key).exists():
         return
     is_for_helper = recipient.kind == "offer"
     # A warning about a former volunteer supersedes nothing: another match may be under way.
     is_about_past = event == Event.PAUSED and match is not None and match.ended_at is not None
     if event in FINAL_EVENTS and not is_about_past:
-        dismiss(need, for_helper=is_for_helper)
+        dismiss_callbacks(need, for_helper=is_for_helper)
     elif event not in (Event.NOTE, Event.OVERDUE) and not is_about_past:
-        dismiss(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, Event.OVERDUE, event))
+        dismiss_callbacks(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, Event.OVERDUE, event))
     can_receive = contact.email or (
         has_sms_gateway() and identity.is_mobile(contact.phone, recipient.territory.country)
     )
@@ -197,15 +200,17 @@ def _notify(need: Need, match: Match | None, recipient: Contribution, event: Eve
         is_for_helper=is_for_helper,
         event=event,
         text=text,
-        letter=_send(recipient, "warning" if is_about_past else event, key, words=text) if can_receive else None,
+        letter=_enqueue_email(recipient, "warning" if is_about_past else event, key, words=text)
+        if can_receive
+        else None,
         created_at=clock.now(),
         due_at=clock.now(),
         unanswered=0 if is_for_helper else _count_unanswered(need),
     )
 
 
-def _send(recipient: Contribution, event: str, key: str, **once: str) -> OutgoingEmail | None:
-    context = {"event": event, "is_helper": recipient.kind == "offer", "phone": find_phone(recipient.territory)}
+def _enqueue_email(recipient: Contribution, event: str, key: str, **once: str) -> OutgoingEmail | None:
+    context = {"event": event, "is_helper": recipient.kind == "offer", "phone": find_help_phone(recipient.territory)}
     return messages_actions.notify_author(
         contribution=recipient, template=Template.HELP, dedupe=key, context=context, once=once
     )

@@ -29,11 +29,11 @@ def process_matches() -> int:
     moved = sum(_advance_match(match) for match in matches)
     asked = sum(workflow.auto_match(need) is not None for need in list_auto_matchable())
     _notify_overdue()
-    return moved + asked + _hold_contacts() + _purge_expired()
+    return moved + asked + _extend_contact_retention() + _purge_expired()
 
 
 def _notify_overdue() -> None:
-    """Not after an alarm, when somebody else may read the requester's messages."""
+    """Notify requesters of overdue needs, except after an alarm: someone else may be reading their messages."""
     late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", due_at__lte=clock.now())
     # A resident's report that no crisis room could take has no theme, and its author expects no volunteer.
     for need in late.exclude(needs_review=True, contribution__theme=None):
@@ -52,7 +52,7 @@ def _advance_match(match: Match) -> bool:
 
 def _remind_or_expire(match: Match) -> bool:
     silent = [side for side, answer in ((False, match.needy_agrees), (True, match.helper_agrees)) if answer is None]
-    informed = [side for side in silent if not _awaits_call(match, is_helper=side)]
+    informed = [side for side in silent if not _has_pending_callback(match, is_helper=side)]
     if clock.now() >= match.answer_by:
         # A requester whom nobody has called yet has not failed to answer, and keeps the volunteer who said yes.
         if match.helper_agrees and not informed:
@@ -75,7 +75,7 @@ def _follow_up(match: Match) -> bool:
         match.checked_at = now
         match.save(update_fields=["checked_at"])
         for side in (False,) if match.helper_says else workflow.BOTH_SIDES:
-            notifications.dismiss(match.need, for_helper=side, events=(Event.AGREED, Event.UPCOMING))
+            notifications.dismiss_callbacks(match.need, for_helper=side, events=(Event.AGREED, Event.UPCOMING))
             notifications.notify_match(match, Event.CHECK, to_helper=side, mark=mark)
         return True
     # The volunteer alone cannot close a need: it stays overdue until the requester or staff confirm.
@@ -94,11 +94,11 @@ def _follow_up(match: Match) -> bool:
     return False
 
 
-def _awaits_call(match: Match, *, is_helper: bool) -> bool:
+def _has_pending_callback(match: Match, *, is_helper: bool) -> bool:
     return queries.select_callbacks().filter(match=match, is_for_helper=is_helper).exists()
 
 
-def _hold_contacts() -> int:
+def _extend_contact_retention() -> int:
     """Exempt from the purge the contacts that staff may still need; retention restarts afterwards."""
     active = Match.objects.filter(Q(standing__in=ACTIVE_STATUSES) | Q(is_reported=True))
     is_needed = (

@@ -4,7 +4,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_need
+from boucle.during.exchange.actions import flag_need_as_urgent
 from boucle.during.exchange.enums import ACTIVE_STATUSES, Event
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Match
@@ -24,7 +24,7 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
     A possible emergency reaches staff even if the report is refused."""
     description = core_text.clean(text)[:MAX_REPORT_LENGTH]
     if description and detector.may_be_in_danger(description):
-        flag_need(need=match.need, text=description)
+        flag_need_as_urgent(need=match.need, text=description)
     return _save_report(match, is_helper, description, author=_("Volunteer") if is_helper else _("Requester"))
 
 
@@ -50,7 +50,7 @@ def _save_report(match: Match, is_helper: bool, description: str, *, author: str
     locked.is_reported, locked.reported_at = True, clock.now()
     locked.save()
     if locked.standing in ACTIVE_STATUSES and not was_paused:
-        notifications.dismiss(locked.need, for_helper=is_helper)
+        notifications.dismiss_callbacks(locked.need, for_helper=is_helper)
         notifications.notify_match(locked, Event.PAUSED, to_helper=not is_helper, mark=clock.now().isoformat())
     if not is_helper:
         volunteers_actions.suspend_pending_review(offer=locked.offer)

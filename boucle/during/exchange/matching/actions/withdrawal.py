@@ -9,7 +9,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
 
-def handle_transition(pk: int) -> None:
+def end_matches_if_withdrawn(pk: int) -> None:
     contribution = Transition.objects.select_related("contribution").get(pk=pk).contribution
     if contribution.state == State.WITHDRAWN and contribution.erased_at is None:
         end_matches(contribution)

@@ -7,7 +7,7 @@ from django.db.models import F
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import lock_need, lower_urgency, reset_unanswered, update_need
+from boucle.during.exchange.actions import lock_need, lower_urgency, reset_unanswered, save_need_fields
 from boucle.during.exchange.engine import privacy
 from boucle.during.exchange.enums import OPEN_STAGES, Event, MatchStatus, Stage
 from boucle.during.exchange.matching import candidates, identity
@@ -51,7 +51,7 @@ def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str =
     except IntegrityError as error:
         raise NotAllowedError(_("Somebody was asked for this need meanwhile: look at it again.")) from error
     Offer.objects.filter(pk=offer.pk).update(times_asked=F("times_asked") + 1, last_asked_at=clock.now())
-    update_need(locked, stage=Stage.PROPOSED)
+    save_need_fields(locked, stage=Stage.PROPOSED)
     for to_helper in BOTH_SIDES:
         notifications.notify_match(match, Event.ASKED, to_helper=to_helper)
     return match
@@ -73,7 +73,7 @@ def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
 
 
 def _check_summary(need: Need, offer: Offer, summary: str) -> None:
-    contact = identity.get_contact(need.contribution)
+    contact = identity.find_author_contact(need.contribution)
     detail = privacy.find_private_detail(
         text.fold(text.clean_line(summary)),
         identity=text.fold(f"{contact.name} {contact.street}") if contact else "",
@@ -90,7 +90,7 @@ def _check_summary(need: Need, offer: Offer, summary: str) -> None:
 
 def auto_match(need: Need) -> Match | None:
     asked = set(need.matches.values_list("offer", flat=True))
-    for candidate in candidates.find_candidates(need):
+    for candidate in candidates.list_candidates(need):
         if candidate.offer.pk in asked:
             continue
         try:
@@ -106,7 +106,7 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
     locked = lock_match(match)
     if locked.standing != MatchStatus.ASKED or (agrees and (locked.is_paused or not locked.need.is_open)):
         raise NotAllowedError(_("This question is closed: thank you all the same."))
-    notifications.dismiss(locked.need, for_helper=is_helper, events=(Event.ASKED, Event.UNANSWERED))
+    notifications.dismiss_callbacks(locked.need, for_helper=is_helper, events=(Event.ASKED, Event.UNANSWERED))
     if is_helper:
         locked.helper_agrees = agrees
     else:
@@ -119,9 +119,9 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
         mark = str(locked.need.notifications.count()) if locked.agreed_at else ""
         locked.standing, locked.agreed_at = MatchStatus.AGREED, locked.agreed_at or clock.now()
         locked.save()
-        update_need(locked.need, stage=Stage.GOING)
+        save_need_fields(locked.need, stage=Stage.GOING)
         for to_helper in BOTH_SIDES:
-            notifications.dismiss(locked.need, for_helper=to_helper, events=(Event.CHANGED,))
+            notifications.dismiss_callbacks(locked.need, for_helper=to_helper, events=(Event.CHANGED,))
             notifications.notify_match(locked, Event.AGREED, to_helper=to_helper, mark=mark)
     return locked
 
@@ -133,7 +133,7 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
     need = locked.need
     if locked.standing != MatchStatus.AGREED:
         raise NotAllowedError(_("This question is closed: thank you all the same."))
-    notifications.dismiss(need, for_helper=is_helper, events=(Event.AGREED, Event.UPCOMING, Event.CHECK))
+    notifications.dismiss_callbacks(need, for_helper=is_helper, events=(Event.AGREED, Event.UPCOMING, Event.CHECK))
     if is_helper:
         locked.helper_says = happened
     else:
@@ -145,7 +145,7 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
         locked.save()
         notifications.notify_match(locked, Event.CHECK, to_helper=False, mark=str(need.due_at.date()))
         return locked
-    notifications.dismiss(need, for_helper=True)
+    notifications.dismiss_callbacks(need, for_helper=True)
     if need.is_weekly:  # the match continues and is checked again later
         locked.confirmed_at = clock.now()
         locked.checked_at = locked.needy_says = locked.helper_says = None
@@ -155,7 +155,7 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
     locked.standing, locked.ended_at = MatchStatus.DONE, clock.now()
     locked.save()
     if need.is_urgent:
-        update_need(need, stage=Stage.WAITING, attention_at=clock.now())
+        save_need_fields(need, stage=Stage.WAITING, attention_at=clock.now())
     else:
         close_need(need, Stage.MET)
     return locked
@@ -166,7 +166,7 @@ def _schedule_next_visit(need: Need) -> None:
     visit = timezone.localtime(need.next_visit_at) if need.next_visit_at else timezone.localtime(need.due_at) + WEEK
     while visit.date() <= clock.today():
         visit += WEEK
-    update_need(need, next_visit_at=visit, due_at=visit + WEEKLY_CHECK_DELAY)
+    save_need_fields(need, next_visit_at=visit, due_at=visit + WEEKLY_CHECK_DELAY)
 
 
 def end_match(match: Match, reason: str) -> Match:
@@ -175,7 +175,7 @@ def end_match(match: Match, reason: str) -> Match:
     match.save()
     need = match.need
     for side in BOTH_SIDES:
-        notifications.dismiss(need, for_helper=side)
+        notifications.dismiss_callbacks(need, for_helper=side)
     is_committed = match.helper_agrees or (match.agreed_at is not None and match.helper_agrees is None)
     if is_committed and match.helper_says is not False:
         notifications.notify_match(match, Event.ENDED, to_helper=True)
@@ -185,12 +185,12 @@ def end_match(match: Match, reason: str) -> Match:
         due_at = need.next_due_at
         if match.confirmed_at and need.next_visit_at is None:
             due_at = min(due_at, clock.now() + WEEKLY_REPLACEMENT_DELAY)
-        update_need(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at, next_visit_at=None)
+        save_need_fields(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at, next_visit_at=None)
     return match
 
 
 def end_if_untrusted(match: Match) -> bool:
-    """The request, the rules or the volunteer's level may have changed since the proposal."""
+    """End the match if the volunteer's verification level is no longer enough; return whether it was ended."""
     if match.offer.trust >= get_required_trust(match.need):
         return False
     end_match(match, _("verification level too low"))
@@ -201,7 +201,7 @@ def end_if_untrusted(match: Match) -> bool:
 def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
     """Check the running match again and notify its volunteer, who must agree again to a new time or place."""
     if need.due_at > clock.now():
-        notifications.dismiss(need, for_helper=False, events=(Event.OVERDUE,))
+        notifications.dismiss_callbacks(need, for_helper=False, events=(Event.OVERDUE,))
     match = need.matches.active().first()
     if match is None:
         return
@@ -215,20 +215,23 @@ def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
         locked.checked_at = None
         locked.save(update_fields=["checked_at"])
         for side in BOTH_SIDES:
-            notifications.dismiss(need, for_helper=side, events=(Event.CHECK,))
+            notifications.dismiss_callbacks(need, for_helper=side, events=(Event.CHECK,))
     if locked.helper_agrees and not locked.is_paused:
         notifications.notify_match(locked, Event.CHANGED, to_helper=True, mark=str(need.notifications.count()))
 
 
 def _reset_consent(match: Match) -> None:
-    """`agreed_at` stays: the two know each other's details, so either can still be reported."""
+    """Ask for consent again.
+
+    `agreed_at` stays set: both sides know each other's details, so either can still be reported.
+    """
     match.standing, match.proposed_at = MatchStatus.ASKED, clock.now()
     match.helper_agrees = match.helper_says = match.checked_at = None
     match.save()
-    update_need(match.need, stage=Stage.PROPOSED)
+    save_need_fields(match.need, stage=Stage.PROPOSED)
     outdated = (Event.AGREED, Event.UPCOMING, Event.CHECK, Event.CHANGED)
-    notifications.dismiss(match.need, for_helper=False, events=outdated)
-    notifications.dismiss(match.need, for_helper=True, events=(*outdated, Event.UNANSWERED))
+    notifications.dismiss_callbacks(match.need, for_helper=False, events=outdated)
+    notifications.dismiss_callbacks(match.need, for_helper=True, events=(*outdated, Event.UNANSWERED))
     if not match.is_paused:
         notifications.request_new_consent(match)
 
@@ -251,7 +254,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
         lower_urgency(need=locked, user=user)
     is_withdrawn = not locked.is_open  # possibly by an abuser, who must not learn that a service is coming
     service = service if stage == Stage.REFERRED else ""
-    update_need(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
+    save_need_fields(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
     notifications.dismiss_after_closing(locked)
     for match in locked.matches.active():
         if stage == Stage.MET and match.helper_says:
@@ -268,8 +271,8 @@ def reopen_need(*, need: Need) -> Need:
     locked = lock_need(need)
     if locked.stage in OPEN_STAGES:
         raise NotAllowedError(_("This need is open already."))
-    update_need(locked, stage=Stage.WAITING, ended_at=None, outcome="", service="", attention_at=clock.now())
-    notifications.dismiss(locked, for_helper=False)
+    save_need_fields(locked, stage=Stage.WAITING, ended_at=None, outcome="", service="", attention_at=clock.now())
+    notifications.dismiss_callbacks(locked, for_helper=False)
     notifications.flag_if_unreachable(locked)
     return locked
 

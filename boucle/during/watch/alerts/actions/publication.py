@@ -81,7 +81,7 @@ def create_alert(
     existing = PublicAlert.objects.filter(uid=draft.uid, room=locked).first()
     if existing is not None:
         return existing
-    _check_situation(locked, follows)
+    _check_situation_allows_alert(locked, follows)
     if follows is not None:
         _check_is_latest(follows)
     alert = PublicAlert(uid=draft.uid, room=locked, type=get_message_type(follows, is_end=is_end), follows=follows)
@@ -118,7 +118,7 @@ def approve_alert(
         return sent
     locked = _lock_draft(alert, seen)
     now = clock.now()
-    _check_situation(locked.room, locked.follows)
+    _check_situation_allows_alert(locked.room, locked.follows)
     if locked.expires_at <= now:
         raise NotAllowedError(_("This alert would be over already. Change its end first."))
     if locked.follows is not None:
@@ -127,7 +127,7 @@ def approve_alert(
     locked.approved_by, locked.sent_at = user, now
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     _validate_and_save(locked)
-    approvers.cancel_requests(locked.uid)
+    approvers.cancel_approval_emails(locked.uid)
     _log_publication(locked, user, role)
     situation.invalidate_pages(locked.room.situation)
     live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)
@@ -239,7 +239,7 @@ def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
     return locked
 
 
-def _check_situation(room: Room, follows: PublicAlert | None) -> None:
+def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> None:
     """An alert that was kept in force at closing can still be updated or ended."""
     if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
         raise NotAllowedError(_("This situation is closed: reopen it to publish a new alert."))

@@ -49,12 +49,12 @@ def get_cap_category(code: str) -> str:
     return str(load_phrases()["events"][code]["category"])
 
 
-def find_step_codes(wording: Iterable[str]) -> list[str]:
+def list_step_codes(wording: Iterable[str]) -> list[str]:
     known = set(wording)
     return [code for code, each in load_phrases()["steps"].items() if known & set(each.values())]
 
 
-def get_step_labels(codes: Sequence[str], language: str) -> list[str]:
+def list_step_labels(codes: Sequence[str], language: str) -> list[str]:
     steps = load_phrases()["steps"]
     return [steps[code][language] for code in codes]
 

@@ -60,13 +60,13 @@ class LinearModel:
         return cached
 
 
-def save_weights(weights: LinearModel, path: Path) -> None:
+def save_model(weights: LinearModel, path: Path) -> None:
     np.savez_compressed(
         path, questions=np.array(weights.classes), table=weights.table, steps=weights.scales, base=weights.intercepts
     )
 
 
-def load_weights(path: Path) -> LinearModel:
+def load_model(path: Path) -> LinearModel:
     with np.load(path, allow_pickle=False) as stored:
         classes = tuple(str(label) for label in stored["questions"])
         return LinearModel(classes, stored["table"], stored["steps"], stored["base"])

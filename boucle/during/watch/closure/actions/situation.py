@@ -41,11 +41,11 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
         return room.situation
     _end_chosen_items(room, user, choices)
     entries.create_entry(
-        room=room, draft=entries.EntryDraft(_format_closing_entry(queries.get_inventory(room))), user=user
+        room=room, draft=entries.EntryDraft(_format_closing_entry(queries.load_open_inventory(room))), user=user
     )
-    closed = close.close_situation(situation=situation, by=user, hand_over=add_matched_offers(situation, choices))
+    closed = close.close_situation(situation=situation, by=user, hand_over=with_matched_offers(situation, choices))
     notices_actions.archive_denials(situation=closed)
-    retention.update_holds()
+    retention.update_retention_holds()
     return closed
 
 
@@ -61,13 +61,13 @@ def reopen_situation(*, situation: Situation, user: User) -> Situation:
     return reopened
 
 
-def add_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOver:
+def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOver:
     chosen = choices.hand_over
     return replace(chosen, contribution_ids=chosen.contribution_ids | queries.list_matched_offer_ids(situation))
 
 
 def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
-    inventory, reason = queries.get_inventory(room), _("Closing of the situation")
+    inventory, reason = queries.load_open_inventory(room), _("Closing of the situation")
     for alert in inventory.alerts:
         if alert.pk in choices.alert_ids:
             publication.cancel_alert(alert=alert, user=user, reason=reason)

@@ -56,7 +56,7 @@ def strike_entry(
 
 
 @transaction.atomic
-def tick_entry(*, entry: LogEntry, user: User, role: str) -> Tick:
+def acknowledge_entry(*, entry: LogEntry, user: User, role: str) -> Tick:
     """Acknowledge an entry for a role; idempotent. Raises NotAllowedError if the role was not asked."""
     room = _lock_open_room(entry.room, user)
     asked_role = next((name for name in entry.asked_roles if text.fold(name) == text.fold(role)), "")

@@ -146,7 +146,7 @@ def serialize_entry(entry: LogEntry, files: Sequence[str] = ()) -> dict[str, Any
 
 
 def save_attachments(entry: LogEntry, attachments: Iterable[Attachment]) -> list[LogFile]:
-    """Call within the transaction that writes the entry."""
+    """Save an entry's attachments. Call it in the transaction that creates the entry."""
     rows = [
         LogFile(entry=entry, name=each.name, type=each.type, content=each.content, size=len(each.content))
         for each in attachments

@@ -74,7 +74,7 @@ def load_handover(room: Room) -> Handover:
         decisions=by_kind[EntryKind.DECISION],
         promises=by_kind[EntryKind.PROMISE],
         questions=by_kind[EntryKind.QUESTION],
-        asked=_list_pending_ticks(room),
+        asked=_list_pending_acknowledgements(room),
         urgent=_list_recent_urgent(room, now, exclude=lines),
         groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
@@ -90,7 +90,7 @@ def select_open_entries(room: Room) -> QuerySet[LogEntry]:
     return lines.order_by("-priority", F("due_at").asc(nulls_last=True), "number")
 
 
-def _list_pending_ticks(room: Room) -> list[PendingTick]:
+def _list_pending_acknowledgements(room: Room) -> list[PendingTick]:
     found = []
     asked = room.entries.filter(strike=None).exclude(asked_roles=[])
     ticked = set(Tick.objects.filter(entry__in=asked).order_by().values_list("entry", "role"))

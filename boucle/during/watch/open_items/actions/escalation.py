@@ -106,7 +106,7 @@ def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
 
 
 def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:
-    """Titles may hold names and addresses, so the email has only kinds, states and links."""
+    """Email a member their due items: kinds, statuses and links only, since titles may hold names and addresses."""
     # Two workers that find the same items due send one email.
     rounds = " ".join(f"{item.key}/{item.unattended_since}/{item.is_urgent}/{round_}" for _label, item, round_ in due)
     return messages_actions.enqueue_email(

@@ -42,7 +42,7 @@ def screen_recent_texts() -> int:
         if is_flagged and kind == "message":
             _flag_message(int(pk))
         elif is_flagged:
-            exchange_actions.flag_danger(key)
+            exchange_actions.flag_danger_by_key(key)
     _screened.update(batch)
     return len(batch)
 
@@ -55,4 +55,6 @@ def _flag_message(pk: int) -> None:
     room = actions.lock_room(Room(pk=message.room_id))
     if (message := unread.first()) is not None:  # somebody may have read it while the lock was awaited
         message.signal.room = room
-        attention.flag_message(message, message.signal, classifier.classify_texts([message.text])[0].as_emergency())
+        attention.mark_message_as_new(
+            message, message.signal, classifier.classify_texts([message.text])[0].as_emergency()
+        )

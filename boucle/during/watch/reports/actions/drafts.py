@@ -59,7 +59,7 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
         sentences=sections.serialize_texts(sections.carry_over_texts(last)) if last else {},
         severity=last.severity if last else CapSeverity.UNKNOWN,
         confidence=last.confidence if last else CapCertainty.UNKNOWN,
-        next_at=_estimate_next_report(last, now),
+        next_at=_estimate_next_report_time(last, now),
         written_by=user,
         written_at=now,
     )
@@ -67,7 +67,7 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
     return report
 
 
-def _estimate_next_report(last: SituationReport | None, now: datetime) -> datetime | None:
+def _estimate_next_report_time(last: SituationReport | None, now: datetime) -> datetime | None:
     """Reuse the interval that the last report announced, rounded to five minutes."""
     if last is None or last.next_at is None or last.signed_at is None or last.next_at <= last.signed_at:
         return None

@@ -34,7 +34,7 @@ def select_readers(territory: Territory) -> QuerySet[Reader]:
 
 
 def select_recipients(room: Room, *, is_exercise: bool) -> QuerySet[Reader]:
-    """Exercise reports go only to readers who opted in."""
+    """Return the readers of a report; for an exercise, only those who opted in."""
     found = select_readers(room.situation.territory)
     return found.filter(is_for_exercises=True) if is_exercise else found
 
@@ -93,7 +93,7 @@ def check_manage_readers(territory: Territory, user: User) -> None:
 
 
 def sign_token(reader: Reader, report: SituationReport) -> str:
-    """The token never expires, but stops working when the reader is removed."""
+    """Return a reader's signed token. It never expires, but stops working when the reader is removed."""
     return SIGNER.sign(f"{reader.pk}-{report.pk}")
 
 

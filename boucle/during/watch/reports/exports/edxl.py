@@ -53,7 +53,7 @@ class SitRep:
 
 
 def _build_sitrep(report: SituationReport) -> SitRep:
-    """The report must be signed."""
+    """Build the EDXL data of a signed report."""
     assert report.signed_by is not None and report.signed_at is not None
     room, situation = report.room, report.room.situation
     last = reports_queries.find_last_signed(room, report)
@@ -92,7 +92,7 @@ def _build_sitrep(report: SituationReport) -> SitRep:
 
 
 def _get_distribution_status(report: SituationReport) -> CapStatus:
-    """EDXL shares these values with CAP."""
+    """Return the EDXL distribution status, whose values are those of CAP."""
     if not queries.is_exercise(report.room):
         return CapStatus.ACTUAL
     return CapStatus.TEST if report.room.situation.nature == Nature.TEST else CapStatus.EXERCISE

@@ -213,7 +213,7 @@ def download_report(request: HttpRequest, number: int, uid: UUID, form: str) -> 
 
 
 def build_file_response(report: SituationReport, form: str) -> HttpResponse:
-    """Drafts are available as PDF only."""
+    """Serve a report as a download; a draft is available as PDF only."""
     if form not in EXPORTERS or (report.signed_at is None and form != "pdf"):
         raise Http404
     write, content_type = EXPORTERS[form]

@@ -26,7 +26,7 @@ ANSWER_WITHIN = timedelta(hours=4)  # a request that was read and is not urgent
 FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since", "attention_at", "is_borderline")
 
 
-def register_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
+def apply_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
     """Update `FIELDS` for a message that says something new. The caller saves them."""
     now = clock.now()
     is_waiting = signal.unread_since is not None and signal.attention_at is not None
@@ -60,19 +60,19 @@ def reopen_denied(signal: Signal) -> None:
     notifications.cancel_unsent(signal)
 
 
-def flag_message(message: Message, signal: Signal, suggested: Classification) -> None:
+def mark_message_as_new(message: Message, signal: Signal, suggested: Classification) -> None:
     """Treat a stored message as new: its author corrected it, or the second detector flagged it."""
     message.is_unread, message.is_urgent = True, message.is_urgent or suggested.urgency == Urgency.HIGH
     message.save(update_fields=["is_unread", "is_urgent"])
-    register_new_information(signal, suggested, message.origin)
+    apply_new_information(signal, suggested, message.origin)
     signal.save(update_fields=FIELDS)
     live_actions.broadcast(signal.room.channel, what="signal", id=signal.pk, count=1)
 
 
 def mark_read(signal: Signal) -> None:
-    """Somebody acted on the signal. Messages that their page could not show stay unread."""
+    """Mark as read the messages that the acting user's page showed; the others stay unread."""
     Message.objects.filter(pk__in=list(_select_shown(signal).values_list("pk", flat=True))).update(is_unread=False)
-    refresh_unread(signal)
+    recompute_unread_since(signal)
     if signal.unread_since is None:
         signal.attention_at = clock.now() + (CLAIM_DURATION if signal.urgency == Urgency.HIGH else ANSWER_WITHIN)
         signal.save(update_fields=["attention_at"])
@@ -84,7 +84,7 @@ def check_all_seen(signal: Signal) -> None:
         raise NotAllowedError(_("This signal has messages that your page did not show. Read them first."))
 
 
-def refresh_unread(signal: Signal) -> None:
+def recompute_unread_since(signal: Signal) -> None:
     oldest = signal.messages.filter(is_unread=True).aggregate(at=Min("received_at"))["at"]
     signal.unread_since = oldest
     signal.save(update_fields=["unread_since"])

@@ -22,7 +22,7 @@ URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
 
 
 def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
-    """Whoever fills the role in the directory of a plan is emailed a link to answer."""
+    """Create a task from a signal, and email a link to whoever holds its role in a plan's directory."""
     situation = signal.room.situation
     is_rescue = signal.urgency == Urgency.HIGH
     due_at = clock.now() + (URGENT_DELAY if is_rescue else DELAY)

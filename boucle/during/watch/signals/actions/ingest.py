@@ -77,7 +77,7 @@ def ingest_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Messa
 
 
 def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[AnalysedDraft]:
-    """The slowest step, so it runs before the room is locked."""
+    """Classify and geocode the drafts. This is the slowest step, so it runs before the room is locked."""
     cleaned_texts = [core_text.clean(draft.text)[:4000] or _("A photo without a word") for draft in drafts]
     items = []
     for draft, text, reading in zip(drafts, cleaned_texts, classifier.classify_with_danger(cleaned_texts), strict=True):
@@ -170,7 +170,7 @@ def _save_signals(room: Room, items: list[AnalysedDraft], placements: list[Place
         signal.first_at, signal.last_at = min(signal.first_at, said_at), max(signal.last_at, said_at)
         _fill_signal_location(signal, item)
         if place.is_news:
-            attention.register_new_information(signal, item.classification, item.draft.origin)
+            attention.apply_new_information(signal, item.classification, item.draft.origin)
     Signal.objects.bulk_update(existing, ["first_at", "last_at", "place", "lat", "lon", *attention.FIELDS])
     Signal.objects.bulk_create(signal for number, signal in signals.items() if number < 0)
     return signals
@@ -190,7 +190,7 @@ def _build_signal(room: Room, item: AnalysedDraft, said_at: datetime) -> Signal:
 
 
 def _fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
-    """The first message that names a place wins."""
+    """Locate the signal from the first of its messages that names a place."""
     signal.place = signal.place or item.draft.place or (item.place.name[:200] if item.place else "")
     if signal.lat is None and item.place:
         signal.lat, signal.lon = item.place.lat, item.place.lon

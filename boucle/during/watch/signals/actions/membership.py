@@ -36,8 +36,8 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
         target, absorbed = absorbed, target
     if absorbed.rung in verification_queries.DECIDED_LEVELS and absorbed.rung != target.rung:
         raise NotAllowedError(_("One is confirmed and the other denied: take one of these decisions back first."))
-    verification_rules.check_not_held_by_other(absorbed, user)
-    _carry_attention(target, absorbed)
+    verification_rules.check_not_claimed_by_other(absorbed, user)
+    _merge_unread_and_urgency(target, absorbed)
     absorbed.messages.update(signal=target)
     Notice.objects.filter(signal=absorbed).update(signal=target)
     absorbed.merged.update(merged_into=target)
@@ -58,8 +58,8 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     return target
 
 
-def _carry_attention(target: Signal, absorbed: Signal) -> None:
-    """Merging never dismisses what was still unread or urgent."""
+def _merge_unread_and_urgency(target: Signal, absorbed: Signal) -> None:
+    """Carry unread messages and urgency over to the merged signal, so that merging dismisses nothing."""
     if not absorbed.is_open:
         return
     target.attention_at = min(filter(None, [target.attention_at, absorbed.attention_at]), default=None)
@@ -136,7 +136,7 @@ def correct_message(
     _refresh_signals([signal], former_text=former)
     dispatch.notify_address_change(signal=signal, former=former_place)
     suggested = classifier.classify_with_danger([text])[0]
-    attention.flag_message(message, signal, suggested.as_emergency() if is_urgent else suggested)
+    attention.mark_message_as_new(message, signal, suggested.as_emergency() if is_urgent else suggested)
 
 
 def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
@@ -154,7 +154,7 @@ def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
             signal.title = similarity_index.build_title(originals[0].text)
             signal.place, signal.lat, signal.lon = originals[0].place, originals[0].lat, originals[0].lon
         signal.save(update_fields=["title", "place", "lat", "lon", "ended_at"])
-        attention.refresh_unread(signal)
+        attention.recompute_unread_since(signal)
         SimilarityKey.objects.filter(signal=signal).delete()
         all_features = [similarity_index.extract_message_features(message) for message in originals]
         index_signals(signal.room, ((signal, features) for features in all_features))

@@ -46,7 +46,7 @@ def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeight
 
 
 def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
-    """Two requests for the same thing are distinct needs, unless they name the same place."""
+    """Return whether two requests name different places, which makes them distinct needs."""
     near = SAME_HOUSE_METRES if first.is_request or second.is_request else NEAR_METRES
     if first.point and second.point and _compute_distance(first.point, second.point) > near:
         return True
@@ -58,7 +58,7 @@ def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
 
 
 def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool:
-    """People in danger use the same words, and one rescue must not close another: only a full address merges them."""
+    """Return whether two emergencies may concern different homes; only the same full address rules that out."""
     if not (first.is_urgent or second.is_urgent):
         return False
     if (

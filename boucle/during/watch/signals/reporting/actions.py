@@ -101,7 +101,7 @@ def _find_matching_situation(territory: Territory, content: dict[str, Any]) -> S
     return max(scores, key=scores.__getitem__, default=None)
 
 
-def belongs_elsewhere(territory: Territory, home: Territory) -> bool:
+def has_only_foreign_room(territory: Territory, home: Territory) -> bool:
     """Whether the only room is that of another commune, while this one has members of its own to notify."""
     situation = find_receiving_situation(territory, home)
     if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
@@ -173,7 +173,7 @@ def sync_after_transition(transition_id: int) -> None:
 
 
 def is_open_emergency(contribution: Contribution) -> bool:
-    """Withdrawing it is not enough: its author may be under threat, or have given up. Staff check first."""
+    """Return whether a report has an open urgent signal. Withdrawal does not end it: its author may be under threat."""
     return Signal.objects.filter(queue.OPEN, queue.URGENT, messages__contribution=contribution).exists()
 
 
@@ -209,7 +209,7 @@ def purge_photos() -> int:
     return Observation.objects.filter(is_old, photo__isnull=False).update(photo=None)
 
 
-def save_content(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_observation_content(contribution: Contribution, content: dict[str, Any]) -> None:
     observation = Observation.objects.filter(pk=contribution.pk).first() or Observation(contribution=contribution)
     observation.topic = content.get("topic", observation.topic)
     observation.save(force_insert=observation._state.adding)

@@ -126,8 +126,8 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
     def write() -> ProposalResult | HttpResponse:
-        if actions.belongs_elsewhere(form.place, place):
-            return _receive_as_request(request, form, context)
+        if actions.has_only_foreign_room(form.place, place):
+            return _submit_as_help_request(request, form, context)
         return actions.submit_observation(
             territory=form.place,
             content=form.get_content(),
@@ -144,8 +144,8 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     return PAGES.handle_proposal(request, form, write, context)
 
 
-def _receive_as_request(request: HttpRequest, form: ReportForm, context: dict[str, Any]) -> HttpResponse:
-    """No room covers the commune, so its own members get it among the requests for help, for review."""
+def _submit_as_help_request(request: HttpRequest, form: ReportForm, context: dict[str, Any]) -> HttpResponse:
+    """Submit the report as a request for help, for the commune's own members, when no room covers it."""
     content = form.get_content()
     proposed = needs_actions.submit_need(
         territory=form.place,

@@ -71,7 +71,7 @@ def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tu
 
 
 def get_signal_or_404(request: HttpRequest, inside: RoomContext, signal: int) -> Signal:
-    """Also sets `last_seen_message` from the posted form."""
+    """Return the signal, with `last_seen_message` set from the posted form."""
     found = inside.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
     if found is None:
         raise Http404

@@ -137,7 +137,7 @@ def _merge_texts(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str,
 
 
 def _log_alert(source: Source, alert: ExternalAlert) -> None:
-    room = rooms.open_current_room(source.territory)
+    room = rooms.get_or_create_current_room(source.territory)
     is_news = room is not None and alert.sent_at >= room.situation.activated_at and bool(alert.texts)
     if room is None or not is_news or alert.severity not in LOGGED_SEVERITIES:
         return

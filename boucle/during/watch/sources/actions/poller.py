@@ -122,7 +122,7 @@ def _save_fetch_result(source: Source, result: FetchResult) -> None:
         fields |= {"read_at": source.read_at, "trouble": "partial"}
     watched = Source.objects.filter(pk=source.pk)
     watched.update(**fields)
-    _refresh_public_pages(source, is_current=not result.is_partial)
+    _invalidate_public_pages(source, is_current=not result.is_partial)
     if result.validators.redirect_url and not Source.objects.filter(
         territory=source.territory_id, address=result.validators.redirect_url, query=source.query
     ):
@@ -139,17 +139,18 @@ def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
         Source.objects.filter(pk=source.pk).update(
             failures=min(failures, 1000), trouble=failure.code, next_at=now + wait, is_on=failure.code != "410"
         )
-        _refresh_public_pages(source, is_current=False)
+        _invalidate_public_pages(source, is_current=False)
 
 
-def _refresh_public_pages(source: Source, *, is_current: bool) -> None:
-    """Cached pages say whether official warnings are being read. `source` is the row from before this poll."""
+def _invalidate_public_pages(source: Source, *, is_current: bool) -> None:
+    """Invalidate cached pages that show whether official warnings are being read; `source` is the row before this
+    poll."""
     if source.variety == SourceType.ALERTS and coverage.is_current(source) != is_current:
         external_alerts.invalidate_pages([source.territory_id])
 
 
 def _ingest_entries(source: Source, entries: Sequence[Entry]) -> int:
-    room = rooms.open_current_room(source.territory)
+    room = rooms.get_or_create_current_room(source.territory)
     if room is None:
         return 0
     since = room.situation.activated_at - LOOKBACK

@@ -44,7 +44,7 @@ def normalize_place_name(name: str) -> str:
 
 
 def filter_relevant_infos(infos: Sequence[Info], footprint: Footprint) -> list[Info]:
-    """An info block without an area concerns every recipient."""
+    """Return the info blocks that concern the territory; one without an area concerns everybody."""
     return [info for info in infos if not info.areas or any(is_area_relevant(area, footprint) for area in info.areas)]
 
 

@@ -42,7 +42,7 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     if locked.rung not in verification_queries.DECIDED_LEVELS:
         raise NotAllowedError(verification_rules.get_unverified_error())
     cleaned = _clean_content(locked, content)
-    current = find_current(locked)
+    current = find_correctable_notice(locked)
     if current is not None:
         _correct_notice(current, cleaned, user)
         notice, template = current, _("Told to everybody, corrected: “%(title)s”.")
@@ -76,7 +76,7 @@ def _round_degrees(degrees: float | None) -> float | None:
     return None if degrees is None else round(degrees, DECIMALS)
 
 
-def find_current(signal: Signal) -> Notice | None:
+def find_correctable_notice(signal: Signal) -> Notice | None:
     """Return the notice that a correction applies to: published, or merely expired.
 
     A retracted notice stays retracted, and links to its successor.
@@ -148,7 +148,7 @@ def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:
 
 
 def invalidate_public_pages(signal: Signal) -> None:
-    """A denial's public pages say whether its signal is being checked again, so they depend on the signal's level."""
+    """Invalidate the public pages of a signal's notices, which show whether a denial is being checked again."""
     if territory_ids := list(signal.notices.filter(is_denial=True).values_list("contribution__territory", flat=True)):
         territories_actions.bump_revisions(territory_ids=territory_ids)
 
@@ -162,7 +162,8 @@ def archive_expired_notices() -> int:
 
 
 def archive_denials(*, situation: Situation) -> None:
-    """When a situation closes. Nobody rechecks "the dam is holding" afterwards, so it must not stay public."""
+    """Archive a closing situation's denials: nobody checks "the dam is holding" any more, so it must not stay
+    public."""
     for row in Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True):
         lifecycle_actions.archive(contribution=row, by=SYSTEM, note=_("The situation is closed."))
 
@@ -174,7 +175,7 @@ def _log_and_broadcast(room: Room, signal: Signal, text: str, user: User, role: 
     live_actions.broadcast(room.channel, what="notice", id=signal.pk)
 
 
-def save_notice(contribution: Contribution, content: dict[str, Any]) -> None:
+def save_notice_content(contribution: Contribution, content: dict[str, Any]) -> None:
     """Save the fields in `content`. The signal is set at creation and never changes."""
     notice = Notice.objects.filter(pk=contribution.pk).first() or Notice(contribution=contribution)
     for name in PLAIN_FIELDS:
