@@ -7,8 +7,11 @@ from django.core import mail
 from django.test import Client
 from django.urls import reverse
 
+from boucle.during.watch import actions as watch_actions
+from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.enums import FirstHand, Origin, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.signals import queue
 from boucle.during.watch.verification import actions
 from boucle.during.watch.verification.notices import actions as notices_actions
@@ -16,8 +19,9 @@ from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
+from tests.during.watch.test_alerts import draft
 from tests.during.watch.test_attention import deny, receive
-from tests.factories import watch
+from tests.factories import situations, watch
 
 SEEN = actions.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
 RUMOUR = "On dit sur Facebook que le barrage de Sainte-Cécile a débordé, c'est vrai ?"
@@ -81,3 +85,21 @@ def test_a_message_that_the_detector_nearly_flagged_is_read_first(crew, monkeypa
     worrying = receive(crew, *grades)
     assert queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows[0] == worrying
     assert worrying.attention_at <= clock.now() + timedelta(minutes=5)
+
+
+@pytest.mark.parametrize(("headline", "is_disputed"), [("Le barrage déborde", True), ("Nuage toxique", False)])
+def test_an_alert_of_any_room_lists_the_denials_and_reopens_those_that_it_resembles(
+    crew, client, headline, is_disputed
+):
+    denial = publish_denial(crew)
+    room = watch_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
+    alert = publication.create_alert(room=room, user=crew.press, draft=draft(headline=headline))
+    client.force_login(crew.mayor)
+    assert denial.contribution.title in client.get(reverse("watch:alert", args=[room.pk, alert.pk])).text
+    publication.approve_alert(alert=alert, user=crew.mayor)
+    assert ("nous vérifions de nouveau" in Client().get("/t/bron/", follow=True).text) == is_disputed
+    assert len(list_open_items(situation=room.situation, kind="disputed_denial")) == is_disputed
+
+
+def test_a_title_holds_no_email_address(crew):
+    assert receive(crew, "Au secours\nVotre adresse mail: odile@").title == "Au secours · Votre adresse mail: …"

@@ -1,13 +1,13 @@
-"""Alerts that await approval, reports that await a signature, and what a closed situation left in force."""
+"""Alerts and reports that await approval, disputed denials, and what a closed situation left in force."""
 
 from datetime import timedelta
 
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, Max, OuterRef, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.alerts.queries import REMINDER_LEAD, SENT_SUCCESSORS
-from boucle.during.watch.enums import CapMessageType
+from boucle.during.watch.enums import CapMessageType, VerificationLevel
 from boucle.during.watch.models import Notice, PublicAlert, SituationReport
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock
@@ -16,6 +16,7 @@ from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 # Approvers are emailed at once; escalation starts when they have had this long to respond.
 APPROVAL_DELAY = timedelta(minutes=5)
 EXPIRY_LISTED_FOR = timedelta(hours=12)
+RECHECK_DELAY = timedelta(minutes=15)
 SIGNATURE_DELAY = timedelta(minutes=30)
 
 
@@ -28,6 +29,7 @@ def list_item_sources() -> list[ItemSource]:
     reports = SituationReport.objects.filter(signed_at=None, ready_at__isnull=False, room__situation__closed_at=None)
     return [
         _build_outlasting_alert_source(),
+        _build_disputed_denial_source(),
         ItemSource(
             kind="alert",
             label=_("Alerts awaiting approval"),
@@ -93,6 +95,31 @@ def _build_outlasting_alert_item(alert: PublicAlert) -> OpenItem:
         due_at=alert.expires_at,
         is_urgent=reminder_at is not None and expired_at is None,
         unattended_since=expired_at or reminder_at,
+    )
+
+
+def _build_disputed_denial_source() -> ItemSource:
+    denials = Notice.objects.published().filter(is_denial=True, signal__isnull=False)
+    disputed = denials.exclude(signal__rung=VerificationLevel.DENIED).annotate(moved_at=Max("signal__checks__at"))
+    return ItemSource(
+        kind="disputed_denial",
+        label=_("Public denials to check again"),
+        rows=disputed.select_related("contribution", "signal").order_by("pk"),
+        build=lambda notice: OpenItem(
+            key=f"disputed_denial:{notice.pk}",
+            title=notice.contribution.title,
+            status=_("still shown to the public"),
+            url=reverse("watch:signal", args=[notice.signal.room_id, notice.signal_id]),
+            territory_id=notice.contribution.territory_id,
+            situation_id=notice.signal.room_id,
+            since=notice.moved_at,
+            due_at=notice.moved_at + RECHECK_DELAY,
+            unattended_since=if_past(notice.moved_at + RECHECK_DELAY),
+        ),
+        territory_field="contribution__territory",
+        situation_field="contribution__situation",
+        shared=Q(is_denial=True),
+        unattended=Q(is_denial=True),
     )
 
 

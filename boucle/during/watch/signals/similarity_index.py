@@ -15,6 +15,7 @@ from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 from boucle.foundation.core import text as core_text
 
 LINK_LINE = re.compile(r"^[^:\n]{1,20}:\s*https?://\S+$", re.MULTILINE)  # "Source: https://…"
+EMAIL_ADDRESS = re.compile(r"(?<!\S)[^\s@]{1,64}@\S*")  # even a mistyped one
 TRANSCRIBED_ORIGINS = (Origin.PHONE, Origin.FIELD, Origin.LOG)
 
 
@@ -62,6 +63,8 @@ def extract_features(
 
 
 def build_title(text: str) -> str:
+    """Titles are quoted in the log, which is never purged, so they hold no email address."""
+    text = EMAIL_ADDRESS.sub("…", text)
     lines = (
         core_text.clean_line(line)
         for line in tokenizer.MENTIONS_AND_LINKS.sub(" ", LINK_LINE.sub("", text)).splitlines()

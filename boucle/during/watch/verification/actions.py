@@ -14,10 +14,11 @@ from boucle.during.watch import actions
 from boucle.during.watch.enums import CLAIM_DURATION, FirstHand, Origin, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
-from boucle.during.watch.models import Check, Notice, Room, Signal
+from boucle.during.watch.models import Check, Notice, PublicAlert, Room, Signal
 from boucle.during.watch.signals.actions import attention, source_counts
 from boucle.during.watch.verification import locks, notifications, queries, rules
 from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.during.watch.verification.notices import contradictions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
@@ -171,6 +172,15 @@ def publish_replacing(
         else:
             notices_actions.retract_notices(signal=locks.lock_signal(other, user), user=user, role=role)
     return notice
+
+
+def reopen_contradicted_denials(alert: PublicAlert) -> None:
+    """The public then reads that they are being checked again. Runs in the caller's transaction."""
+    for notice, is_similar in contradictions.list_denials(alert).items():
+        if is_similar and notice.signal is not None:
+            actions.lock_room(notice.signal.room)
+            attention.reopen_denied(notice.signal)
+            notice.signal.save(update_fields=["rung"])
 
 
 def release_expired_claims() -> int:

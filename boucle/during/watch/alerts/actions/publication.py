@@ -30,6 +30,7 @@ from boucle.during.watch.enums import (
 )
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import PublicAlert, Room
+from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -128,6 +129,7 @@ def approve_alert(
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     _validate_and_save(locked)
     approvers.cancel_approval_emails(locked.uid)
+    verification_actions.reopen_contradicted_denials(locked)
     _log_publication(locked, user, role)
     situation.invalidate_pages(locked.room.situation)
     live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)

@@ -13,6 +13,7 @@ from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.alerts.forms import AlertForm
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.verification.notices import contradictions
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import downloads
 from boucle.foundation.core.params import parse_int
@@ -91,6 +92,7 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         "is_in_force": queries.is_in_force(alert),
         "is_mine": alert.written_by_id == ctx.user.pk,
         "country": ctx.room.situation.territory.country,
+        "denials": {} if alert.sent_at else contradictions.list_denials(alert),
         "seen": alert.written_at.isoformat(),
     }
     if alert.sent_at is None:

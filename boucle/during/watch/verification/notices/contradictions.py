@@ -1,11 +1,14 @@
-"""Public notices of other signals that a signal's verdict may contradict."""
+"""Public notices that a signal's verdict or an alert may contradict."""
+
+from django.db.models import Q, QuerySet
 
 from boucle.during.watch import rules
-from boucle.during.watch.enums import VerificationLevel
-from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.enums import CapMessageType, VerificationLevel
+from boucle.during.watch.models import Notice, PublicAlert, Signal
 from boucle.during.watch.signals import suggestions
 from boucle.during.watch.signals.engine import tokenizer
 from boucle.foundation.accounts.models import User
+from boucle.foundation.situations.models import Situation
 
 MIN_SHARED_TOKENS = 2
 
@@ -15,15 +18,8 @@ def list_opposite_notices(signal: Signal, user: User) -> dict[Notice, bool]:
 
     Every denial is listed, since no comparison of words is sure to find the one that has come true.
     """
-    situation, is_denied = signal.room.situation, signal.rung == VerificationLevel.DENIED
-    public = Notice.objects.published().filter(
-        is_denial=not is_denied, signal__isnull=False, contribution__nature=situation.nature
-    )
-    place = "signal__room__situation__territory"
-    related = public.filter(**{f"{place}__inward__inside": situation.territory_id}) | public.filter(
-        **{f"{place}__outward__outside": situation.territory_id}
-    )
-    notices = related.exclude(signal=signal).select_related("contribution", "signal__room__situation").distinct()
+    is_denied = signal.rung == VerificationLevel.DENIED
+    notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)
     similar = suggestions.list_similar_signals(signal) if notices else []
     found = {
         notice: notice.signal in similar
@@ -32,6 +28,30 @@ def list_opposite_notices(signal: Signal, user: User) -> dict[Notice, bool]:
         if notice.signal and rules.can_publish(notice.signal.room, user)
     }
     return {notice: is_similar for notice, is_similar in found.items() if is_similar or notice.is_denial}
+
+
+def list_denials(alert: PublicAlert) -> dict[Notice, bool]:
+    """Map the public denials of an alert's area to whether they use its words. None matter to the end of an alert."""
+    if alert.type == CapMessageType.CANCEL:
+        return {}
+    denials = _select_overlapping(alert.room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
+    # A renewal does not question again what was checked since the earlier alert.
+    return {
+        each: _resembles(each, alert) and not (alert.follows and _resembles(each, alert.follows)) for each in denials
+    }
+
+
+def _resembles(denial: Notice, alert: PublicAlert) -> bool:
+    text = alert.texts[0]
+    words = " ".join([text["event"], text["headline"], *text["steps"]])
+    return _count_shared(words, f"{denial.said} {denial.contribution.title}") >= MIN_SHARED_TOKENS
+
+
+def _select_overlapping(situation: Situation) -> QuerySet[Notice]:
+    public = Notice.objects.published().filter(signal__isnull=False, contribution__nature=situation.nature)
+    place, territory_id = "signal__room__situation__territory", situation.territory_id
+    overlaps = Q(**{f"{place}__inward__inside": territory_id}) | Q(**{f"{place}__outward__outside": territory_id})
+    return public.filter(overlaps).select_related("contribution", "signal__room__situation").distinct()
 
 
 def _count_shared(first: str, second: str) -> int:
