@@ -51,6 +51,7 @@ INSTALLED_APPS = [
     "boucle.foundation.lifecycle",
     "boucle.foundation.live",
     "boucle.foundation.tasks",
+    "boucle.foundation.sms",
     "boucle.foundation.messages",
     "boucle.foundation.actors",
     "boucle.foundation.running",
@@ -267,7 +268,15 @@ BOUCLE = {
     "OFFICER": environment.get_str("BOUCLE_DATA_PROTECTION_OFFICER"),
     "AUDIT": environment.get_str("BOUCLE_AUDIT"),
     "SMS": environment.get_str("BOUCLE_SMS"),  # SMS gateway URL
+    "SMS_BACKEND": environment.get_str("BOUCLE_SMS_BACKEND"),
+    "SMS_USER": environment.get_str("BOUCLE_SMS_USER"),
     "SMS_KEY": environment.get_str("BOUCLE_SMS_KEY"),
+    "SMS_SENDER": environment.get_str("BOUCLE_SMS_SENDER"),
+    "SMS_ACCOUNT": environment.get_str("BOUCLE_SMS_ACCOUNT"),
+    "SMS_CONSUMER_KEY": environment.get_str("BOUCLE_SMS_CONSUMER_KEY"),
+    "SMS_SIGNING_KEY": environment.get_str("BOUCLE_SMS_SIGNING_KEY"),
+    "SMS_RATE": max(0, environment.get_int("BOUCLE_SMS_RATE", 0)),  # a minute; 0: the backend's default
+    "SMS_DAILY_LIMIT": max(0, environment.get_int("BOUCLE_SMS_DAILY_LIMIT", 0)),
     "EMBEDDINGS": environment.get_str("BOUCLE_EMBEDDINGS"),  # the folder of a local model
     "SOURCE": environment.get_str("BOUCLE_SOURCE"),
 }

@@ -300,3 +300,14 @@ def forgotten_places() -> None:
     listing.get_session_cache_slot.cache_clear()
     board_views.render_live_fragment.cache_clear()
     live_queries.buffers.clear()
+
+
+@pytest.fixture
+def gateway(request, monkeypatch, settings):
+    """A local SMS gateway that the site is configured for. Parametrize it indirectly to choose the provider."""
+    from tests import gateways
+
+    with gateways.serve(getattr(request, "param", "generic")) as server:
+        for name, value in server.settings.items():
+            monkeypatch.setitem(settings.BOUCLE, name, value)
+        yield server

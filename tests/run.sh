@@ -11,13 +11,16 @@ if [ -n "${CHANGED:-}" ]; then
     # shellcheck disable=SC2086  # one path a word
     set -- $chosen "$@"
 fi
-# Side by side: the browser, and both migrated databases where the migrations are new.
+# Side by side: the browser, Kannel, and both migrated databases where the migrations are new.
 sh tests/browser.sh &
 browser=$!
+sh tests/kannel.sh &
+kannel=$!
 "$BIN/python" -m tests.databases &
 database=$!
 "$BIN/python" -m tests.postgresql true
 wait $browser
+wait $kannel
 wait $database
 echo "== SQLite"
 # Three processes for two processors: some tests wait for a server or a browser.

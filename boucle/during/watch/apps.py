@@ -20,8 +20,9 @@ class WatchConfig(AppConfig):
         from boucle.during.watch.board import debrief
         from boucle.during.watch.log import receivers
         from boucle.during.watch.signals import injects
-        from boucle.during.watch.signals.actions import dispatch
+        from boucle.during.watch.signals.actions import dispatch, sms
         from boucle.foundation.lifecycle import registry
+        from boucle.foundation.sms.events import unsolicited_received
         from boucle.foundation.tasks.events import danger_noted, task_ended
 
         registry.register_kind(_build_observation_kind())
@@ -30,6 +31,7 @@ class WatchConfig(AppConfig):
         inject_played.connect(injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
         danger_noted.connect(dispatch.ingest_task_note)
+        unsolicited_received.connect(sms.ingest_sms)
         task_ended.connect(receivers.log_task_end)
         _register_background_tasks()
         _register_escalation()

@@ -43,6 +43,7 @@ class Priority(models.IntegerChoices):
 class Origin(models.TextChoices):
     RESIDENT = "resident", _("a resident, on this site")
     PHONE = "phone", _("a caller")
+    SMS = "sms", _("a resident, by SMS")
     FIELD = "field", _("a team in the field")
     WATCHED = "watched", _("a watched source")
     FILE = "file", _("a file of messages")

@@ -146,7 +146,7 @@ class _Fetcher:
         if parts.scheme not in DEFAULT_PORTS or not parts.host:
             raise FetchError("address", url)
         host, port = parts.host.strip("[]"), parts.port or DEFAULT_PORTS[parts.scheme]
-        manager = _build_proxy_manager(parts.scheme, host) or urllib3.PoolManager()
+        manager = build_proxy_manager(parts.scheme, host) or urllib3.PoolManager()
         try:
             hosts = self.resolve_host(host, port)
         except FetchError as error:
@@ -197,7 +197,7 @@ class _Fetcher:
         return content
 
 
-def _build_proxy_manager(scheme: str, host: str) -> urllib3.ProxyManager | None:
+def build_proxy_manager(scheme: str, host: str) -> urllib3.ProxyManager | None:
     proxy = None if urllib.request.proxy_bypass(host) else urllib.request.getproxies().get(scheme)
     if not proxy:
         return None

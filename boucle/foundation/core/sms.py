@@ -4,6 +4,7 @@ An SMS holds 140 octets, a cell broadcast up to 15 pages of 82 (3GPP TS 23.040 a
 the GSM alphabet (3GPP TS 23.038); one character outside it makes them all take 16.
 """
 
+import unicodedata
 from collections.abc import Iterable
 from dataclasses import dataclass
 
@@ -20,6 +21,19 @@ GSM_REPLACEMENTS = str.maketrans(
     {**dict.fromkeys("’‘ʼ", "'"), **dict.fromkeys("“”«»", '"'), **dict.fromkeys("–—−", "-")}
 )
 GSM_REPLACEMENTS |= str.maketrans({"…": "...", "œ": "oe", "\u00a0": " ", "\u202f": " ", "\u2009": " "})
+# Letters that Unicode does not decompose into a base letter and an accent.
+LETTER_REPLACEMENTS = {
+    "Œ": "OE",
+    "ł": "l",
+    "Ł": "L",
+    "đ": "d",
+    "Đ": "D",
+    "ı": "i",
+    "°": "o",
+    "·": "-",
+    "`": "'",
+    "\t": " ",
+}
 
 
 @dataclass(frozen=True)
@@ -80,3 +94,21 @@ def _count_segments(widths: list[int], single: int, part: int) -> int:
 def simplify_typography(text: str) -> str:
     """Replace typographic characters with GSM equivalents: a single ’ halves an SMS's capacity."""
     return text.translate(GSM_REPLACEMENTS)
+
+
+def transliterate(text: str) -> str:
+    """Fit text into the GSM alphabet: "forêt" becomes "foret", and emoji are dropped.
+
+    Text in another script, such as Arabic, is returned as it is: it needs the longer encoding anyway.
+    """
+    converted = "".join(map(_transliterate_character, simplify_typography(unicodedata.normalize("NFC", text))))
+    return text if measure_message(converted).non_gsm else converted
+
+
+def _transliterate_character(char: str) -> str:
+    if char in GSM_BASIC or char in GSM_EXTENDED:
+        return char
+    if char in LETTER_REPLACEMENTS:
+        return LETTER_REPLACEMENTS[char]
+    parts = unicodedata.normalize("NFKD", char).replace("\u2044", "/")  # the slash of "½"
+    return "".join(part for part in parts if unicodedata.category(part) not in ("Mn", "So", "Sk", "Cf"))

@@ -1,4 +1,4 @@
-"""Email backends: SMTP for the worker, the queue for views, and the demo mailbox."""
+"""Email backends: SMTP for the worker, the queue for views, and the demo mailbox (for SMS too)."""
 
 import smtplib
 from collections.abc import Sequence
@@ -11,7 +11,9 @@ from django.core.mail.backends.base import BaseEmailBackend
 
 from boucle.foundation.messages import queries
 from boucle.foundation.messages.actions.enqueue import enqueue_prerendered
-from boucle.foundation.messages.actions.mailbox import save_to_mailbox
+from boucle.foundation.messages.actions.mailbox import save_sms_to_mailbox, save_to_mailbox
+from boucle.foundation.sms.backends.base import Backend
+from boucle.foundation.sms.models import OutgoingSms
 
 DJANGO_SMTP_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
 # RFC 5321 (4.5.3.2.6) asks for minutes: hanging up before the final "250 OK" causes a duplicate.
@@ -69,3 +71,13 @@ class Mailbox(BaseEmailBackend):
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         save_to_mailbox(email_messages)
         return len(email_messages)
+
+
+class SmsMailbox(Backend):
+    """The demo's SMS backend: messages appear beside its emails."""
+
+    is_threaded = False
+
+    def send(self, message: OutgoingSms) -> str:
+        save_sms_to_mailbox(message)
+        return ""

@@ -1,4 +1,4 @@
-"""Split and render email text, classify SMTP errors, compute retry delays and format phone numbers."""
+"""Split and render email text, classify SMTP errors and compute retry delays."""
 
 import re
 from datetime import timedelta
@@ -23,8 +23,6 @@ MAILBOX_DISABLED, TOO_LONG_FOR_MAILBOX, TOO_BIG = 1, 3, 4  # X.2.1, X.2.3, X.3.4
 SERVER_POLICY_PATTERN = re.compile(
     r"\b(relay|quota|storage|space|sender|spam|polic|block|black|reput|rate|limit|authen|helo|dns|spf|dkim|dmarc)"
 )
-CALLING_CODES = {"FR": "33", "BE": "32"}
-MIN_PHONE_DIGITS, MAX_PHONE_DIGITS = 9, 15  # including the country code
 
 
 class ErrorClassification(NamedTuple):
@@ -87,14 +85,3 @@ def _classify_basic_code(step: str, code: int, reply: str) -> ErrorClassificatio
     if step != STEP_RCPT or code == 554 or SERVER_POLICY_PATTERN.search(reply.lower()):
         return ErrorClassification(ErrorType.SERVER, False)
     return ErrorClassification(ErrorType.MAILBOX, code in (550, 551, 553))
-
-
-def format_e164(phone: str, country: str) -> str:
-    digits = "".join(char for char in phone if char.isdigit())
-    if phone.strip().startswith("+"):
-        number = digits
-    elif digits.startswith("00"):
-        number = digits[2:]
-    else:
-        number = CALLING_CODES.get(country, "33") + digits.removeprefix("0")
-    return f"+{number}" if MIN_PHONE_DIGITS <= len(number) <= MAX_PHONE_DIGITS else ""

@@ -62,14 +62,6 @@ def get_recipient_email(email: OutgoingEmail) -> str:
     return text.clean_email(email.user.email) if email.user is not None and email.user.is_active else ""
 
 
-def get_recipient_phone(email: OutgoingEmail) -> tuple[str, str]:
-    """Return `(phone, country)` for a mutual aid contact without an email, else empty strings."""
-    contact = email.contact
-    if contact is None or contact.email or email.template != Template.HELP:
-        return "", ""
-    return contact.phone, contact.contribution.territory.country if contact.contribution else ""
-
-
 def build_unsubscribe_path(email: OutgoingEmail) -> str:
     if email.template == Template.SITUATION_REPORT:
         return str(email.once.get("leave_path", ""))

@@ -5,21 +5,12 @@ import re
 from django.db.models import Q
 
 from boucle.during.exchange.models import Match, Need, Offer
+from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.messages.engine import format_e164
-
-# A Liège landline also begins with 04, but is one digit shorter than a Belgian mobile.
-MOBILE = re.compile(r"\+(?:33[67]\d{8}|324[5-9]\d{7})")
 
 
 def find_author_contact(contribution: Contribution) -> Contact | None:
     return contribution.contacts.authors().first()
-
-
-def is_mobile(phone: str, country: str) -> bool:
-    """Return whether the number is surely a mobile: an SMS to a landline is lost silently, whereas a call reaches
-    any phone."""
-    return bool(MOBILE.fullmatch(format_e164(phone, country)))
 
 
 def list_identifiers(contribution: Contribution) -> set[str]:
@@ -51,4 +42,4 @@ def is_involved_in_report(need: Need) -> bool:
 
 
 def _normalize_identifiers(email: str, phone: str, country: str) -> set[str]:
-    return {re.sub(r"\+[^@]*", "", email.lower()), format_e164(phone.replace("(0)", ""), country)} - {""}
+    return {re.sub(r"\+[^@]*", "", email.lower()), phones.to_e164(phone, country)} - {""}

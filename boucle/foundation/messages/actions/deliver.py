@@ -22,8 +22,9 @@ from boucle.foundation.core.text import clean_email
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.actions import outcome, sms
-from boucle.foundation.messages.enums import ErrorType
+from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import queries as sms_queries
 
 CLAIM_DURATION = timedelta(minutes=30)  # outlasts EMAIL_TIMEOUT and backends.DATA_TIMEOUT_SECONDS
 SIZE_EXCEEDED = 552  # in reply to MAIL FROM, which declares the size
@@ -73,14 +74,11 @@ def deliver_email(*, email: OutgoingEmail, backend: BaseEmailBackend) -> bool:
     A failure is recorded on its row and affects no other. Raise MailServerDownError if the server accepts nothing.
     """
     address = queries.get_recipient_email(email)
-    phone, country = queries.get_recipient_phone(email)
-    if not address and not (phone and sms.has_sms_gateway()):
+    if not address and not (email.template == Template.HELP and email.contact and sms_queries.has_gateway()):
         outcome.abandon_email(email, "no address")
         return False
     try:
-        failure = (
-            _submit_email(email, address, backend) if address else sms.send_sms(phone, country, _build_sms_text(email))
-        )
+        failure = _submit_email(email, address, backend) if address else sms.send_as_sms(email, _build_sms_text(email))
     except DatabaseError:
         outcome.release_claim(email)
         raise

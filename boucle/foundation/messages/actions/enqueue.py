@@ -16,9 +16,9 @@ from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Origin, Purpose, Verb
 from boucle.foundation.lifecycle.models import Contact, Contribution, Transition
-from boucle.foundation.messages.actions import sms
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import queries as sms_queries
 
 PRERENDERED_RETENTION = timedelta(days=7)
 UNNOTIFIED_ORIGINS = {Origin.IMPORT, Origin.STAFF}  # importing 10,000 rows must not send 10,000 emails
@@ -94,7 +94,7 @@ def _get_author_recipient(contribution: Contribution, template: str = "") -> tup
     """
     contacts = contribution.contacts.authors().order_by("id")
     contact = contacts.with_email().first()
-    if contact is None and template == Template.HELP and sms.has_sms_gateway():
+    if contact is None and template == Template.HELP and sms_queries.has_gateway():
         contact = contacts.exclude(phone="").first()
     return contact, contribution.author if contact is None and contribution.origin not in UNNOTIFIED_ORIGINS else None
 

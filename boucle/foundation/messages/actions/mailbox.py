@@ -1,11 +1,13 @@
-"""Store emails in the demo mailbox."""
+"""Store emails and SMS in the demo mailbox."""
 
 from collections.abc import Sequence
 
 from django.core.mail import EmailMessage, EmailMultiAlternatives
+from django.utils.text import Truncator
 
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import MailboxMail
+from boucle.foundation.sms.models import OutgoingSms
 
 
 def _get_html_body(mail: EmailMessage) -> str:
@@ -26,3 +28,8 @@ def save_to_mailbox(email_messages: Sequence[EmailMessage]) -> None:
         for mail in email_messages
         for recipient in mail.recipients()
     )
+
+
+def save_sms_to_mailbox(message: OutgoingSms) -> None:
+    subject = f"SMS · {Truncator(message.text).chars(80)}"
+    MailboxMail.objects.create(recipient=message.number, subject=subject, text=message.text, sent_at=clock.now())

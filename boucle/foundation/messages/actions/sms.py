@@ -1,52 +1,55 @@
-"""Send SMS through the configured HTTP gateway (docs/reference/text-messages.md). Numbers are never logged."""
+"""Where email meets SMS: messages for people without an email address, and emails about the SMS gateway."""
 
-import json
-import urllib.error
-import urllib.request
-from urllib.parse import urlsplit
+from typing import Any
 
-from django.conf import settings
+from django.db.models import Q
+from django.urls import reverse
 
-from boucle.foundation.messages import engine
+from boucle.foundation.accounts.enums import Post
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, phones
+from boucle.foundation.messages.actions.enqueue import enqueue_email
 from boucle.foundation.messages.actions.outcome import DeliveryFailure
-from boucle.foundation.messages.enums import ErrorType
+from boucle.foundation.messages.enums import ErrorType, Template
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import enums as sms_enums
+from boucle.foundation.sms import events
+from boucle.foundation.sms.actions import send
+from boucle.foundation.sms.backends.base import GatewayError
+from boucle.foundation.sms.models import OutgoingSms
 
-TIMEOUT_SECONDS = 20
-RETRYABLE_STATUSES = (408, 429)  # as well as 5xx
-
-
-class NoRedirect(urllib.request.HTTPRedirectHandler):
-    """Refuse redirects, which would disclose the number to another host."""
-
-    def redirect_request(self, *args: object, **options: object) -> None:
-        return None
+BATCH_PREFIX = "email:"
 
 
-def has_sms_gateway() -> bool:
-    return urlsplit(_get_gateway_url()).scheme in ("http", "https")
-
-
-def _get_gateway_url() -> str:
-    return str(settings.BOUCLE["SMS"])
-
-
-def send_sms(phone: str, country: str, text: str) -> DeliveryFailure | None:
-    """Return the failure, or None if the gateway accepted the message."""
-    number = engine.format_e164(phone, country)
-    if not number:
-        return DeliveryFailure(ErrorType.MAILBOX, True, "no telephone number")
-    body = json.dumps({"to": number, "text": text}).encode()
-    headers = {"Content-Type": "application/json", "Authorization": f"Bearer {settings.BOUCLE['SMS_KEY']}"}
-    request = urllib.request.Request(_get_gateway_url(), data=body, headers=headers, method="POST")
-    opener = urllib.request.build_opener(NoRedirect)
+def send_as_sms(email: OutgoingEmail, text: str) -> DeliveryFailure | None:
+    """Return the failure, or None if the gateway accepted the message. The email's row handles retries."""
+    contact = email.contact
+    territory = contact.contribution.territory if contact and contact.contribution else None
+    number = phones.to_e164(contact.phone, territory.country if territory else "FR") if contact else ""
+    if not phones.is_mobile(number):
+        return DeliveryFailure(ErrorType.MAILBOX, True, "no mobile number")
     try:
-        with opener.open(request, timeout=TIMEOUT_SECONDS):
-            return None
-    except urllib.error.HTTPError as error:
-        with error:
-            is_retryable = error.code in RETRYABLE_STATUSES or error.code >= 500
-        return DeliveryFailure(
-            ErrorType.SERVER if is_retryable else ErrorType.MAILBOX, not is_retryable, f"text message {error.code}"
-        )
-    except OSError as error:
-        return DeliveryFailure(ErrorType.SERVER, False, f"text message {type(error).__name__}")
+        send.send_now(number=number, text=text, territory=territory, batch=f"{BATCH_PREFIX}{email.pk}")
+    except GatewayError as error:
+        is_final = error.error_type in sms_enums.FINAL_ERRORS
+        description = f"SMS {error.error_type} {error.detail}".strip()
+        return DeliveryFailure(ErrorType.MAILBOX if is_final else ErrorType.SERVER, is_final, description)
+    return None
+
+
+def mark_undelivered(*, message: OutgoingSms, **kwargs: Any) -> None:
+    """The receipt contradicts "sent", so the person goes on the callback list."""
+    if message.batch.startswith(BATCH_PREFIX):
+        email = OutgoingEmail.objects.filter(pk=message.batch.removeprefix(BATCH_PREFIX).partition("/")[0])
+        email.update(sent_at=None, next_at=None, trouble=ErrorType.MAILBOX, error="SMS not delivered")
+
+
+def notify_gateway_problem(*, problem: str, **kwargs: Any) -> None:
+    """Email the administrators and coordinators, once a day for each kind of problem."""
+    prefix = f"sms-gateway:{clock.today()}:{problem}:"
+    if OutgoingEmail.objects.filter(dedupe__startswith=prefix).exists():
+        return
+    reason = "" if problem == events.NEAR_LIMIT else str(sms_enums.ErrorType(problem).label)
+    for user in User.objects.filter(Q(is_staff=True) | Q(scopes__post=Post.COORDINATOR), is_active=True).distinct():
+        context = {"cause": reason, "path": reverse("sms:status")}
+        enqueue_email(template=Template.SMS_GATEWAY, dedupe=f"{prefix}{user.pk}", user=user, context=context)

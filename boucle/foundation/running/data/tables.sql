@@ -189,6 +189,10 @@ CREATE TABLE "search_alerthit" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT,
 CREATE TABLE "search_alertkey" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "stem" varchar(40) NOT NULL, "territory_id" integer NOT NULL, "alert_id" bigint NOT NULL REFERENCES "search_alert" ("subscription_id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "alert_key_once" UNIQUE ("stem", "territory_id", "alert_id"));
 CREATE TABLE "search_searcher" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "words" varchar(32) NOT NULL, "person" varchar(32) NOT NULL, "day" date NOT NULL, "is_counted" bool NOT NULL, "territory_id" bigint NOT NULL REFERENCES "territories_territory" ("id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "searcher_once" UNIQUE ("territory_id", "words", "person"));
 CREATE TABLE "django_session" ("session_key" varchar(40) NOT NULL PRIMARY KEY, "session_data" text NOT NULL, "expire_date" datetime NOT NULL);
+CREATE TABLE "sms_gatewaystate" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "error" varchar(9) NOT NULL, "detail" varchar(60) NOT NULL, "error_since" datetime NULL, "paused_until" datetime NULL, "day" date NULL, "segments_used" integer unsigned NOT NULL CHECK ("segments_used" >= 0), "is_limit_lifted" bool NOT NULL, "webhook_accepted_at" datetime NULL, "webhook_refused_at" datetime NULL);
+CREATE TABLE "sms_optout" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "number" varchar(16) NOT NULL UNIQUE, "created_at" datetime NOT NULL);
+CREATE TABLE "sms_incomingsms" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "number" varchar(30) NOT NULL, "text" text NOT NULL, "gateway_id" varchar(64) NOT NULL, "received_at" datetime NOT NULL, "next_at" datetime NULL);
+CREATE TABLE "sms_outgoingsms" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "batch" varchar(60) NOT NULL, "number" varchar(16) NOT NULL, "text" text NOT NULL, "segments" smallint unsigned NOT NULL CHECK ("segments" >= 0), "priority" smallint unsigned NOT NULL CHECK ("priority" >= 0), "status" varchar(9) NOT NULL, "error" varchar(9) NOT NULL, "gateway_id" varchar(64) NOT NULL, "attempts" smallint unsigned NOT NULL CHECK ("attempts" >= 0), "created_at" datetime NOT NULL, "expires_at" datetime NOT NULL, "next_at" datetime NULL, "sent_at" datetime NULL, "territory_id" bigint NULL REFERENCES "territories_territory" ("id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "sms_once_per_batch" UNIQUE ("batch", "number"));
 CREATE TABLE "socialaccount_socialapp" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "provider" varchar(30) NOT NULL, "name" varchar(40) NOT NULL, "client_id" varchar(191) NOT NULL, "secret" varchar(191) NOT NULL, "key" varchar(191) NOT NULL, "provider_id" varchar(200) NOT NULL, "settings" text NOT NULL CHECK ((JSON_VALID("settings") OR "settings" IS NULL)));
 CREATE TABLE "socialaccount_socialtoken" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "token" text NOT NULL, "token_secret" text NOT NULL, "expires_at" datetime NULL, "account_id" integer NOT NULL REFERENCES "socialaccount_socialaccount" ("id") DEFERRABLE INITIALLY DEFERRED, "app_id" integer NULL REFERENCES "socialaccount_socialapp" ("id") DEFERRABLE INITIALLY DEFERRED);
 CREATE TABLE "socialaccount_socialaccount" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "provider" varchar(200) NOT NULL, "uid" varchar(191) NOT NULL, "last_login" datetime NOT NULL, "date_joined" datetime NOT NULL, "user_id" bigint NOT NULL REFERENCES "accounts_user" ("id") DEFERRABLE INITIALLY DEFERRED, "extra_data" text NOT NULL CHECK ((JSON_VALID("extra_data") OR "extra_data" IS NULL)));
@@ -660,6 +664,11 @@ CREATE INDEX "alert_hit_waiting" ON "search_alerthit" ("alert_id") WHERE "told_a
 CREATE INDEX "search_alertkey_alert_id_2eaf3be5" ON "search_alertkey" ("alert_id");
 CREATE INDEX "search_searcher_territory_id_dde66b85" ON "search_searcher" ("territory_id");
 CREATE INDEX "django_session_expire_date_a5c62663" ON "django_session" ("expire_date");
+CREATE UNIQUE INDEX "sms_in_once" ON "sms_incomingsms" ("gateway_id") WHERE NOT ("gateway_id" = '');
+CREATE INDEX "sms_incomingsms_next_at_fab3ec00" ON "sms_incomingsms" ("next_at");
+CREATE INDEX "sms_outgoingsms_number_3119cec8" ON "sms_outgoingsms" ("number");
+CREATE INDEX "sms_queue" ON "sms_outgoingsms" ("priority", "id") WHERE "next_at" IS NOT NULL;
+CREATE INDEX "sms_gateway_id" ON "sms_outgoingsms" ("gateway_id");
 CREATE UNIQUE INDEX "socialaccount_socialtoken_app_id_account_id_fca4e0ac_uniq" ON "socialaccount_socialtoken" ("app_id", "account_id");
 CREATE INDEX "socialaccount_socialtoken_account_id_951f210e" ON "socialaccount_socialtoken" ("account_id");
 CREATE INDEX "socialaccount_socialtoken_app_id_636a42d7" ON "socialaccount_socialtoken" ("app_id");
@@ -848,6 +857,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0004_alert
 INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0005_searchers', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0006_rename_models', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('sessions', '0001_initial', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('sms', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '0002_token_max_lengths', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '0003_extra_data_default_dict', CURRENT_TIMESTAMP);
@@ -857,6 +867,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '000
 INSERT INTO django_migrations (app, name, applied) VALUES ('tasks', '0004_rescue', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0010_rename_models', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0011_borderline_signals', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0012_sms_origin', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0002_meeting_photos', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0003_reported', CURRENT_TIMESTAMP);

@@ -27,6 +27,7 @@ from boucle.foundation.running.backups import retention
 from boucle.foundation.running.queries import failures, health
 from boucle.foundation.running.queries.email_diagnostics import diagnose_email_queue, diagnose_mail
 from boucle.foundation.running.queries.findings import Finding
+from boucle.foundation.running.queries.sms_diagnostics import diagnose_sms
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap.tile_source import get_tile_config
@@ -68,6 +69,7 @@ def run_diagnostics() -> Iterator[Finding]:
                 diagnose_clock,
                 _diagnose_outbox,
                 diagnose_email_queue,
+                diagnose_sms,
                 diagnose_server_errors,
             ]
             checks += [_diagnose_basemap]

@@ -14,12 +14,12 @@ from boucle.during.exchange.models import Match, Need, Notification
 from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.actions.sms import has_sms_gateway
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import queries as sms_queries
 
 CALLBACK_RETRY_DELAY = timedelta(minutes=30)
 # These supersede every pending notification about the match.
@@ -190,7 +190,7 @@ def _create_and_send_notification(
     elif event not in (Event.NOTE, Event.OVERDUE) and not is_about_past:
         dismiss_callbacks(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, Event.OVERDUE, event))
     can_receive = contact.email or (
-        has_sms_gateway() and identity.is_mobile(contact.phone, recipient.territory.country)
+        sms_queries.has_gateway() and phones.is_mobile(contact.phone, recipient.territory.country)
     )
     Notification.objects.create(
         key=key,

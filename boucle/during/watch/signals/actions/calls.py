@@ -37,7 +37,7 @@ def record_call(
         external_id=key,
         author=form_data["phone"] or form_data["name"],
         place=form_data["place"],
-        contact=_create_caller_contact(room, form_data),
+        contact=create_sender_contact(room, name=form_data["name"], phone=form_data["phone"]),
         is_urgent=form_data["is_urgent"],
     )
     message = ingest_messages(room=room, drafts=[draft])[0]
@@ -46,14 +46,14 @@ def record_call(
     return message
 
 
-def _create_caller_contact(room: Room, form_data: dict[str, Any]) -> Contact | None:
-    if not form_data["phone"] and not form_data["name"]:
+def create_sender_contact(room: Room, *, name: str = "", phone: str = "") -> Contact | None:
+    if not phone and not name:
         return None
     until = max(room.situation.end_review_on, clock.today()) + CONTACT_RETENTION
     return Contact.objects.create(
         purpose=Purpose.SENDER,
-        name=form_data["name"],
-        phone=form_data["phone"],
+        name=name,
+        phone=phone,
         consent_at=clock.now(),
         keep_until=until,
     )

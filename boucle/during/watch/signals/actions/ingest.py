@@ -25,7 +25,7 @@ from boucle.foundation.live import actions as live_actions
 
 BATCH_SIZE = 250  # messages per transaction, which bounds how long log writers wait
 # Sent or phoned in by a person: always treated as new, and accepted even after the situation is closed.
-DIRECT_ORIGINS = (Origin.RESIDENT, Origin.PHONE, Origin.FIELD, Origin.LOG)
+DIRECT_ORIGINS = (Origin.RESIDENT, Origin.PHONE, Origin.SMS, Origin.FIELD, Origin.LOG)
 
 
 @dataclass(frozen=True)

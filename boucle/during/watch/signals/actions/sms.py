@@ -1,0 +1,46 @@
+"""An SMS that answers nothing becomes a signal or, where no room is open, a request for staff to review."""
+
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.watch import actions
+from boucle.during.watch.enums import Origin
+from boucle.during.watch.signals.actions import calls
+from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
+from boucle.during.watch.sources.rooms import list_open_situations
+from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
+    """It goes to the territory that last wrote to the sender; from a stranger, to the newest crisis of the site."""
+    text = message.text or _("An SMS without text.")
+    territory = sms_queries.find_last_territory(message)
+    situation = situations_queries.get_current_situation(territory) if territory else list_open_situations().first()
+    if situation is not None:
+        room = actions.get_or_create_room(situation)
+        contact = calls.create_sender_contact(room, phone=message.number)
+        draft = MessageDraft(text, Origin.SMS, external_id=str(message.pk), author=message.number, contact=contact)
+        ingest_messages(room=room, drafts=[draft])
+        return True
+    territory = territory or territories_queries.list_open_territories().first()
+    if territory is not None:
+        _submit_for_review(territory, message.number, text)
+    return territory is not None
+
+
+def _submit_for_review(territory: Territory, number: str, text: str) -> None:
+    title = _("SMS received outside a crisis")
+    needs_actions.submit_need(
+        territory=territory,
+        content={"title": title, "text": text, "territory": territory.code},
+        contact=ContactDetails(name=_("Sender of the SMS"), phone=number),
+        follow=None,
+        needs_review=True,
+    )

@@ -1,0 +1,1 @@
+"""SMS: gateway backends, the outgoing queue, delivery receipts and incoming messages."""

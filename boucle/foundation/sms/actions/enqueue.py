@@ -1,0 +1,103 @@
+"""Queue SMS in the caller's transaction; the worker sends them."""
+
+from collections.abc import Collection
+from datetime import datetime, timedelta
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from boucle.foundation.core import clock, sms, wakeup
+from boucle.foundation.sms.enums import ErrorType, Priority, Status
+from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
+from boucle.foundation.territories.models import Territory
+
+DEFAULT_VALIDITY = timedelta(days=1)
+RETENTION = timedelta(days=30)
+
+
+def prepare_text(text: str, territory: Territory | None) -> str:
+    """Return the text as it is sent: in the GSM alphabet, and naming the sender, whose number nobody knows."""
+    prefix = "" if territory is None or text.startswith(territory.name) else f"{territory.name}: "
+    return sms.transliterate(prefix + text)
+
+
+@transaction.atomic
+def enqueue_many(
+    *,
+    batch: str,
+    numbers: Collection[str],
+    text: str,
+    territory: Territory | None,
+    priority: Priority = Priority.BULK,
+    expires_at: datetime | None = None,
+    ignores_opt_out: bool = False,
+) -> None:
+    """Queue one text for mobile numbers in E.164, each at most once per `batch`. Pass up to 1,000 at a time.
+
+    A number that replied STOP gets a failed row instead, unless `ignores_opt_out`: for a code that it asked for.
+    """
+    text, now = prepare_text(text, territory), clock.now()
+    opted_out = (
+        set() if ignores_opt_out else set(OptOut.objects.filter(number__in=numbers).values_list("number", flat=True))
+    )
+    shared = {
+        "batch": batch,
+        "segments": sms.measure_message(text).texts,
+        "priority": priority,
+        "territory_id": territory.pk if territory else None,
+        "created_at": now,
+        "expires_at": expires_at or now + DEFAULT_VALIDITY,
+    }
+    queued, refused = (
+        {**shared, "text": text, "next_at": now},
+        {**shared, "status": Status.FAILED, "error": ErrorType.OPTED_OUT},
+    )
+    rows = [OutgoingSms(number=number, **(refused if number in opted_out else queued)) for number in numbers]
+    OutgoingSms.objects.bulk_create(rows, ignore_conflicts=True)
+    wakeup.wake_workers()
+
+
+def enqueue_sms(
+    *,
+    batch: str,
+    number: str,
+    text: str,
+    territory: Territory | None,
+    priority: Priority = Priority.SINGLE,
+    expires_at: datetime | None = None,
+    ignores_opt_out: bool = False,
+) -> OutgoingSms:
+    """`enqueue_many` for one number; returns its row."""
+    enqueue_many(
+        batch=batch,
+        numbers=[number],
+        text=text,
+        territory=territory,
+        priority=priority,
+        expires_at=expires_at,
+        ignores_opt_out=ignores_opt_out,
+    )
+    return OutgoingSms.objects.get(batch=batch, number=number)
+
+
+def fail_queued(messages: QuerySet[OutgoingSms], error: ErrorType) -> int:
+    return messages.filter(status=Status.QUEUED).update(status=Status.FAILED, error=error, next_at=None, text="")
+
+
+def cancel_batch(*, batch: str) -> int:
+    """Give up on what has not left yet, when events have overtaken it; returns how many."""
+    return fail_queued(OutgoingSms.objects.filter(batch=batch), ErrorType.EXPIRED)
+
+
+def expire_queued() -> int:
+    expired = OutgoingSms.objects.filter(next_at__isnull=False, expires_at__lte=clock.now())
+    return fail_queued(expired, ErrorType.EXPIRED) if expired.exists() else 0
+
+
+def purge_messages() -> int:
+    cutoff = clock.now() - RETENTION
+    old = (
+        OutgoingSms.objects.filter(created_at__lt=cutoff),
+        IncomingSms.objects.filter(received_at__lt=cutoff, next_at=None),
+    )
+    return sum(rows.delete()[0] for rows in old)

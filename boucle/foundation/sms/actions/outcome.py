@@ -1,0 +1,128 @@
+"""Claim messages within the daily limit, and record what the gateway answered."""
+
+from collections.abc import Iterable
+from datetime import timedelta
+
+from django.db import transaction
+from django.db.models import F
+
+from boucle.foundation.core import clock, wakeup
+from boucle.foundation.sms import events, queries
+from boucle.foundation.sms.actions import enqueue
+from boucle.foundation.sms.backends.base import GatewayError
+from boucle.foundation.sms.enums import FINAL_ERRORS, ErrorType, Priority, Status
+from boucle.foundation.sms.models import GatewayState, OutgoingSms
+
+CLAIM_DURATION = timedelta(seconds=60)  # outlasts a request; after it, a killed worker's messages are due again
+PAUSE_SECONDS = {ErrorType.RATE: 2, ErrorType.UNAVAILABLE: 5, ErrorType.CONFIGURATION: 30, ErrorType.CREDIT: 30}
+MAX_PAUSE_SECONDS = 300
+MAX_RETRY_SECONDS = 120
+REPORT_OUTAGE_AFTER = timedelta(minutes=2)
+
+Outcome = tuple[OutgoingSms, str | GatewayError]  # the gateway's id, or why it refused
+
+
+def lock_gateway_state() -> GatewayState:
+    state, _created = GatewayState.objects.select_for_update().get_or_create(pk=1)
+    if state.day != clock.today():
+        state.day, state.segments_used, state.is_limit_lifted = clock.today(), 0, False
+    return state
+
+
+def can_send_now() -> bool:
+    """Reads only, so that an idle or paused worker never takes SQLite's only write lock."""
+    first = queries.select_due().first()
+    if first is None:
+        return False
+    state = queries.get_gateway_state()
+    is_paused = state.paused_until and timedelta() < state.paused_until - clock.now() <= timedelta(
+        seconds=MAX_PAUSE_SECONDS
+    )
+    return not is_paused and _fits_limit(first, state)
+
+
+def _fits_limit(message: OutgoingSms, state: GatewayState) -> bool:
+    return message.priority == Priority.CALL_OUT or message.segments <= queries.get_usage(state).remaining
+
+
+@transaction.atomic
+def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[OutgoingSms]:
+    """Postpone the next due messages so that no other worker takes them, and count them against the daily limit."""
+    state, claimed = lock_gateway_state(), []
+    due = queries.select_due().filter(pk=only.pk) if only else queries.select_due()
+    for message in due[: 1 if state.error else limit]:  # a single message probes a failing gateway
+        if not _fits_limit(message, state):
+            break
+        state.segments_used += message.segments
+        claimed.append(message)
+    state.save()
+    rows = OutgoingSms.objects.filter(pk__in=[message.pk for message in claimed])
+    rows.update(next_at=clock.now() + CLAIM_DURATION, attempts=F("attempts") + 1)
+    return claimed
+
+
+@transaction.atomic
+def record_outcomes(outcomes: Iterable[Outcome]) -> None:
+    state = lock_gateway_state()
+    for message, result in outcomes:
+        row = OutgoingSms.objects.filter(pk=message.pk)
+        if isinstance(result, GatewayError):
+            _record_failure(message, result, state)
+            continue
+        state.error, state.detail, state.error_since = "", "", None
+        row.update(gateway_id=result[:64], sent_at=clock.now(), next_at=None, text="")
+        # Its receipt may have come first, and must stand. It may also have been cancelled while it was leaving.
+        row.exclude(status=Status.DELIVERED).exclude(error=ErrorType.RECIPIENT).update(status=Status.SENT, error="")
+    state.save()
+
+
+def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewayState) -> None:
+    row = OutgoingSms.objects.filter(pk=message.pk, status=Status.QUEUED)
+    state.segments_used = max(0, state.segments_used - message.segments)
+    if error.error_type in FINAL_ERRORS:
+        enqueue.fail_queued(row, error.error_type)
+        return
+    pause_gateway(state, error)
+    # A message that the gateway chokes on falls behind, so that another one is the next probe.
+    delay = min(MAX_RETRY_SECONDS, 10 * message.attempts) if error.error_type == ErrorType.UNAVAILABLE else 0
+    row.update(error=error.error_type, next_at=clock.now() + timedelta(seconds=delay))
+
+
+def pause_gateway(state: GatewayState, error: GatewayError) -> None:
+    """Update a locked state; the caller saves it."""
+    seconds = min(MAX_PAUSE_SECONDS, error.retry_after or PAUSE_SECONDS[error.error_type])
+    state.error, state.detail = error.error_type, error.detail[:60]
+    state.error_since = state.error_since or clock.now()
+    state.paused_until = clock.now() + timedelta(seconds=seconds)
+
+
+@transaction.atomic
+def record_gateway_error(error: GatewayError) -> None:
+    state = lock_gateway_state()
+    pause_gateway(state, error)
+    state.save()
+
+
+@transaction.atomic
+def resume_sending(*, lifts_limit: bool = False) -> None:
+    """Try again at once, after a top-up or a repair. A lifted limit comes back at midnight."""
+    state = lock_gateway_state()
+    state.paused_until, state.is_limit_lifted = None, state.is_limit_lifted or lifts_limit
+    state.save()
+    wakeup.wake_workers()
+
+
+def report_problems() -> int:
+    """Raise `attention_needed` for whatever stops the queue or soon will; returns how many problems there are."""
+    state, error = queries.get_gateway_state(), queries.get_blocking_error()
+    problems: list[str] = [events.NEAR_LIMIT] if queries.get_usage(state).is_near_limit else []
+    is_brief = state.error_since is not None and clock.now() - state.error_since < REPORT_OUTAGE_AFTER
+    if (
+        error
+        and queries.select_queued().exists()
+        and not (is_brief and error in (ErrorType.RATE, ErrorType.UNAVAILABLE))
+    ):
+        problems.append(error)
+    for problem in problems:
+        events.attention_needed.send(sender=GatewayState, problem=problem)
+    return len(problems)

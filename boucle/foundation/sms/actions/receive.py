@@ -1,0 +1,135 @@
+"""Store delivery receipts and incoming SMS, and pass each message to whoever must read it."""
+
+import logging
+import re
+from collections.abc import Iterable
+from datetime import timedelta
+
+from django.db import transaction
+
+from boucle.foundation.core import clock, phones, text, wakeup
+from boucle.foundation.sms import backends, events, queries
+from boucle.foundation.sms.actions import enqueue, outcome
+from boucle.foundation.sms.backends.base import GatewayError, Incoming, Receipt
+from boucle.foundation.sms.enums import ErrorType, Status
+from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
+from boucle.foundation.territories import queries as territories_queries
+
+logger = logging.getLogger(__name__)
+# The whole message must match: "Stop, l'eau monte" is a call for help.
+STOP = re.compile(r"(stop|arret|arreter|desinscription|desabonner|unsubscribe)( (sms|alertes?|svp|merci|au|\d{4,5}))*")
+START = re.compile(r"start|unstop|reprise")
+MAX_TEXT_LENGTH = 4000
+RETRY_DELAY = timedelta(minutes=1)
+WEBHOOK_RECORD_INTERVAL = timedelta(minutes=1)
+
+
+def record_events(received: Iterable[Receipt | Incoming]) -> None:
+    """Gateways repeat their calls, so recording an event twice changes nothing."""
+    for event in received:
+        if isinstance(event, Receipt):
+            _record_receipt(event)
+        else:
+            _record_incoming(event)
+
+
+@transaction.atomic
+def _record_receipt(receipt: Receipt) -> None:
+    if receipt.message_id is not None:
+        rows = OutgoingSms.objects.filter(pk=receipt.message_id, attempts__gt=0)
+    else:
+        rows = OutgoingSms.objects.filter(gateway_id=receipt.gateway_id).exclude(gateway_id="")
+    message = rows.select_for_update().last()
+    if (
+        message is None
+        or message.status == Status.DELIVERED
+        or (message.error == ErrorType.RECIPIENT and not receipt.is_delivered)
+    ):
+        return
+    message.status, message.error = (
+        (Status.DELIVERED, "") if receipt.is_delivered else (Status.FAILED, ErrorType.RECIPIENT)
+    )
+    message.next_at, message.text = None, ""
+    message.save(update_fields=["status", "error", "next_at", "text"])
+    if not receipt.is_delivered:
+        events.delivery_failed.send(sender=OutgoingSms, message=message)
+
+
+@transaction.atomic
+def _record_incoming(incoming: Incoming) -> None:
+    home = territories_queries.list_open_territories().first()
+    number = phones.to_e164(incoming.number, home.country if home else "FR") or text.clean_line(incoming.number)[:30]
+    message = IncomingSms(
+        number=number,
+        text=text.clean(str(incoming.text))[:MAX_TEXT_LENGTH],
+        gateway_id=text.clean_line(str(incoming.gateway_id))[:64],
+        received_at=clock.now(),
+        next_at=clock.now(),
+    )
+    IncomingSms.objects.bulk_create([message], ignore_conflicts=True)
+    wakeup.wake_workers()
+
+
+def record_webhook_call(*, is_accepted: bool) -> None:
+    """At most one write a minute, since anybody can call the URL with a wrong token."""
+    field = "webhook_accepted_at" if is_accepted else "webhook_refused_at"
+    last = getattr(queries.get_gateway_state(), field)
+    if last is None or abs(clock.now() - last) > WEBHOOK_RECORD_INTERVAL:
+        with transaction.atomic():
+            state = outcome.lock_gateway_state()
+            setattr(state, field, clock.now())
+            state.save()
+
+
+def poll_incoming() -> None:
+    if not queries.has_gateway():
+        return
+    try:
+        record_events(backends.get_backend().fetch_incoming())
+    except GatewayError as error:
+        if error.error_type in outcome.PAUSE_SECONDS:
+            outcome.record_gateway_error(error)
+
+
+def dispatch_incoming() -> int:
+    """A message that nobody takes, or whose receiver fails, stays stored and is tried again."""
+    due = list(IncomingSms.objects.filter(next_at__lte=clock.now()).values_list("pk", flat=True)[:50])
+    for pk in due:
+        try:
+            _dispatch(pk)
+        except Exception:
+            logger.exception("An incoming SMS could not be passed on")
+            IncomingSms.objects.filter(pk=pk).update(next_at=clock.now() + RETRY_DELAY)
+    return len(due)
+
+
+@transaction.atomic
+def _dispatch(pk: int) -> None:
+    message = IncomingSms.objects.select_for_update().filter(pk=pk, next_at__isnull=False).first()
+    if message is None:  # another worker has passed it on
+        return
+    is_taken = _apply_keyword(message) or any(
+        any(answer for _receiver, answer in event.send(sender=IncomingSms, message=message))
+        for event in (events.reply_received, events.unsolicited_received)
+    )
+    message.next_at, message.text = (None, "") if is_taken else (clock.now() + RETRY_DELAY, message.text)
+    message.save(update_fields=["next_at", "text"])
+
+
+def _apply_keyword(message: IncomingSms) -> bool:
+    words = " ".join(re.findall(r"\w+", text.fold(message.text)))
+    if not phones.to_e164(message.number):
+        return False
+    if START.fullmatch(words):
+        remove_opt_out(number=message.number)
+        return True
+    if STOP.fullmatch(words):
+        OptOut.objects.get_or_create(number=message.number, defaults={"created_at": clock.now()})
+        enqueue.fail_queued(OutgoingSms.objects.filter(number=message.number), ErrorType.OPTED_OUT)
+        return True
+    return False
+
+
+def remove_opt_out(*, number: str) -> None:
+    """Only when the holder of the number has asked for messages again."""
+    OptOut.objects.filter(number=number).delete()

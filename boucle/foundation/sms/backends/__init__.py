@@ -1,0 +1,51 @@
+"""Choose the SMS backend from the settings, as Django does for email."""
+
+from dataclasses import fields
+
+from django.conf import settings
+from django.urls import reverse
+from django.utils.crypto import salted_hmac
+from django.utils.module_loading import import_string
+
+from boucle.foundation.sms.backends.base import Backend, Config, GatewayError
+from boucle.foundation.sms.enums import ErrorType
+
+SHORT_NAMES = {
+    "android": f"{__name__}.android.AndroidBackend",
+    "brevo": f"{__name__}.brevo.BrevoBackend",
+    "generic": f"{__name__}.generic.GenericBackend",
+    "kannel": f"{__name__}.kannel.KannelBackend",
+    "mailbox": "boucle.foundation.messages.backends.SmsMailbox",
+    "ovh": f"{__name__}.ovh.OvhBackend",
+}
+SETTING_NAMES = {each.name: f"SMS_{each.name.upper()}" for each in fields(Config) if each.name != "webhook_url"}
+SETTING_NAMES["url"] = "SMS"
+
+
+def get_backend_name() -> str:
+    """Empty: this site sends no SMS."""
+    default = "mailbox" if settings.BOUCLE["DEMO"] else "generic" if settings.BOUCLE["SMS"] else ""
+    return str(settings.BOUCLE["SMS_BACKEND"] or default)
+
+
+def get_backend() -> Backend:
+    """Raise GatewayError, naming the setting at fault, if the backend is unknown or incomplete."""
+    name = get_backend_name()
+    try:
+        backend_class: type[Backend] = import_string(SHORT_NAMES.get(name.lower(), name))
+    except ImportError as error:
+        raise GatewayError(ErrorType.CONFIGURATION, "BOUCLE_SMS_BACKEND") from error
+    values = {field: str(settings.BOUCLE[setting]) for field, setting in SETTING_NAMES.items()}
+    for field in backend_class.required:
+        if not values[field]:
+            raise GatewayError(ErrorType.CONFIGURATION, f"BOUCLE_{SETTING_NAMES[field]}")
+    return backend_class(Config(**values, webhook_url=build_webhook_url()))
+
+
+def get_webhook_token() -> str:
+    """Most gateways sign nothing, so the URL itself is the secret."""
+    return salted_hmac("boucle.sms.webhook", "", algorithm="sha256").hexdigest()[:32]
+
+
+def build_webhook_url() -> str:
+    return settings.ORIGIN.rstrip("/") + reverse("sms:webhook", args=[get_webhook_token()])

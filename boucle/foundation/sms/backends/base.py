@@ -1,0 +1,147 @@
+"""What an SMS backend implements, and its HTTP client."""
+
+from abc import ABC, abstractmethod
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from functools import cache
+from typing import Any
+from urllib.parse import urlsplit
+
+import orjson
+import urllib3
+from django.http import HttpRequest
+
+from boucle.foundation.core import http_client
+from boucle.foundation.sms.enums import ErrorType
+from boucle.foundation.sms.models import OutgoingSms
+
+TIMEOUT_SECONDS = 20.0
+MAX_CONNECTIONS = 32
+MAX_RESPONSE_BYTES = 1_000_000
+ERRORS_BY_STATUS = {
+    400: ErrorType.RECIPIENT,
+    402: ErrorType.CREDIT,
+    408: ErrorType.UNAVAILABLE,
+    422: ErrorType.RECIPIENT,
+    429: ErrorType.RATE,
+}
+
+
+@dataclass(frozen=True)
+class Config:
+    """The `BOUCLE_SMS…` settings; docs/reference/text-messages.md says which ones each backend reads."""
+
+    url: str = ""
+    user: str = ""
+    key: str = ""
+    sender: str = ""
+    account: str = ""
+    consumer_key: str = ""
+    signing_key: str = ""
+    webhook_url: str = ""
+
+
+@dataclass(frozen=True)
+class Receipt:
+    """A final delivery report. It names the message by the gateway's id, or by ours."""
+
+    is_delivered: bool
+    gateway_id: str = ""
+    message_id: int | None = None
+
+
+@dataclass(frozen=True)
+class Incoming:
+    number: str
+    text: str
+    gateway_id: str = ""
+
+
+class GatewayError(Exception):
+    """`detail` is a status code or an exception type: the gateway's own words may contain the number."""
+
+    def __init__(self, error_type: ErrorType, detail: str = "", retry_after: int = 0) -> None:
+        super().__init__(f"{error_type.label} ({detail})" if detail else str(error_type.label))
+        self.error_type, self.detail, self.retry_after = error_type, detail, retry_after
+
+
+class ForgedWebhookError(Exception):
+    pass
+
+
+class Backend(ABC):
+    default_url = ""
+    default_rate = 10.0  # messages a second
+    required: tuple[str, ...] = ()  # fields of Config
+    is_threaded = True  # False: `send` writes to the database, so it runs in the caller's thread
+
+    def __init__(self, config: Config) -> None:
+        self.config = config
+        self.url = config.url or self.default_url
+
+    @abstractmethod
+    def send(self, message: OutgoingSms) -> str:
+        """Return the gateway's id for the message, or "" if it gives none. Raise GatewayError if it is not accepted."""
+
+    def parse_webhook(self, request: HttpRequest) -> list[Receipt | Incoming]:
+        """Raise ForgedWebhookError for a wrong signature; ValueError, TypeError or KeyError if malformed."""
+        return []
+
+    def fetch_incoming(self) -> Iterator[Incoming]:
+        """For gateways that are polled. A message may be deleted there once the next one is asked for."""
+        return iter(())
+
+    def register_webhook(self) -> bool:
+        """Give the gateway our webhook URL; return False if that must be done by hand."""
+        return False
+
+    def classify_error(self, status: int, body: bytes) -> ErrorType:
+        """An unknown refusal counts as our own mistake: it is retried, whereas blaming the number is final."""
+        return ERRORS_BY_STATUS.get(status, ErrorType.UNAVAILABLE if status >= 500 else ErrorType.CONFIGURATION)
+
+    def request(self, method: str, url: str, *, body: bytes = b"", headers: Mapping[str, str] | None = None) -> bytes:
+        """Return the body of a 2xx response. Redirects are not followed: they would disclose the number."""
+        parts = urlsplit(url)
+        options: dict[str, Any] = {"redirect": False, "retries": False, "preload_content": False}
+        try:
+            response = _get_pool(parts.scheme, parts.hostname or "").request(
+                method,
+                url,
+                body=body or None,
+                headers={**({"Content-Type": "application/json"} if body else {}), **(headers or {})},
+                timeout=urllib3.Timeout(total=TIMEOUT_SECONDS),
+                **options,
+            )
+            content = response.read(MAX_RESPONSE_BYTES)
+            response.release_conn()
+        except urllib3.exceptions.LocationValueError as error:
+            raise GatewayError(ErrorType.CONFIGURATION, "URL") from error
+        except (OSError, urllib3.exceptions.HTTPError) as error:
+            raise GatewayError(ErrorType.UNAVAILABLE, type(error).__name__) from error
+        if not 200 <= response.status < 300:
+            delay = response.headers.get("Retry-After", "")
+            error_type = self.classify_error(response.status, content)
+            raise GatewayError(error_type, f"HTTP {response.status}", int(delay) if delay.isdecimal() else 0)
+        return content
+
+
+def parse_object(body: bytes) -> dict[str, Any]:
+    """Raise ValueError unless `body` is a JSON object."""
+    found = orjson.loads(body)
+    if not isinstance(found, dict):
+        raise ValueError("not an object")
+    return found
+
+
+def parse_response(body: bytes) -> dict[str, Any]:
+    """A captive portal or a wrong URL may answer 200 with a web page, which must not count as sent."""
+    try:
+        return parse_object(body)
+    except ValueError as error:
+        raise GatewayError(ErrorType.CONFIGURATION, "not JSON") from error
+
+
+@cache
+def _get_pool(scheme: str, host: str) -> urllib3.PoolManager:
+    """No address guard: the administrator chose this host, and it may be a phone on the local network."""
+    return http_client.build_proxy_manager(scheme, host) or urllib3.PoolManager(maxsize=MAX_CONNECTIONS)

@@ -1,0 +1,82 @@
+"""OVHcloud's SMS API. Receipts are pushed to us; replies are polled."""
+
+import hashlib
+import time
+from collections.abc import Iterator
+from functools import cached_property
+from typing import Any
+from urllib.parse import quote
+
+import orjson
+from django.http import HttpRequest
+
+from boucle.foundation.core import sms
+from boucle.foundation.sms.backends.base import (
+    Backend,
+    GatewayError,
+    Incoming,
+    Receipt,
+    parse_response,
+)
+from boucle.foundation.sms.enums import ErrorType
+from boucle.foundation.sms.models import OutgoingSms
+
+IS_DELIVERED_BY_CODE = {"1": True, "2": False, "16": False}
+
+
+class OvhBackend(Backend):
+    default_url = "https://eu.api.ovh.com/1.0"
+    required = ("account", "user", "key", "consumer_key")
+
+    def send(self, message: OutgoingSms) -> str:
+        body = {
+            "message": message.text,
+            "receivers": [message.number],
+            "noStopClause": True,  # with the clause it is advertising, which is held back at night
+            "coding": "8bit" if sms.measure_message(message.text).non_gsm else "7bit",
+            **({"sender": self.config.sender} if self.config.sender else {"senderForResponse": True}),
+        }
+        job = parse_response(self._call("POST", "/jobs", body))
+        if job.get("invalidReceivers") or not job.get("ids"):
+            raise GatewayError(ErrorType.RECIPIENT, "invalidReceivers")
+        return str(job["ids"][0])
+
+    def classify_error(self, status: int, body: bytes) -> ErrorType:
+        """A wrong number comes back in a 200, so a 400 is about our request: its signature, for instance."""
+        return ErrorType.CONFIGURATION if status == 400 else super().classify_error(status, body)
+
+    def parse_webhook(self, request: HttpRequest) -> list[Receipt | Incoming]:
+        is_delivered = IS_DELIVERED_BY_CODE.get(request.GET["dlr"])
+        return [] if is_delivered is None else [Receipt(is_delivered, request.GET["id"])]
+
+    def fetch_incoming(self) -> Iterator[Incoming]:
+        for number in sorted(orjson.loads(self._call("GET", "/incoming"))):
+            path = f"/incoming/{int(number)}"
+            found = parse_response(self._call("GET", path))
+            yield Incoming(found["sender"], found["message"], f"ovh:{number}")
+            self._call("DELETE", path)
+
+    def register_webhook(self) -> bool:
+        self._call("PUT", "", {"callBack": self.config.webhook_url})
+        return True
+
+    @cached_property
+    def _clock_offset(self) -> int:
+        """Signatures are dated, and OVHcloud compares them with its own clock."""
+        content = self.request("GET", f"{self.url.rstrip('/')}/auth/time").strip()
+        if not content.isdigit():
+            raise GatewayError(ErrorType.CONFIGURATION, "not JSON")
+        return int(content) - int(time.time())
+
+    def _call(self, method: str, path: str, values: dict[str, Any] | None = None) -> bytes:
+        config, body = self.config, orjson.dumps(values) if values else b""
+        url = f"{self.url.rstrip('/')}/sms/{quote(config.account)}{path}"
+        timestamp = str(int(time.time()) + self._clock_offset)
+        signed = "+".join([config.key, config.consumer_key, method, url, body.decode(), timestamp])
+        headers = {
+            "X-Ovh-Application": config.user,
+            "X-Ovh-Consumer": config.consumer_key,
+            "X-Ovh-Timestamp": timestamp,
+            "X-Ovh-Signature": f"$1${hashlib.new('sha1', signed.encode(), usedforsecurity=False).hexdigest()}",
+        }
+        return self.request(method, url, body=body, headers=headers)

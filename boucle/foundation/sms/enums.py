@@ -1,0 +1,36 @@
+"""Priorities, states and errors of an SMS."""
+
+from django.db import models
+from django.utils.translation import gettext_lazy as _
+
+
+class Priority(models.IntegerChoices):
+    """The lowest value leaves first."""
+
+    CALL_OUT = 0  # to the crisis cell; never held back by the daily limit
+    SINGLE = 1
+    BULK = 2
+
+
+class Status(models.TextChoices):
+    QUEUED = "queued", _("waiting to be sent")
+    SENT = "sent", _("sent, delivery not confirmed")
+    DELIVERED = "delivered", _("delivered")
+    FAILED = "failed", _("not delivered")
+
+
+class ErrorType(models.TextChoices):
+    """Why an SMS was not delivered, by who can do something about it."""
+
+    CONFIGURATION = "config", _("the SMS gateway rejects this site’s settings or credentials")
+    CREDIT = "credit", _("the SMS account has no credit left")
+    RATE = "rate", _("the SMS gateway asks this site to slow down")
+    UNAVAILABLE = "down", _("the SMS gateway does not respond")
+    LIMIT = "limit", _("the daily SMS limit has been reached")
+    RECIPIENT = "recipient", _("this number cannot receive the SMS")
+    OPTED_OUT = "stop", _("this person replied STOP")
+    EXPIRED = "expired", _("the SMS could not be sent in time")
+
+
+# Trying again would change nothing. Every other error concerns the whole queue.
+FINAL_ERRORS = (ErrorType.RECIPIENT, ErrorType.OPTED_OUT, ErrorType.EXPIRED)

@@ -1,0 +1,16 @@
+"""Signals for the packages above this one. All are sent inside the transaction."""
+
+from django.dispatch import Signal
+
+# With `message`, an IncomingSms. A receiver returns True if it took the message as the answer to its own question.
+reply_received = Signal()
+
+# With `message`, when it is neither a keyword nor an answer. A receiver returns True once a person will read it.
+unsolicited_received = Signal()
+
+# With `message`, an OutgoingSms that the gateway accepted and then reported as not delivered.
+delivery_failed = Signal()
+
+# With `problem`: an ErrorType that stops the queue, or NEAR_LIMIT. Sent repeatedly while it lasts.
+attention_needed = Signal()
+NEAR_LIMIT = "near_limit"

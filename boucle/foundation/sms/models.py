@@ -1,0 +1,95 @@
+"""The SMS queue, incoming messages, opt-outs and the state of the gateway. Numbers are in E.164."""
+
+from datetime import timedelta
+
+from django.db import models
+from django.db.models import Q
+
+from boucle.foundation.core import clock
+from boucle.foundation.sms.enums import ErrorType, Priority, Status
+from boucle.foundation.territories.models import Territory
+
+MAX_PENDING = timedelta(minutes=2)  # a stopped worker or a paused queue records no error on the message
+
+
+class OutgoingSms(models.Model):
+    batch = models.CharField(max_length=60)  # what it is part of: "alert:12"
+    number = models.CharField(max_length=16, db_index=True)
+    text = models.TextField(blank=True)  # cleared once it has left, since it may hold a private link
+    segments = models.PositiveSmallIntegerField()  # what the gateway bills
+    priority = models.PositiveSmallIntegerField(choices=Priority.choices)
+    territory = models.ForeignKey(Territory, models.CASCADE, null=True, blank=True, related_name="+", db_index=False)
+    status = models.CharField(max_length=9, choices=Status.choices, default=Status.QUEUED)
+    error = models.CharField(max_length=9, choices=ErrorType.choices, blank=True)
+    gateway_id = models.CharField(max_length=64, blank=True)
+    attempts = models.PositiveSmallIntegerField(default=0)
+    created_at = models.DateTimeField()
+    expires_at = models.DateTimeField()
+    next_at = models.DateTimeField(null=True, blank=True)  # null: no longer queued
+    sent_at = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["batch", "number"], name="sms_once_per_batch")]
+        indexes = [
+            models.Index(fields=["priority", "id"], condition=Q(next_at__isnull=False), name="sms_queue"),
+            models.Index(fields=["gateway_id"], name="sms_gateway_id"),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.batch} {self.pk}"
+
+    @property
+    def needs_call(self) -> bool:
+        """True from the first error on, even if it is retried: staff must telephone now."""
+        if self.status == Status.QUEUED:
+            return bool(self.error) or clock.now() - self.created_at > MAX_PENDING
+        return self.status == Status.FAILED
+
+
+class IncomingSms(models.Model):
+    number = models.CharField(max_length=30)  # as received, if it is a short code or a name
+    text = models.TextField()
+    gateway_id = models.CharField(max_length=64, blank=True)
+    received_at = models.DateTimeField()
+    next_at = models.DateTimeField(null=True, blank=True, db_index=True)  # null: passed on
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["gateway_id"], condition=~Q(gateway_id=""), name="sms_in_once")]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class OptOut(models.Model):
+    """A number that replied STOP. It is kept until the person replies START or signs up again."""
+
+    number = models.CharField(max_length=16, unique=True)
+    created_at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class GatewayState(models.Model):
+    """A single row. An outage pauses the queue here, so that it costs one write however long the queue is."""
+
+    error = models.CharField(max_length=9, choices=ErrorType.choices, blank=True)
+    detail = models.CharField(max_length=60, blank=True)  # status code or exception type, never a number
+    error_since = models.DateTimeField(null=True, blank=True)
+    paused_until = models.DateTimeField(null=True, blank=True)
+    day = models.DateField(null=True, blank=True)  # that the two fields below are about
+    segments_used = models.PositiveIntegerField(default=0)
+    is_limit_lifted = models.BooleanField(default=False)
+    webhook_accepted_at = models.DateTimeField(null=True, blank=True)
+    webhook_refused_at = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return self.error or "ok"

@@ -1,0 +1,94 @@
+"""The state of the SMS queue and of the gateway."""
+
+import math
+from dataclasses import dataclass
+from typing import cast
+
+from django.conf import settings
+from django.db.models import Count, Min, QuerySet
+
+from boucle.foundation.core import clock
+from boucle.foundation.sms import backends
+from boucle.foundation.sms.enums import ErrorType, Priority, Status
+from boucle.foundation.sms.models import GatewayState, IncomingSms, OptOut, OutgoingSms
+from boucle.foundation.territories.models import Territory
+
+WARNING_SHARE = 0.8  # of the daily limit
+
+
+@dataclass(frozen=True)
+class Usage:
+    """Today's billed SMS; a long message counts as several."""
+
+    used: int
+    limit: int  # 0: none, or lifted for today
+
+    @property
+    def remaining(self) -> float:
+        return max(0, self.limit - self.used) if self.limit else math.inf
+
+    @property
+    def is_near_limit(self) -> bool:
+        return bool(self.limit) and self.used >= WARNING_SHARE * self.limit
+
+
+def has_gateway() -> bool:
+    return bool(backends.get_backend_name())
+
+
+def get_gateway_state() -> GatewayState:
+    return GatewayState.objects.first() or GatewayState(pk=1)
+
+
+def get_usage(state: GatewayState | None = None) -> Usage:
+    state, limit = state or get_gateway_state(), cast(int, settings.BOUCLE["SMS_DAILY_LIMIT"])
+    if state.day != clock.today():
+        return Usage(0, limit)
+    return Usage(state.segments_used, 0 if state.is_limit_lifted else limit)
+
+
+def get_blocking_error() -> ErrorType | None:
+    """Why queued messages are not leaving, for the pages that show them."""
+    state = get_gateway_state()
+    if state.error:
+        return ErrorType(state.error)
+    held = select_queued().exclude(priority=Priority.CALL_OUT).first()
+    return ErrorType.LIMIT if held and held.segments > get_usage(state).remaining else None
+
+
+def select_queued() -> QuerySet[OutgoingSms]:
+    """In sending order."""
+    return OutgoingSms.objects.filter(next_at__isnull=False).order_by("priority", "id")
+
+
+def select_due() -> QuerySet[OutgoingSms]:
+    return select_queued().filter(next_at__lte=clock.now(), expires_at__gt=clock.now())
+
+
+def seconds_until_next_send() -> float:
+    state, now = get_gateway_state(), clock.now()
+    queued = select_queued().filter(expires_at__gt=now)
+    if get_blocking_error() == ErrorType.LIMIT:
+        queued = queued.filter(priority=Priority.CALL_OUT)
+    if not queued.exists():
+        return math.inf
+    is_paused = state.paused_until is not None and state.paused_until > now
+    next_at = state.paused_until if is_paused else queued.aggregate(at=Min("next_at"))["at"]
+    return max(0.0, ((next_at or now) - now).total_seconds())
+
+
+def count_by_status(batch: str = "") -> dict[Status, int]:
+    """Of one batch, or of everything still stored."""
+    messages = OutgoingSms.objects.filter(batch=batch) if batch else OutgoingSms.objects.all()
+    counts = dict(messages.order_by().values_list("status").annotate(Count("pk")))
+    return {status: counts.get(status, 0) for status in Status}
+
+
+def has_opted_out(number: str) -> bool:
+    return OptOut.objects.filter(number=number).exists()
+
+
+def find_last_territory(message: IncomingSms) -> Territory | None:
+    """The territory that last wrote to the sender: one gateway number serves the whole site."""
+    sent = OutgoingSms.objects.filter(number=message.number, territory__isnull=False).select_related("territory").last()
+    return sent.territory if sent else None

@@ -1,0 +1,101 @@
+"""The gateway's webhook, and the page where coordinators check the gateway and send a test."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.crypto import constant_time_compare
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import phones
+from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.sms import backends, queries
+from boucle.foundation.sms.actions import outcome, receive, send
+from boucle.foundation.sms.backends.base import ForgedWebhookError, GatewayError
+from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+from boucle.foundation.territories.models import Territory
+
+
+class TestSmsForm(forms.Form):
+    number = PhoneField(label=gettext_lazy("Mobile number"))
+
+    def __init__(self, *args: Any, country: str, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.country = country
+
+    def clean_number(self) -> str:
+        if not phones.is_mobile(self.cleaned_data["number"], self.country):
+            raise forms.ValidationError(_("Enter a complete mobile number."))
+        return phones.to_e164(self.cleaned_data["number"], self.country)
+
+
+@csrf_exempt
+@never_cache
+@require_http_methods(["GET", "POST"])
+def receive_webhook(request: HttpRequest, token: str) -> HttpResponse:
+    """Take a delivery receipt or an incoming SMS from the gateway; 403 unless it is authenticated."""
+    try:
+        if not constant_time_compare(token, backends.get_webhook_token()):
+            raise ForgedWebhookError
+        received = backends.get_backend().parse_webhook(request)
+    except ForgedWebhookError:
+        receive.record_webhook_call(is_accepted=False)
+        return HttpResponse(status=403)
+    except GatewayError:  # our settings are wrong: the gateway should call again
+        return HttpResponse(status=503)
+    except (KeyError, TypeError, ValueError):
+        return HttpResponse(status=400)
+    receive.record_events(received)
+    receive.record_webhook_call(is_accepted=True)
+    return HttpResponse(content_type="text/plain")  # empty, because Kannel would send the body as a reply
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@login_required
+def gateway_status(request: HttpRequest) -> HttpResponse:
+    """Show coordinators the state of SMS sending; POST sends a test, retries or lifts today's limit."""
+    user = current_user.get_member(request)
+    territory = accounts_queries.list_coordinated_territories(user).first()
+    if territory is None:
+        raise PermissionDenied(_("This page is for those who coordinate."))
+    action = request.POST.get("do")
+    form = TestSmsForm(
+        request.POST if action == "test" else None, country=territory.country, initial={"number": user.phone}
+    )
+    if action in ("retry", "lift"):
+        outcome.resume_sending(lifts_limit=action == "lift")
+        return redirect("sms:status")
+    if form.is_valid():
+        _send_test(request, form.cleaned_data["number"], territory)
+        return redirect("sms:status")
+    context = {
+        "form": form,
+        "backend": backends.get_backend_name(),
+        "state": queries.get_gateway_state(),
+        "error": queries.get_blocking_error(),
+        "usage": queries.get_usage(),
+        "counts": queries.count_by_status(),
+        "last_test": OutgoingSms.objects.filter(batch__startswith="test/").last(),
+        "unread_count": IncomingSms.objects.filter(next_at__isnull=False).count(),
+    }
+    return render(request, "sms/status.html", context, status=422 if form.errors else 200)
+
+
+def _send_test(request: HttpRequest, number: str, territory: Territory) -> None:
+    try:
+        send.send_now(number=number, text=_("Test message. There is nothing to do."), territory=territory, batch="test")
+    except GatewayError as error:
+        messages.error(request, _("The test was not sent: %(reason)s.") % {"reason": error})
+    else:
+        messages.success(request, _("The gateway accepted the test. Check that the phone receives it."))

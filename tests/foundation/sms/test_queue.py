@@ -1,0 +1,192 @@
+"""Priorities, outages, the daily limit, opt-outs and incoming messages."""
+
+from datetime import timedelta
+
+import pytest
+from django.conf import settings
+from django.core import mail
+
+from boucle.during.exchange.models import Need
+from boucle.during.watch.enums import Urgency
+from boucle.during.watch.models import Signal
+from boucle.foundation.core import clock
+from boucle.foundation.messages import jobs as messages_jobs
+from boucle.foundation.messages.models import MailboxMail
+from boucle.foundation.sms import events, jobs, queries
+from boucle.foundation.sms.actions import enqueue, outcome, receive
+from boucle.foundation.sms.backends.base import Receipt
+from boucle.foundation.sms.enums import Priority
+from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+from tests.factories import accounts, contributions, exchange, situations, watch
+from tests.foundation.sms.helpers import NUMBER, reply, send
+
+pytestmark = pytest.mark.django_db
+NUMBERS = [f"+3363998{number:04}" for number in range(100, 110)]
+DROWNING = "Stop, mon voisin se noie rue Basse"
+
+
+def queue_alert():
+    enqueue.enqueue_many(batch="alert:1", numbers=NUMBERS, text="Restez chez vous", territory=None)
+
+
+def later(**delay):
+    return clock.freeze(clock.now() + timedelta(**delay))
+
+
+def list_email_subjects():
+    jobs.check_queue()
+    jobs.check_queue()
+    messages_jobs.send_due()
+    return [each.subject for each in mail.outbox]
+
+
+@pytest.fixture
+def coordinator(client):
+    client.force_login(accounts.coordinator(contributions.commune()))
+    mail.outbox.clear()
+    return client
+
+
+def test_a_call_out_overtakes_an_alert():
+    queue_alert()
+    call_out = enqueue.enqueue_sms(batch="c", number=NUMBER, text="Venez", territory=None, priority=Priority.CALL_OUT)
+    assert outcome.claim_messages(1) == [call_out]
+
+
+def test_a_batch_queued_twice_is_sent_once(gateway):
+    queue_alert()
+    queue_alert()
+    jobs.send_all_due()
+    assert sorted(number for number, _text in gateway.sent) == NUMBERS
+
+
+def test_what_a_killed_worker_had_claimed_is_sent_later(gateway):
+    queue_alert()
+    outcome.claim_messages(4)
+    assert jobs.send_all_due() == 6
+    with later(seconds=61):
+        jobs.send_all_due()
+    assert sorted(number for number, _text in gateway.sent) == NUMBERS
+
+
+@pytest.mark.parametrize(("status", "words"), [(402, "plus de crédit"), (429, "ralentir"), (503, "ne répond pas")])
+def test_an_outage_is_shown_and_emailed_once_and_skips_nobody(gateway, coordinator, status, words):
+    gateway.failure = status, {}
+    queue_alert()
+    jobs.send_all_due()
+    assert words in coordinator.get("/state/sms/").text and words in coordinator.get("/state/").text
+    with later(minutes=3):
+        assert jobs.send_all_due() == 1  # a probe
+        assert [words in subject for subject in list_email_subjects()] == [True]
+        gateway.failure = None
+    with later(minutes=6):
+        jobs.send_all_due()
+    assert (len(gateway.sent), queries.get_blocking_error(), queries.get_usage().used) == (10, None, 10)
+
+
+def test_the_daily_limit_warns_then_holds_everything_but_call_outs(gateway, coordinator, monkeypatch):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_DAILY_LIMIT", 12)
+    queue_alert()
+    jobs.send_all_due()
+    assert list_email_subjects() == ["Le plafond quotidien de SMS est presque atteint."]
+    held = send("Évacuez. " * 50, batch="alert:2")
+    assert (held.status, held.segments, queries.seconds_until_next_send()) == ("queued", 3, float("inf"))
+    assert "est atteint" in list_email_subjects()[-1]
+    assert send("Venez. " * 50, batch="call-out", priority=Priority.CALL_OUT).status == "sent"
+    assert "Lever le plafond" in coordinator.get("/state/sms/").text
+    coordinator.post("/state/sms/", {"do": "lift"})
+    assert jobs.send_all_due() == 1
+    with later(days=1):
+        assert queries.get_usage() == queries.Usage(0, 12)
+
+
+def test_an_expired_message_is_not_sent_and_old_ones_are_purged(gateway):
+    queue_alert()
+    with later(hours=25):
+        assert (jobs.send_all_due(), jobs.check_queue()) == (0, 10)
+    assert queries.count_by_status("alert:1")["failed"] == 10
+    with later(days=31):
+        assert enqueue.purge_messages() == 10
+
+
+@pytest.mark.parametrize(("is_delivered", "status"), [(True, "delivered"), (False, "failed")])
+def test_a_receipt_that_comes_before_the_gateway_has_answered_stands(is_delivered, status):
+    enqueue.enqueue_sms(batch="a", number=NUMBER, text="Venez", territory=None)
+    [message] = outcome.claim_messages(1)
+    receive.record_events([Receipt(is_delivered, message_id=message.pk)])
+    outcome.record_outcomes([(message, "7")])
+    assert OutgoingSms.objects.get().status == status
+
+
+def test_a_forged_receipt_changes_nothing_and_is_shown(gateway, coordinator):
+    send()
+    response = coordinator.post("/sms/webhook/guess/", {"id": "1001", "status": "delivered"}, "application/json")
+    assert (response.status_code, OutgoingSms.objects.get().status) == (403, "sent")
+    assert "refusée pour secret" in coordinator.get("/state/sms/").text
+
+
+@pytest.mark.parametrize("word", ["STOP", " Stop. ", "stop 36111", "Arrêt SVP"])
+def test_stop_holds_until_start(gateway, word):
+    queued = enqueue.enqueue_sms(batch="a", number=NUMBER, text="Venez", territory=None)
+    reply(word)
+    queued.refresh_from_db()
+    assert (queued.error, send().error, gateway.sent) == ("stop", "stop", [])
+    reply("START")
+    assert send(batch="alert:2").status == "sent"
+
+
+def test_an_sms_that_answers_nothing_is_a_signal_in_the_room_that_wrote_last(gateway):
+    crew = watch.crew()
+    other = contributions.commune("Oullins")
+    situations.situation(other, by=accounts.coordinator(other))
+    send(territory=crew.room.situation.territory)
+    reply(DROWNING)
+    signal = Signal.objects.get()
+    assert (signal.room, signal.urgency, signal.messages.get().contact.phone) == (crew.room, Urgency.HIGH, NUMBER)
+    assert not queries.has_opted_out(NUMBER)
+
+
+def test_outside_a_crisis_an_sms_is_an_open_item(gateway):
+    send(territory=exchange.place())
+    reply(DROWNING)
+    [item] = exchange.items("need")
+    assert (item.title, item.is_urgent, Need.objects.get().needs_review) == (DROWNING, True, True)
+
+
+def test_an_sms_whose_receiver_fails_is_kept_and_tried_again(gateway, coordinator):
+    def fail(**kwargs):
+        raise RuntimeError
+
+    watch.crew()
+    events.reply_received.connect(fail)
+    try:
+        reply(DROWNING)
+    finally:
+        events.reply_received.disconnect(fail)
+    assert "pas encore transmis" in coordinator.get("/state/sms/").text
+    with later(minutes=2):
+        receive.dispatch_incoming()
+    assert (Signal.objects.count(), IncomingSms.objects.get().text) == (1, "")
+
+
+def test_a_coordinator_sends_a_test_and_reads_why_it_failed(gateway, coordinator):
+    def try_number(number):
+        return coordinator.post("/state/sms/", {"do": "test", "number": number}, follow=True).text
+
+    assert "portable complet" in try_number("04 65 71 00 01")
+    gateway.failure = 401, {}
+    assert "identifiants de ce site (HTTP 401)" in try_number("06 39 98 00 01")
+    gateway.failure = None
+    assert "a accepté le test" in try_number("06 39 98 00 01")
+    assert (len(gateway.sent), queries.get_blocking_error()) == (1, None)
+
+
+def test_the_status_page_is_for_coordinators(client):
+    client.force_login(accounts.referent(contributions.commune()))
+    assert client.post("/state/sms/", {"do": "lift"}).status_code == 403
+
+
+def test_the_demo_shows_sms_beside_emails(monkeypatch, client):
+    monkeypatch.setitem(settings.BOUCLE, "DEMO", True)
+    send()
+    assert MailboxMail.objects.get().recipient == NUMBER and "Restez chez vous" in client.get("/mailbox/").text
