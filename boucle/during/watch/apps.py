@@ -35,6 +35,7 @@ class WatchConfig(AppConfig):
         task_ended.connect(receivers.log_task_end)
         _register_background_tasks()
         _register_escalation()
+        _register_alert_sending()
 
 
 def _register_background_tasks() -> None:
@@ -77,6 +78,22 @@ def _register_escalation() -> None:
     register_periodic(PeriodicTask("unattended items", MINUTE_SECONDS, escalation.escalate_items))
     register_periodic(PeriodicTask("old escalations", DAY_SECONDS, escalation.purge_escalations, is_irreversible=True))
     register_periodic(PeriodicTask("danger model", 5, screening.screen_recent_texts, threads=1))
+
+
+def _register_alert_sending() -> None:
+    from boucle.during.watch.subscribers import queries
+    from boucle.during.watch.subscribers.actions import dispatch, push, subscriptions
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    register_periodic(PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1))
+    register_periodic(
+        PeriodicTask("alert notifications", 3, push.send_due_pushes, threads=1, next_in=queries.seconds_until_next_push)
+    )
+    register_periodic(PeriodicTask("alert call lists", 15, dispatch.update_call_lists))
+    register_periodic(PeriodicTask("expired alert messages", 15, dispatch.stop_expired))
+    register_periodic(
+        PeriodicTask("unconfirmed subscribers", DAY_SECONDS, subscriptions.purge_unconfirmed, is_irreversible=True)
+    )
 
 
 def _build_notice_kind() -> "registry.Kind":

@@ -146,3 +146,10 @@ class CapCertainty(models.TextChoices):
     POSSIBLE = "Possible", _("possible")
     UNLIKELY = "Unlikely", _("unlikely")
     UNKNOWN = "Unknown", pgettext_lazy("alert", "not known")
+
+
+class AlertChannel(models.TextChoices):
+    SMS = "sms", _("SMS")
+    EMAIL = "email", _("email")
+    PUSH = "push", _("notification on a device")
+    CALL = "call", _("phone call")

@@ -78,17 +78,18 @@ def fetch(
     user_agent: str,
     method: str = "GET",
     headers: Headers | None = None,
+    body: bytes | None = None,
     allows: AddressFilter = is_public_ip,
     timeout: float = TIMEOUT_SECONDS,
     max_bytes: int = MAX_BYTES,
 ) -> Response:
-    """Send one request and follow its redirects.
+    """Send one request and, unless it has a body, follow its redirects.
 
     `max_bytes` limits the decompressed body; 0 skips it. Any status is returned. Raise FetchError if no complete
     response arrives.
     """
     defaults = {"User-Agent": user_agent, "Accept": "*/*", "Accept-Encoding": "gzip", "Connection": "close"}
-    fetcher = _Fetcher(method, {**defaults, **(headers or {})}, allows, timeout, max_bytes)
+    fetcher = _Fetcher(method, {**defaults, **(headers or {})}, allows, timeout, max_bytes, body)
     timer = threading.Timer(timeout, fetcher.abort)
     timer.daemon = True
     timer.start()
@@ -112,6 +113,7 @@ class _Fetcher:
     allows: AddressFilter
     timeout: float
     max_bytes: int
+    body: bytes | None
     sockets: list[socket.socket] = field(default_factory=list)
     timed_out: bool = False
 
@@ -126,7 +128,7 @@ class _Fetcher:
         codes: list[int] = []
         while len(codes) <= MAX_REDIRECTS:
             response = self.request(url)
-            if response.status not in REDIRECT_STATUSES or "location" not in response.headers:
+            if response.status not in REDIRECT_STATUSES or "location" not in response.headers or self.body:
                 return replace(response, is_moved=bool(codes) and PERMANENT_REDIRECT_STATUSES.issuperset(codes))
             codes.append(response.status)
             url = normalize_url(urljoin(url, response.headers["location"]))
@@ -135,7 +137,9 @@ class _Fetcher:
     def request(self, url: str) -> Response:
         with self.build_manager(url) as manager:
             options: dict[str, Any] = {"redirect": False, "retries": False, "preload_content": False}
-            response = manager.request(self.method, url, headers=self.headers, timeout=self.timeout, **options)
+            response = manager.request(
+                self.method, url, body=self.body, headers=self.headers, timeout=self.timeout, **options
+            )
             with response:
                 headers = {name.lower(): value for name, value in response.headers.items()}
                 return Response(response.status, url, headers, self.read_body(response) if self.max_bytes else b"")

@@ -40,6 +40,7 @@ class Template(models.TextChoices):
     TASK_GIVEN = "task_given", _("something is yours to do")
     HELP = "help", _("between neighbours")
     SMS_GATEWAY = "sms_gateway", _("a problem with SMS sending")
+    ALERT = "alert", _("an alert to the public")
     WORKSHOP_DATE = "workshop_date", _("when the workshop takes place")
     WORKSHOP_OVER = "workshop_over", _("what came out of the workshop")
     SITUATION_REPORT = "situation_report", _("a situation report")

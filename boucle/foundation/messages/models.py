@@ -36,6 +36,7 @@ class OutgoingEmail(models.Model):
     error = models.CharField(max_length=120, blank=True)  # type and code of the last failure, never an address
     trouble = models.CharField(max_length=7, choices=ErrorType.choices, blank=True)  # empty: no error so far
     taken_by = models.CharField(max_length=120, blank=True)  # host and pid of the worker that claimed it
+    is_bulk = models.BooleanField(default=False)  # leaves after all the others
 
     class Meta:
         db_table = "outgoing_letter"
@@ -58,7 +59,9 @@ class OutgoingEmail(models.Model):
             ),
         ]
         indexes = [
-            models.Index(fields=["next_at", "id"], condition=models.Q(next_at__isnull=False), name="letter_next"),
+            models.Index(
+                fields=["is_bulk", "next_at", "id"], condition=models.Q(next_at__isnull=False), name="letter_next"
+            ),
             models.Index(fields=["trouble"], condition=~models.Q(trouble=""), name="letter_trouble"),
         ]
 

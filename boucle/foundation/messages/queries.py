@@ -27,7 +27,7 @@ CLOCK_SKEW_THRESHOLD = timedelta(days=2)  # longer than any retry delay, so only
 
 
 def list_due_emails() -> QuerySet[OutgoingEmail]:
-    return OutgoingEmail.objects.filter(next_at__lte=clock.now()).order_by("next_at", "id")
+    return OutgoingEmail.objects.filter(next_at__lte=clock.now()).order_by("is_bulk", "next_at", "id")
 
 
 def seconds_until_next() -> float:
@@ -63,7 +63,7 @@ def get_recipient_email(email: OutgoingEmail) -> str:
 
 
 def build_unsubscribe_path(email: OutgoingEmail) -> str:
-    if email.template == Template.SITUATION_REPORT:
+    if email.template in (Template.SITUATION_REPORT, Template.ALERT):
         return str(email.once.get("leave_path", ""))
     if email.template != Template.DIGEST:
         return ""

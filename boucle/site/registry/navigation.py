@@ -55,6 +55,7 @@ ABOUT_LINKS = (
 READING_LINKS = (
     Entry(_("Follow by email"), "messages:subscribe"),
     Entry(_("Alerts"), "watch:public_alerts"),
+    Entry(_("Get alerts on your phone"), "watch:sign_up"),
     Entry(_("Search everywhere"), "search:everywhere"),
     Entry(_("User guide"), "site:guides", in_territory=False),
 )

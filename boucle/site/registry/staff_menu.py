@@ -63,6 +63,7 @@ STAFF_MENU = (
         in_territory=True,
         pages="boucle.during.exchange.urls.dispatcher_patterns",
     ),
+    StaffMenuItem(_("Alert subscribers"), "watch:subscribers", _is_coordinator, in_territory=True),
     StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
     StaffMenuItem(_("Dashboard"), "moderation:dashboard", _is_coordinator, in_territory=True),
     StaffMenuItem(_("Situations"), "moderation:situations", _is_coordinator, in_territory=True),

@@ -13,6 +13,7 @@ from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.alerts.engine import areas, cap_xml, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType
 from boucle.during.watch.models import PublicAlert
+from boucle.foundation.core import sms
 from boucle.foundation.territories.models import Outline, Territory
 from tests import scenes
 from tests.during.watch.test_alerts import draft, send
@@ -100,12 +101,17 @@ def test_each_preset_text_exists_in_each_language() -> None:
     assert phrases.format_expiry(today, today.date() - timedelta(days=1), "en") == "Until 14/07, 22:30"
 
 
-def test_an_sms_is_truncated_to_fit_and_always_has_a_link() -> None:
+def test_every_prepared_alert_keeps_its_instructions_in_the_gsm_alphabet() -> None:
+    for language in ("fr", "nl", "de", "en", "es", "it", "pt"):
+        steps = [label for _code, label in phrases.list_presets("steps", language)]
+        for _code, event in phrases.list_presets("events", language):
+            paste = paste_texts.compose_sms(paste_texts.AlertParts(event, steps, "", "https://a.example/", "Trooz"))
+            assert not paste.size.non_gsm and all(sms.transliterate(step) in paste.text for step in steps)
+
+
+def test_an_sms_names_its_sender_and_ends_with_the_link() -> None:
     steps = phrases.list_step_labels(["upstairs", "car", "school", "emergency"], "fr")
-    told = paste_texts.AlertParts(
-        "Inondation : Trooz", steps, "Jusqu’à 22 h", "https://boucle.example/t/trooz/alerts/", "Trooz"
-    )
-    short, whole = paste_texts.compose_sms(told), paste_texts.compose_full(told)
-    assert (short.size.texts, short.left_out) == (1, 1)
-    assert short.text.startswith("Inondation : Trooz. Montez à l'étage.") and short.text.endswith(told.address)
-    assert whole.size.fits_broadcast and all(step.replace("’", "'") in whole.text for step in steps)
+    parts = paste_texts.AlertParts("Inondation", steps, "Jusqu’à 22 h", "https://a.example/t/trooz/alerts/", "Trooz")
+    short, whole = paste_texts.compose_sms(parts), paste_texts.compose_full(parts)
+    assert short.text.startswith("Trooz: Inondation. Montez à l'étage.") and short.text.endswith(parts.address)
+    assert whole.size.fits_broadcast and all(sms.transliterate(step) in whole.text for step in steps)

@@ -32,6 +32,7 @@ class AlertText:
     address: str
     exercise: str
     untranslated_steps: int  # steps that only the main language has
+    streets: Sequence[str] = ()
 
     @property
     def name(self) -> str:
@@ -47,7 +48,10 @@ class AlertText:
 
     @cached_property
     def paste_parts(self) -> paste_texts.AlertParts:
-        return paste_texts.AlertParts(self.headline, self.steps, self.until, self.address, self.speaker, self.exercise)
+        streets = ", ".join(street for street in self.streets if street not in self.headline)
+        return paste_texts.AlertParts(
+            self.headline, self.steps, self.until, self.address, self.speaker, self.exercise, streets
+        )
 
     @cached_property
     def whole(self) -> paste_texts.Paste:
@@ -97,6 +101,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
             address=settings.ORIGIN.rstrip("/") + reverse("watch:public_alerts", args=[place.slug]),
             exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
             untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"])),
+            streets=alert.streets,
         )
         for text in alert.texts
     ]
@@ -111,6 +116,10 @@ def format_area(alert: PublicAlert) -> str:
         listed = where % {"count": count, "place": place}
     else:
         listed = ", ".join(names) or place
+    if alert.streets:
+        return f"{', '.join(alert.streets)} ({listed})"
+    if alert.polygon:
+        return _("A part of: %(where)s") % {"where": listed}
     circle = areas.parse_circle(alert.circle)
     if circle is None:
         return listed

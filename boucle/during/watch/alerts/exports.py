@@ -77,6 +77,8 @@ def _build_area(alert: PublicAlert) -> cap_xml.Area:
     description = display.format_area(alert)
     if alert.circle:
         return cap_xml.Area(description, circles=[alert.circle])
+    if alert.polygon:
+        return cap_xml.Area(description, polygons=[alert.polygon])
     territory = alert.room.situation.territory
     communes = list(alert.communes.all())
     members = communes or list(territories_queries.list_communes(territory))

@@ -87,6 +87,21 @@ class AlertForm(forms.Form):
     radius = forms.FloatField(
         label=gettext_lazy("How far around, in kilometres"), min_value=0.1, max_value=MAX_RADIUS_KM, required=False
     )
+    streets = TextField(
+        label=gettext_lazy("Only in these streets, one on each line"),
+        max_length=1000,
+        required=False,
+        widget=forms.Textarea(attrs={"rows": 2}),
+    )
+    polygon = LineField(
+        label=gettext_lazy("Or in a drawn area"),
+        help_text=gettext_lazy("Its corners, as latitude and longitude: 45.771,4.880 45.775,4.884 45.769,4.889"),
+        max_length=6000,
+        required=False,
+    )
+    is_silent = forms.BooleanField(
+        label=gettext_lazy("Publish on the site only, without sending it to subscribers"), required=False
+    )
     severity = forms.ChoiceField(label=gettext_lazy("How bad it can get"), choices=CapSeverity.choices)
     urgency = forms.ChoiceField(label=gettext_lazy("How soon to act"), choices=CapUrgency.choices)
     certainty = forms.ChoiceField(label=gettext_lazy("How sure it is"), choices=CapCertainty.choices)
@@ -142,7 +157,8 @@ class AlertForm(forms.Form):
     @property
     def has_area(self) -> bool:
         return (
-            any(name in self.fields and self[name].value() for name in ("communes", "point")) or "radius" in self.errors
+            any(name in self.fields and self[name].value() for name in ("communes", "point", "streets", "polygon"))
+            or "radius" in self.errors
         )
 
     @property
@@ -161,11 +177,36 @@ class AlertForm(forms.Form):
         if len(lines) + len(data.get("ready") or ()) > MAX_STEPS:
             self.add_error("steps", _("Nobody remembers more than eight steps: keep the most useful ones."))
         data["circle"], data["members"] = None, []
-        if data.get("point"):
+        data["streets"] = [
+            name for each in re.split(r"[\n;,]", data.get("streets") or "") if (name := text.clean_line(each))
+        ]
+        if sum(map(bool, (data.get("point"), data.get("polygon"), data["streets"]))) > 1:
+            self.add_error(
+                "polygon" if data.get("polygon") else "point", _("Choose only one: streets, a circle or a drawn area.")
+            )
+        elif data.get("polygon"):
+            self.validate_polygon(data)
+        elif data.get("point"):
             self.validate_circle(data)
         else:
             data["members"] = self.resolve_communes(data.get("communes") or ())
         return data
+
+    def validate_polygon(self, data: dict[str, Any]) -> None:
+        try:
+            polygon = areas.parse_polygon(data["polygon"])
+        except ValueError:
+            self.add_error(
+                "polygon",
+                _("An area needs from 3 to %(most)d corners that are not in a line.") % {"most": areas.MAX_POINTS},
+            )
+            return
+        data["polygon"], data["members"] = (
+            areas.format_ring(polygon),
+            queries.list_communes_in_polygon(self.place, polygon),
+        )
+        if not data["members"]:
+            self.add_error("polygon", _("This place is outside %(place)s.") % {"place": self.place.name})
 
     def validate_circle(self, data: dict[str, Any]) -> None:
         point = geocoder.find_point(data["point"], inside=self.place)
@@ -205,7 +246,7 @@ class AlertForm(forms.Form):
             expires_at=data["expires_at"],
             communes=data["members"],
             circle=str(data["circle"] or ""),
-            **{name: data[name] for name in ("urgency", "severity", "certainty")},
+            **{name: data[name] for name in ("urgency", "severity", "certainty", "polygon", "streets", "is_silent")},
         )
 
     def build_texts(self) -> list[dict[str, Any]]:
@@ -221,7 +262,7 @@ class AlertForm(forms.Form):
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         data = self.cleaned_data
         event = phrases.get_event_label(data["event"], language)
-        where = ", ".join(each.name for each in data["members"][:3]) or self.place.name
+        where = ", ".join(data["streets"][:3] or [each.name for each in data["members"][:3]]) or self.place.name
         return {
             "language": language,
             "event": event,

@@ -72,7 +72,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
     first, *others = alert.texts
     circle = areas.parse_circle(alert.circle)
     steps = phrases.list_step_codes(first["steps"])
-    communes = [] if circle else [commune.code for commune in alert.communes.all()]
+    communes = [] if circle or alert.polygon else [commune.code for commune in alert.communes.all()]
     fields: dict[str, Any] = {
         "uid": alert.uid,
         "seen": alert.written_at.isoformat(),
@@ -83,6 +83,9 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "description": first["description"],
         "languages": [text["language"] for text in others],
         "communes": communes,
+        "polygon": alert.polygon,
+        "streets": "\n".join(alert.streets),
+        "is_silent": alert.is_silent,
         "point": f"{circle.lat}, {circle.lon}" if circle else "",
         "radius": circle.kilometres if circle else None,
         **{name: getattr(alert, name) for name in ("begins_at", "expires_at", "severity", "urgency", "certainty")},
@@ -100,7 +103,14 @@ def _format_custom_steps(text: dict[str, Any], preset_codes: list[str]) -> str:
 
 def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
     end = max(alert.expires_at, compute_expiry(DEFAULT_HOURS))
-    return {**build_edit_initial(alert), "uid": ids.uuid7(), "seen": "", "begins_at": None, "expires_at": end}
+    return {
+        **build_edit_initial(alert),
+        "uid": ids.uuid7(),
+        "seen": "",
+        "begins_at": None,
+        "expires_at": end,
+        "is_silent": False,
+    }
 
 
 def build_all_clear_text(text: dict[str, Any]) -> dict[str, Any]:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from datetime import timedelta
 from uuid import UUID, uuid5
 
+import shapely
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.during.watch.alerts.engine import areas
@@ -104,5 +105,17 @@ def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[
             return outlines.distance_to_border(outline_by_id[commune.pk].geometry, circle.lat, circle.lon) <= metres
         distance = tiles.distance_metres(circle.lat, circle.lon, commune.lat or 0, commune.lon or 0)
         return distance <= metres + (commune.radius or 0)
+
+    return [member for member in members if intersects(member)]
+
+
+def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> list[Territory]:
+    members = list(territories_queries.list_communes(territory))
+    outline_by_id, geometry = Outline.objects.in_bulk([member.pk for member in members]), outlines.to_geojson(polygon)
+
+    def intersects(commune: Territory) -> bool:
+        if commune.pk in outline_by_id:
+            return bool(polygon.intersects(shapely.geometry.shape(outline_by_id[commune.pk].geometry)))
+        return outlines.distance_to_border(geometry, commune.lat or 0, commune.lon or 0) <= (commune.radius or 0)
 
     return [member for member in members if intersects(member)]

@@ -5,8 +5,13 @@ from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.watch.models.publications import ExternalAlert, PublicAlert, Reader, SituationReport
 from boucle.during.watch.models.room import Room, Seat
 from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey, Source
+from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber
 
 __all__ = [
+    "AlertCall",
+    "AlertDispatch",
+    "AlertPush",
+    "AlertSubscriber",
     "Check",
     "Escalation",
     "ExternalAlert",

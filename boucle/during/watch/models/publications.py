@@ -98,6 +98,9 @@ class PublicAlert(models.Model):
     texts = models.JSONField(default=list)  # by language: event, headline, description, steps, instruction
     communes = models.ManyToManyField(Territory, related_name="+", blank=True)
     circle = models.CharField(max_length=60, blank=True)  # CAP format: "lat,lon km"
+    polygon = models.TextField(blank=True, default="")  # CAP format: "lat,lon lat,lon…"
+    streets = models.JSONField(default=list, blank=True)  # names, as staff wrote them
+    is_silent = models.BooleanField(default=False)  # published on the site, but not sent to subscribers
     begins_at = models.DateTimeField()
     expires_at = models.DateTimeField()
     written_by = models.ForeignKey(USER, models.PROTECT, related_name="+")

@@ -3,7 +3,7 @@
 from django.urls import path
 
 from boucle.during.watch import views
-from boucle.during.watch.urls import alerts, board, handover, log, reports, signals, sources, verification
+from boucle.during.watch.urls import alerts, board, handover, log, reports, signals, sources, subscribers, verification
 
 app_name = "watch"
 
@@ -18,5 +18,6 @@ patterns = [  # staff routes
     *sources.patterns,
     *reports.patterns,
     *alerts.patterns,
+    *subscribers.patterns,
 ]
-urlpatterns = [*patterns, *alerts.public_patterns, *signals.public_patterns]
+urlpatterns = [*patterns, *alerts.public_patterns, *signals.public_patterns, *subscribers.territory_patterns]

@@ -30,6 +30,7 @@ from boucle.during.watch.enums import (
 )
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import PublicAlert, Room
+from boucle.during.watch.subscribers.actions import dispatch
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -45,7 +46,7 @@ MAX_DURATION = timedelta(days=7)
 
 @dataclass(frozen=True)
 class AlertDraft:
-    """An alert's input. Without communes or a circle, it covers the situation's whole territory."""
+    """An alert's input. Without an area, it covers the situation's whole territory."""
 
     uid: UUID  # the form's idempotency key
     texts: Sequence[Mapping[str, Any]]  # the first is in the room's language
@@ -53,8 +54,11 @@ class AlertDraft:
     expires_at: datetime
     event: str = phrases.OTHER_EVENT  # a code in data/alert_words.json
     steps: Sequence[str] = ()  # codes of preset steps
-    communes: Sequence[Territory] = ()  # with a circle: the communes it intersects
+    communes: Sequence[Territory] = ()  # with a circle or a polygon: the communes it intersects
     circle: str = ""
+    polygon: str = ""
+    streets: Sequence[str] = ()
+    is_silent: bool = False
     urgency: CapUrgency | str = CapUrgency.IMMEDIATE
     severity: CapSeverity | str = CapSeverity.SEVERE
     certainty: CapCertainty | str = CapCertainty.OBSERVED
@@ -131,6 +135,7 @@ def approve_alert(
     approvers.cancel_approval_emails(locked.uid)
     verification_actions.reopen_contradicted_denials(locked)
     _log_publication(locked, user, role)
+    dispatch.start_dispatch(locked)
     situation.invalidate_pages(locked.room.situation)
     live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)
     return locked
@@ -148,6 +153,9 @@ def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
         steps=[phrases.ALL_CLEAR],
         communes=list(alert.communes.all()),
         circle=alert.circle,
+        polygon=alert.polygon,
+        streets=alert.streets,
+        is_silent=alert.is_silent,
         urgency=CapUrgency.PAST,
         severity=alert.severity,
         certainty=alert.certainty,
@@ -202,6 +210,7 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.texts = [dict(text) for text in draft.texts]
     alert.urgency, alert.severity, alert.certainty = draft.urgency, draft.severity, draft.certainty
     alert.begins_at, alert.expires_at, alert.circle = draft.begins_at, draft.expires_at, draft.circle
+    alert.polygon, alert.streets, alert.is_silent = draft.polygon, list(draft.streets), draft.is_silent
     alert.written_by, alert.written_at = user, now
     _validate_and_save(alert)
     alert.communes.set(draft.communes)

@@ -1,5 +1,6 @@
 """Alert areas in CAP format: closed polygons of "latitude,longitude" pairs, and circles."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -33,6 +34,19 @@ def parse_circle(text: str) -> Circle | None:
     return Circle(float(lat), float(lon), float(radius))
 
 
+def parse_polygon(text: str) -> shapely.Polygon:
+    """Parse "lat,lon lat,lon…", closed or not. Raise ValueError unless the points enclose an area."""
+    numbers = [float(each) for each in re.findall(r"-?\d+(?:\.\d+)?", text)]
+    points = list(zip(numbers[1::2], numbers[::2], strict=True))
+    if not 3 <= len(set(points)) <= MAX_POINTS or any(abs(lat) > 90 or abs(lon) > 180 for lon, lat in points):
+        raise ValueError(text)
+    drawn = shapely.Polygon(points)
+    shape = drawn if drawn.is_valid else drawn.convex_hull  # crossed lines: warn too many people rather than too few
+    if not isinstance(shape, shapely.Polygon) or not shape.area:
+        raise ValueError(text)
+    return shape
+
+
 def format_polygons(borders: Sequence[Mapping[str, Any]]) -> list[str]:
     """Return CAP polygons with few points that cover the GeoJSON geometries, with a small margin.
 
@@ -45,7 +59,7 @@ def format_polygons(borders: Sequence[Mapping[str, Any]]) -> list[str]:
     while True:
         shapes = _simplify_outward(geometry, tolerance)
         if sum(len(shape.exterior.coords) for shape in shapes) <= MAX_POINTS or tolerance > 1:
-            return [_format_ring(shape) for shape in shapes]
+            return [format_ring(shape) for shape in shapes]
         tolerance *= 1.5
 
 
@@ -57,6 +71,6 @@ def _simplify_outward(geometry: base.BaseGeometry, tolerance: float) -> list[Any
     return [part for part in shapely.get_parts(buffered.simplify(tolerance)) if part.geom_type == "Polygon"]
 
 
-def _format_ring(shape: Any) -> str:
+def format_ring(shape: Any) -> str:
     ring = orient(shape).exterior.coords
     return " ".join(f"{round(lat, DECIMALS)},{round(lon, DECIMALS)}" for lon, lat in ring)

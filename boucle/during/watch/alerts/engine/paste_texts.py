@@ -21,13 +21,13 @@ class AlertParts:
     address: str
     speaker: str
     exercise: str = ""
+    streets: str = ""
 
 
 @dataclass(frozen=True)
 class Paste:
     text: str
     size: sms.MessageSize
-    left_out: int = 0  # steps that did not fit
 
     @property
     def seconds(self) -> int:
@@ -36,22 +36,16 @@ class Paste:
 
 def compose_full(alert: AlertParts) -> Paste:
     speaker = "" if alert.speaker in alert.headline else alert.speaker
-    parts = [alert.exercise, alert.headline, speaker, *alert.steps, alert.until, alert.address]
+    parts = [alert.exercise, alert.headline, speaker, alert.streets, *alert.steps, alert.until, alert.address]
     return _build_paste(parts)
 
 
 def compose_sms(alert: AlertParts) -> Paste:
-    """Fit as many steps as possible into one SMS, always including the link."""
-    included: list[str] = []
-    for step in alert.steps:
-        longer = _build_paste([alert.exercise, alert.headline, *included, step, alert.address])
-        if longer.size.texts > 1:
-            break
-        included.append(step)
-    paste = _build_paste([alert.exercise, alert.headline, *included, alert.address])
-    return Paste(paste.text, paste.size, len(alert.steps) - len(included))
+    """Name the sender and keep every instruction, even if that takes several SMS."""
+    headline = alert.headline if alert.headline.startswith(alert.speaker) else f"{alert.speaker}: {alert.headline}"
+    return _build_paste([alert.exercise, headline, alert.streets, *alert.steps, alert.address])
 
 
 def _build_paste(parts: Sequence[str]) -> Paste:
-    text = sms.simplify_typography(sms.compose_message(parts))
+    text = sms.transliterate(sms.compose_message(parts))
     return Paste(text, sms.measure_message(text))

@@ -13,6 +13,8 @@ from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.alerts.forms import AlertForm
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.subscribers import audience
+from boucle.during.watch.subscribers import queries as subscribers_queries
 from boucle.during.watch.verification.notices import contradictions
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import downloads
@@ -97,6 +99,9 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
     }
     if alert.sent_at is None:
         context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)
+        context["audience"] = None if alert.is_silent else audience.preview_audience(alert)
+    else:
+        context["delivery"] = subscribers_queries.load_delivery(alert)
     return render_room(request, ctx, "watch/alerts/alert.html", context)
 
 
@@ -120,7 +125,7 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         reason = request.POST.get("override_reason", "")
         publication.approve_alert(alert=alert, user=ctx.user, role=ctx.role, seen=seen, override_reason=reason)
 
-    published = _("Published on this site. Boucle sends no SMS and sounds no siren: use the texts below for those.")
+    published = _("Published on this site. This page shows who is being reached. Boucle sounds no siren.")
     form_actions.run_with_message(
         request, _("Approved. Exercise: nothing is published.") if is_exercise(ctx.room) else published, approve
     )

@@ -1,0 +1,91 @@
+"""Residents who are sent the alerts of a territory, and the progress of each sending."""
+
+from django.conf import settings
+from django.db import models
+from django.db.models import Q
+
+from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.models.publications import PublicAlert
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.sms.enums import Status
+from boucle.foundation.territories.models import Territory
+
+USER = settings.AUTH_USER_MODEL
+
+
+class AlertSubscriber(models.Model):
+    """One way to reach one person. It is personal data, kept until they leave or staff remove it."""
+
+    territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")  # their commune, if it is known
+    channel = models.CharField(max_length=5, choices=AlertChannel.choices)
+    destination = models.CharField(max_length=1000, db_index=True)  # E.164 number, email address or push endpoint
+    contact = models.OneToOneField(Contact, models.CASCADE, null=True, blank=True, related_name="+")  # for email
+    push_keys = models.JSONField(null=True, blank=True)
+    name = models.CharField(max_length=80, blank=True)
+    address = models.CharField(max_length=200, blank=True)
+    lat = models.FloatField(null=True, blank=True)
+    lon = models.FloatField(null=True, blank=True)
+    language = models.CharField(max_length=2)
+    created_at = models.DateTimeField()
+    confirmed_at = models.DateTimeField(null=True, blank=True)
+    wrong_codes = models.PositiveSmallIntegerField(default=0)
+    enrolled_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["territory", "destination"], condition=Q(confirmed_at__isnull=False), name="subscriber_once"
+            )
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.channel} {self.pk}"
+
+
+class AlertDispatch(models.Model):
+    """Subscribers are queued in chunks, in id order, so that a killed worker resumes where it stopped."""
+
+    alert = models.OneToOneField(PublicAlert, models.CASCADE, primary_key=True, related_name="dispatch")
+    last_subscriber_id = models.BigIntegerField(default=0)
+    finished_at = models.DateTimeField(null=True, blank=True)  # everybody is queued
+    is_stopped = models.BooleanField(default=False)  # replaced, ended or expired: nothing more is sent
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class AlertPush(models.Model):
+    alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="pushes")
+    subscriber = models.ForeignKey(AlertSubscriber, models.SET_NULL, null=True, blank=True, related_name="+")
+    status = models.CharField(max_length=9, choices=Status.choices, default=Status.QUEUED)
+    attempts = models.PositiveSmallIntegerField(default=0)
+    next_at = models.DateTimeField(null=True, blank=True)  # null: no longer queued
+
+    class Meta:
+        ordering = ["id"]
+        indexes = [models.Index(fields=["next_at"], condition=Q(next_at__isnull=False), name="alert_push_next")]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class AlertCall(models.Model):
+    """A subscriber whom staff must phone: they have a landline, or the SMS has not reached them."""
+
+    alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="calls")
+    subscriber = models.ForeignKey(AlertSubscriber, models.CASCADE, related_name="calls")
+    unanswered = models.PositiveSmallIntegerField(default=0)
+    called_at = models.DateTimeField(null=True, blank=True)  # the last attempt
+    called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    is_reached = models.BooleanField(default=False)
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["alert", "subscriber"], name="alert_call_once")]
+
+    def __str__(self) -> str:
+        return str(self.pk)

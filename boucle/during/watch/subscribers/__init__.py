@@ -1,0 +1,1 @@
+"""Alerts sent to residents: sign-up, targeting, sending and call lists."""

@@ -1,0 +1,1 @@
+"""Writes about alert subscribers."""

@@ -1,0 +1,155 @@
+"""Queue an approved alert for its subscribers, and keep its call list up to date."""
+
+from collections import defaultdict
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import Q
+from django.urls import reverse
+
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.alerts.display import AlertText
+from boucle.during.watch.enums import AlertChannel, CapMessageType, CapStatus
+from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
+from boucle.during.watch.subscribers import queries
+from boucle.during.watch.subscribers.audience import CHUNK_SIZE, Audience, Recipient, get_channel
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, wakeup
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue
+from boucle.foundation.sms.enums import ErrorType, Status
+from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
+
+
+def start_dispatch(alert: PublicAlert) -> None:
+    """Runs in the approval's transaction. An exercise reaches nobody."""
+    if not alert.is_silent or alert.type == CapMessageType.CANCEL:  # a silent renewal lets the sending go on
+        for previous in alerts_queries.list_predecessors(alert):
+            _cancel_unsent(previous.pk)
+    if alert.status == CapStatus.ACTUAL and alert.room.situation.nature in PUBLIC_NATURES and not alert.is_silent:
+        AlertDispatch.objects.create(alert=alert)
+        wakeup.wake_workers()
+
+
+@transaction.atomic
+def _cancel_unsent(alert_id: int) -> None:
+    """An order to evacuate must not arrive after "it is over"."""
+    if not AlertDispatch.objects.filter(alert=alert_id, is_stopped=False).update(
+        finished_at=clock.now(), is_stopped=True
+    ):
+        return
+    enqueue.cancel_batch(batch=queries.get_batch(alert_id))
+    queries.select_emails(alert_id).filter(next_at__isnull=False, taken_by="").update(next_at=None, once={}, trouble="")
+    AlertPush.objects.filter(alert=alert_id, next_at__isnull=False).update(next_at=None, status=Status.FAILED)
+
+
+def queue_next_chunks() -> int:
+    """Queue one chunk of each unfinished alert; returns how many. SMS leave between two chunks."""
+    dispatches = list(
+        AlertDispatch.objects.filter(finished_at=None).select_related("alert__room__situation__territory")
+    )
+    for dispatch in dispatches:
+        audience = Audience(dispatch.alert)
+        recipients, next_id = audience.load_chunk(dispatch.last_subscriber_id)
+        with transaction.atomic():
+            unchanged = AlertDispatch.objects.filter(
+                pk=dispatch.pk, last_subscriber_id=dispatch.last_subscriber_id, finished_at=None
+            )
+            # No row: another worker took this chunk, or the alert was replaced meanwhile.
+            if unchanged.update(last_subscriber_id=next_id or 0, finished_at=None if next_id else clock.now()):
+                _queue_recipients(dispatch.alert, audience, recipients)
+    return len(dispatches)
+
+
+def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[Recipient]) -> None:
+    has_gateway = sms_queries.has_gateway()
+    groups: dict[tuple[str, str], list[Recipient]] = defaultdict(list)
+    for recipient in recipients:
+        groups[get_channel(recipient, has_gateway=has_gateway), recipient.language].append(recipient)
+    for (channel, language), group in groups.items():
+        text = audience.get_text(language)
+        if channel == AlertChannel.SMS:
+            enqueue.enqueue_many(
+                batch=queries.get_batch(alert.pk),
+                numbers=[each.destination for each in group],
+                text=text.short.text,
+                territory=alert.room.situation.territory,
+                expires_at=alert.expires_at,
+            )
+        elif channel == AlertChannel.EMAIL:
+            OutgoingEmail.objects.bulk_create(
+                (_build_email(alert, text, each) for each in group), ignore_conflicts=True
+            )
+        elif channel == AlertChannel.PUSH:
+            AlertPush.objects.bulk_create(
+                AlertPush(alert=alert, subscriber_id=each.id, next_at=clock.now()) for each in group
+            )
+        else:
+            AlertCall.objects.bulk_create(
+                (AlertCall(alert=alert, subscriber_id=each.id) for each in group), ignore_conflicts=True
+            )
+    wakeup.wake_workers()
+
+
+def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> OutgoingEmail:
+    lines = [
+        text.headline,
+        ", ".join(text.streets),
+        text.until,
+        *(f"- {step}" for step in text.steps),
+        text.description,
+    ]
+    return OutgoingEmail(
+        template=Template.ALERT,
+        dedupe=f"{queries.get_batch(alert.pk)}:{recipient.id}",
+        contact_id=recipient.contact_id,
+        language=text.language if text.language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE,
+        context={
+            "subject": f"[{text.speaker}] {text.headline}",
+            "text": "\n".join(filter(None, lines)),
+            "path": reverse("watch:public_alerts", args=[alert.room.situation.territory.slug]),
+        },
+        once={"leave_path": queries.build_manage_path(recipient.id)},
+        is_bulk=True,
+        created_at=clock.now(),
+        next_at=clock.now(),
+    )
+
+
+def update_call_lists() -> int:
+    """Add those whom the SMS has not reached, and remove those whom it reached after all; returns the changes."""
+    return sum(map(_update_call_list, queries.select_dispatched().select_related("room__situation__territory")))
+
+
+def _update_call_list(alert: PublicAlert) -> int:
+    messages = OutgoingSms.objects.filter(batch=queries.get_batch(alert.pk))
+    is_unreached = Q(status=Status.FAILED) & ~Q(error=ErrorType.OPTED_OUT)
+    if sms_queries.get_blocking_error():
+        is_unreached |= Q(status=Status.QUEUED, created_at__lt=clock.now() - MAX_PENDING)
+    unreached = messages.filter(is_unreached).exclude(number__in=alert.calls.values("subscriber__destination"))
+    subscribers = AlertSubscriber.objects.filter(destination__in=unreached.values("number"), confirmed_at__isnull=False)
+    territory_ids = Audience(alert).territory_ids
+    new = dict(subscribers.filter(territory__in=territory_ids).values_list("destination", "pk")[: 5 * CHUNK_SIZE])
+    AlertCall.objects.bulk_create(
+        (AlertCall(alert=alert, subscriber_id=pk) for pk in new.values()), ignore_conflicts=True
+    )
+    reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED)).values("number")
+    needless = alert.calls.filter(is_reached=False, subscriber__destination__in=reached)
+    return len(new) + (needless.delete()[0] if needless.exists() else 0)
+
+
+def stop_expired() -> int:
+    """After an outage, an alert that has expired is no longer sent."""
+    expired = list(AlertDispatch.objects.filter(is_stopped=False, alert__expires_at__lte=clock.now()))
+    for dispatch in expired:
+        _cancel_unsent(dispatch.pk)
+    return len(expired)
+
+
+def record_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
+    AlertCall.objects.filter(pk=call.pk, is_reached=False).update(
+        is_reached=is_reached, unanswered=call.unanswered + (not is_reached), called_at=clock.now(), called_by=user
+    )

@@ -1,0 +1,154 @@
+"""Sign up, confirm, enrol and remove subscribers."""
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import F, QuerySet
+from django.urls import reverse
+from django.utils.crypto import constant_time_compare
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.models import AlertSubscriber
+from boucle.during.watch.subscribers import queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue, receive
+from boucle.foundation.territories.models import Territory
+
+MAX_CODES_A_DAY = 5  # to one number or address
+MAX_WRONG_CODES = 5
+MAX_UNCONFIRMED_SMS = 500  # a day, on the whole site: a robot must not spend the credit that alerts need
+CODE_SMS_VALIDITY = timedelta(hours=1)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Details:
+    territory: Territory
+    channel: AlertChannel
+    destination: str
+    language: str
+    name: str = ""
+    address: str = ""
+    lat: float | None = None
+    lon: float | None = None
+    push_keys: dict[str, str] | None = None
+
+
+@transaction.atomic
+def sign_up(details: Details) -> AlertSubscriber:
+    """Send a confirmation code; a device needs none. Until it is entered, an earlier subscription stays as it is."""
+    pending = AlertSubscriber.objects.filter(confirmed_at=None, created_at__gt=clock.now() - queries.CODE_VALIDITY)
+    if pending.filter(destination=details.destination).count() >= MAX_CODES_A_DAY:
+        raise NotAllowedError(_("Too many codes were sent there today. Try again tomorrow, or ask the town hall."))
+    if details.channel == AlertChannel.SMS and pending.filter(channel=AlertChannel.SMS).count() >= _get_code_budget():
+        raise NotAllowedError(
+            _("No more codes can be sent by SMS today. Use your email address, or ask the town hall.")
+        )
+    subscriber = _create(details)
+    if details.channel == AlertChannel.PUSH:
+        return _confirm(subscriber)
+    _send_code(subscriber)
+    return subscriber
+
+
+def _get_code_budget() -> int:
+    limit = sms_queries.get_usage().limit
+    return min(MAX_UNCONFIRMED_SMS, max(1, limit // 4)) if limit else MAX_UNCONFIRMED_SMS
+
+
+def _create(details: Details, enrolled_by: User | None = None) -> AlertSubscriber:
+    contact = None
+    if details.channel == AlertChannel.EMAIL:
+        contact = Contact.objects.create(
+            purpose=Purpose.SUBSCRIBER, email=details.destination, consent_at=clock.now(), keep_until=date.max
+        )
+    return AlertSubscriber.objects.create(
+        **vars(details), contact=contact, created_at=clock.now(), enrolled_by=enrolled_by
+    )
+
+
+def _send_code(subscriber: AlertSubscriber) -> None:
+    code, key = queries.compute_code(subscriber), f"alert-code:{subscriber.pk}"
+    text = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
+    if subscriber.channel == AlertChannel.SMS:
+        enqueue.enqueue_sms(
+            batch=key,
+            number=subscriber.destination,
+            text=text,
+            territory=subscriber.territory,
+            expires_at=clock.now() + CODE_SMS_VALIDITY,
+            ignores_opt_out=True,
+        )
+        return
+    path = reverse("watch:confirm_subscription", args=[queries.PENDING_SIGNER.sign(subscriber.pk)])
+    subject = _("Confirm that you want the alerts of %(place)s") % {"place": subscriber.territory.name}
+    content = {"subject": subject, "text": f"{text}\n\n{settings.ORIGIN.rstrip('/')}{path}?code={code}"}
+    messages_actions.enqueue_email(template=Template.PRERENDERED, contact=subscriber.contact, dedupe=key, once=content)
+
+
+def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
+    """Raise NotAllowedError for a wrong code. Each attempt is counted first, so that parallel guesses count too."""
+    row = AlertSubscriber.objects.filter(pk=subscriber.pk)
+    if not row.filter(wrong_codes__lt=MAX_WRONG_CODES).update(wrong_codes=F("wrong_codes") + 1):
+        raise NotAllowedError(_("Too many wrong codes were entered. Sign up again to get a new one."))
+    if not constant_time_compare("".join(code.split()), queries.compute_code(subscriber)):
+        raise NotAllowedError(_("This is not the code that was sent. Check its six digits."))
+    with transaction.atomic():
+        row.update(wrong_codes=0)
+        _confirm(subscriber)
+        if subscriber.channel == AlertChannel.SMS:
+            receive.remove_opt_out(number=subscriber.destination)
+
+
+def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
+    """Replace the earlier subscription of that number or address. Its calls that are still to make are kept."""
+    Territory.objects.select_for_update(no_key=True).get(pk=subscriber.territory_id)  # against a form sent twice
+    earlier = AlertSubscriber.objects.filter(
+        territory=subscriber.territory_id, destination=subscriber.destination, confirmed_at__isnull=False
+    ).exclude(pk=subscriber.pk)
+    for previous in earlier:
+        previous.calls.update(subscriber=subscriber)
+        subscriber.name = subscriber.name or previous.name
+        remove_subscribers(AlertSubscriber.objects.filter(pk=previous.pk))
+    subscriber.confirmed_at = subscriber.confirmed_at or clock.now()
+    subscriber.save(update_fields=["confirmed_at", "name"])
+    return subscriber
+
+
+@transaction.atomic
+def enrol(details: Details, *, user: User) -> bool:
+    """Subscribe somebody who agreed with staff; return False if they already were, and update their details."""
+    known = AlertSubscriber.objects.filter(
+        territory=details.territory, destination=details.destination, confirmed_at__isnull=False
+    ).first()
+    if known is None:
+        _confirm(_create(details, user))
+        return True
+    known.name = known.name or details.name
+    if details.address and (known.enrolled_by_id or not known.address):  # never over what they entered themselves
+        known.address, known.lat, known.lon = details.address, details.lat, details.lon
+    known.save(update_fields=["name", "address", "lat", "lon"])
+    return False
+
+
+@transaction.atomic
+def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
+    contact_ids = list(subscribers.exclude(contact=None).values_list("contact", flat=True))
+    count = subscribers.delete()[0]
+    Contact.objects.filter(pk__in=contact_ids).delete()
+    return count
+
+
+def purge_unconfirmed() -> int:
+    return remove_subscribers(
+        AlertSubscriber.objects.filter(confirmed_at=None, created_at__lt=clock.now() - queries.CODE_VALIDITY)
+    )

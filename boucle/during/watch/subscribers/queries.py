@@ -1,0 +1,111 @@
+"""Subscribers, their private links, and how far an alert has got."""
+
+import math
+from dataclasses import dataclass
+from datetime import timedelta
+
+from django.db.models import Count, F, Min, Q, QuerySet
+from django.urls import reverse
+from django.utils.crypto import salted_hmac
+
+from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
+from boucle.foundation.core import clock, phones, tokens
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.enums import ErrorType, Status
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+CODE_VALIDITY = timedelta(days=1)
+DETAILS_KEPT_FOR = timedelta(days=29)  # the SMS queue is purged after that
+PENDING_SIGNER = tokens.TokenSigner("boucle.alerts.pending", CODE_VALIDITY)
+MANAGE_SIGNER = tokens.TokenSigner("boucle.alerts.manage")
+
+
+@dataclass(frozen=True)
+class Delivery:
+    is_queueing: bool
+    sms: dict[str, int]  # by status, as are the next two
+    email: dict[str, int]
+    push: dict[str, int]
+    calls: dict[str, int]  # "waiting" and "reached"
+    gateway_error: ErrorType | None
+    is_mail_down: bool
+    is_purged: bool
+
+    @property
+    def is_empty(self) -> bool:
+        return not any(count for counts in (self.sms, self.email, self.push, self.calls) for count in counts.values())
+
+
+def get_batch(alert_id: int) -> str:
+    """The SMS batch, and with a colon the start of each email's key."""
+    return f"alert:{alert_id}"
+
+
+def select_emails(alert_id: int) -> QuerySet[OutgoingEmail]:
+    return OutgoingEmail.objects.filter(dedupe__startswith=f"{get_batch(alert_id)}:")
+
+
+def load_delivery(alert: PublicAlert) -> Delivery | None:
+    """None if the alert is not sent to subscribers."""
+    dispatch = AlertDispatch.objects.filter(alert=alert).first()
+    if dispatch is None or alert.sent_at is None:
+        return None
+    sms = {str(status): count for status, count in sms_queries.count_by_status(get_batch(alert.pk)).items()}
+    email = select_emails(alert.pk).aggregate(
+        queued=Count("pk", filter=Q(next_at__isnull=False)),
+        sent=Count("pk", filter=Q(sent_at__isnull=False)),
+        failed=Count("pk", filter=Q(next_at=None, sent_at=None)),
+    )
+    return Delivery(
+        is_queueing=dispatch.finished_at is None,
+        sms=sms,
+        email=email,
+        push=dict(alert.pushes.order_by().values_list("status").annotate(Count("pk"))),
+        calls=alert.calls.aggregate(
+            waiting=Count("pk", filter=Q(is_reached=False)), reached=Count("pk", filter=Q(is_reached=True))
+        ),
+        gateway_error=sms_queries.get_blocking_error() if sms[Status.QUEUED] else None,
+        is_mail_down=bool(email["queued"]) and messages_queries.is_mail_server_down(),
+        is_purged=clock.now() - alert.sent_at > DETAILS_KEPT_FOR,
+    )
+
+
+def select_dispatched() -> QuerySet[PublicAlert]:
+    """Alerts that subscribers must still hear of: not expired, and not stopped by a later one."""
+    return PublicAlert.objects.filter(dispatch__is_stopped=False, expires_at__gt=clock.now())
+
+
+def select_calls(alert: PublicAlert) -> QuerySet[AlertCall]:
+    """Those never tried come first, those who were reached last."""
+    calls = alert.calls.select_related("subscriber__territory", "called_by")
+    return calls.order_by("is_reached", F("called_at").asc(nulls_first=True), "pk")
+
+
+def select_subscribers(territory: Territory, search: str = "") -> QuerySet[AlertSubscriber]:
+    found = AlertSubscriber.objects.filter(territories_queries.match_within([territory.pk]), confirmed_at__isnull=False)
+    if search:
+        destination = phones.to_e164(search, territory.country) or search.lower()
+        found = found.filter(Q(destination=destination) | Q(name__icontains=search) | Q(address__icontains=search))
+    return found
+
+
+def seconds_until_next_push() -> float:
+    next_at = AlertPush.objects.filter(next_at__isnull=False).aggregate(at=Min("next_at"))["at"]
+    return math.inf if next_at is None else max(0.0, (next_at - clock.now()).total_seconds())
+
+
+def compute_code(subscriber: AlertSubscriber) -> str:
+    digest = salted_hmac("boucle.alerts.code", f"{subscriber.pk} {subscriber.destination}", algorithm="sha256")
+    return f"{int(digest.hexdigest(), 16) % 1_000_000:06}"
+
+
+def build_manage_path(subscriber_id: int) -> str:
+    return reverse("watch:subscription", args=[MANAGE_SIGNER.sign(subscriber_id)])
+
+
+def find_subscriber(signer: tokens.TokenSigner, token: str) -> AlertSubscriber | None:
+    pk = signer.unsign(token)
+    return AlertSubscriber.objects.select_related("territory").filter(pk=pk).first() if pk else None

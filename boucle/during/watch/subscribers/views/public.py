@@ -1,0 +1,110 @@
+"""Sign up for alerts, confirm and unsubscribe, without an account."""
+
+from pathlib import Path
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import cache_control, never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.during.watch.models import AlertSubscriber
+from boucle.during.watch.subscribers import queries, web_push
+from boucle.during.watch.subscribers.actions import subscriptions
+from boucle.during.watch.subscribers.forms import CodeForm, SignUpForm
+from boucle.during.watch.views import get_public_home, get_watched_territory
+from boucle.foundation.guard import actions as guard_actions
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.views import layout
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.models import OutgoingSms
+
+FORM_METHODS = ["GET", "HEAD", "POST"]
+MAX_SIGN_UPS_AN_HOUR = 200  # from one network: a shelter's Wi-Fi serves hundreds of people
+PUSH_WORKER_PATH = Path(__file__).parents[2] / "static" / "watch" / "push_worker.js"
+
+
+@never_cache
+@require_http_methods(FORM_METHODS)
+def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Sign up for alerts by SMS, email or push notification."""
+    territory = get_watched_territory(slug)
+    layout.set_nearest_page_context(request, territory)
+    form = SignUpForm(form_actions.get_post_data(request), territory=territory)
+    created: list[AlertSubscriber] = []
+
+    def save() -> None:
+        if not guard_actions.is_within_limit(request, scope="alerts", limit=MAX_SIGN_UPS_AN_HOUR):
+            raise NotAllowedError(_("Too many requests came from your network this hour. Try again later."))
+        created.append(subscriptions.sign_up(form.get_details()))
+
+    if form_actions.run_form_action(form, save):
+        if created[0].confirmed_at:
+            return redirect(queries.build_manage_path(created[0].pk))
+        return redirect("watch:confirm_subscription", queries.PENDING_SIGNER.sign(created[0].pk))
+    context = {"form": form, "place": territory, "push_key": web_push.get_public_key()}
+    return render(request, "watch/subscribers/sign_up.html", context, status=form_actions.get_form_status(form))
+
+
+@never_cache
+@require_http_methods(FORM_METHODS)
+def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
+    """Ask for the code that was sent, and show whether it could be sent."""
+    subscriber = queries.find_subscriber(queries.PENDING_SIGNER, token)
+    if subscriber is None:
+        return render(request, "messages/expired.html", status=404)
+    layout.set_nearest_page_context(request, subscriber.territory)
+    form = CodeForm(form_actions.get_post_data(request), initial={"code": request.GET.get("code", "")[:6]})
+    if form_actions.run_form_action(
+        form, lambda: subscriptions.confirm_code(subscriber=subscriber, code=form.cleaned_data["code"])
+    ):
+        return redirect(queries.build_manage_path(subscriber.pk))
+    key = f"alert-code:{subscriber.pk}"
+    sms, email = OutgoingSms.objects.filter(batch=key).first(), OutgoingEmail.objects.filter(dedupe=key).first()
+    has_failed = (sms and sms.needs_call) or (email and email.delivery_state == "failed")
+    context = {"form": form, "subscriber": subscriber, "has_failed": has_failed}
+    return render(request, "watch/subscribers/confirm.html", context, status=form_actions.get_form_status(form))
+
+
+@csrf_exempt  # RFC 8058: mail clients post without cookies; the signed URL authenticates
+@never_cache
+@require_http_methods(FORM_METHODS)
+def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
+    """Show a subscription to its owner; POST ends it."""
+    if not queries.MANAGE_SIGNER.unsign(token):
+        raise Http404
+    subscriber = queries.find_subscriber(queries.MANAGE_SIGNER, token)
+    if subscriber is not None:
+        layout.set_nearest_page_context(request, subscriber.territory)
+        if request.method == "POST":
+            subscriptions.remove_subscribers(AlertSubscriber.objects.filter(pk=subscriber.pk))
+            subscriber = None
+    context = {
+        "subscriber": subscriber,
+        "has_opted_out": subscriber and sms_queries.has_opted_out(subscriber.destination),
+    }
+    return render(request, "watch/subscribers/subscription.html", context)
+
+
+@require_safe
+@cache_control(no_cache=True)
+def serve_push_worker(request: HttpRequest) -> HttpResponseBase:
+    """Serve the service worker that shows alerts as notifications."""
+    return HttpResponse(PUSH_WORKER_PATH.read_bytes(), content_type="text/javascript; charset=utf-8")
+
+
+@require_safe
+def serve_manifest(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Serve a web app manifest: an iPhone only shows the notifications of a site that is on its home screen."""
+    territory = get_public_home(slug)
+    manifest = {
+        "name": _("Alerts, %(place)s") % {"place": territory.name},
+        "start_url": reverse("watch:public_alerts", args=[territory.slug]),
+        "scope": "/",
+        "display": "standalone",
+    }
+    return JsonResponse(manifest, content_type="application/manifest+json")

@@ -1,0 +1,82 @@
+"""Web Push: the site's VAPID key (RFC 8292), and one encrypted request to a browser's push service (RFC 8030, 8291)."""
+
+import base64
+import time
+from typing import Any
+from urllib.parse import urlsplit
+
+import orjson
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.asymmetric import ec
+from django.conf import settings
+from django.utils.crypto import salted_hmac
+
+from boucle.foundation.core import http_client
+
+TOKEN_SECONDS = 12 * 60 * 60
+MAX_BODY_CHARACTERS = 900  # services take 4,096 bytes, and a character may take four
+MAX_ENDPOINT_LENGTH = 1000
+AUTH_BYTES = 16
+
+
+def get_public_key() -> str:
+    point = (
+        _derive_key()
+        .public_key()
+        .public_bytes(serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint)
+    )
+    return base64.urlsafe_b64encode(point).decode().rstrip("=")
+
+
+def _derive_key() -> ec.EllipticCurvePrivateKey:
+    """From the site's secret key, so that it needs no storage and comes back with a backup."""
+    digest = salted_hmac("boucle.alerts.vapid", "", algorithm="sha256").digest()
+    return ec.derive_private_key(int.from_bytes(digest[:31]) + 1, ec.SECP256R1())
+
+
+def parse_subscription(text: str) -> tuple[str, dict[str, str]]:
+    """Return the endpoint and keys of a browser's `PushSubscription`; raise ValueError if it could not be used."""
+    try:
+        found = orjson.loads(text)
+        endpoint, keys = found["endpoint"], {name: found["keys"][name] for name in ("p256dh", "auth")}
+        point, auth = (base64.urlsafe_b64decode(value + "==") for value in keys.values())
+        is_valid = endpoint.startswith("https://") and endpoint.isascii() and endpoint.isprintable()
+    except (KeyError, TypeError, AttributeError) as error:
+        raise ValueError from error
+    ec.EllipticCurvePublicKey.from_encoded_point(ec.SECP256R1(), point)
+    if not is_valid or len(endpoint) > MAX_ENDPOINT_LENGTH or len(auth) != AUTH_BYTES:
+        raise ValueError
+    return endpoint, keys
+
+
+def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, ttl: int) -> int:
+    """Return the HTTP status; raise FetchError without one. A visitor chose the URL, so it must be public."""
+    # Imported late: it loads aiohttp, which no web process needs.
+    from py_vapid import Vapid02
+    from pywebpush import WebPusher
+
+    content = orjson.dumps({**payload, "body": payload["body"][:MAX_BODY_CHARACTERS]})
+    subscription: dict[str, Any] = {"endpoint": endpoint, "keys": dict(keys)}
+    parts = urlsplit(endpoint)
+    claims = {
+        "aud": f"{parts.scheme}://{parts.netloc}",
+        "exp": int(time.time()) + TOKEN_SECONDS,
+        "sub": f"https://{urlsplit(settings.ORIGIN).hostname}",
+    }
+    headers = {
+        **Vapid02(_derive_key(), conf={"no-strict": True}).sign(claims),
+        "Content-Encoding": "aes128gcm",
+        "TTL": str(ttl),
+        "Urgency": "high",
+        "Topic": payload["tag"],
+    }
+    body = WebPusher(subscription).encode(content)["body"]
+    return http_client.fetch(
+        endpoint,
+        user_agent="Boucle",
+        method="POST",
+        headers=headers,
+        body=body,
+        allows=http_client.is_public_ip,
+        max_bytes=0,
+    ).status

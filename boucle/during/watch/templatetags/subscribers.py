@@ -1,0 +1,16 @@
+"""Show how a subscriber is reached."""
+
+from django import template
+
+from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.models import AlertSubscriber
+from boucle.foundation.core import phones
+
+register = template.Library()
+
+
+@register.filter
+def destination(subscriber: AlertSubscriber) -> str:
+    if subscriber.channel == AlertChannel.PUSH:
+        return subscriber.get_channel_display()
+    return phones.format_for_display(subscriber.destination, subscriber.territory.country)

@@ -1,0 +1,17 @@
+"""Staff and public routes for alert subscribers."""
+
+from django.urls import URLPattern, path
+
+from boucle.during.watch.subscribers.views import public, staff
+
+patterns: list[URLPattern] = [
+    path("room/<int:number>/alerts/<int:alert_id>/calls/", staff.call_list, name="alert_calls"),
+]
+territory_patterns: list[URLPattern] = [
+    path("t/<slug:slug>/alerts/subscribers/", staff.subscriber_list, name="subscribers"),
+    path("t/<slug:slug>/alerts/sign-up/", public.sign_up, name="sign_up"),
+    path("t/<slug:slug>/alerts/manifest.json", public.serve_manifest, name="alerts_manifest"),
+    path("alerts/confirm/<str:token>/", public.confirm_subscription, name="confirm_subscription"),
+    path("alerts/subscription/<str:token>/", public.subscription_detail, name="subscription"),
+    path("alerts/push-worker.js", public.serve_push_worker, name="push_worker"),
+]

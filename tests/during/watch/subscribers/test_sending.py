@@ -1,0 +1,185 @@
+"""An approved alert reaches the subscribers of its area, and staff see who is left to call."""
+
+from datetime import timedelta
+
+import pytest
+from django.conf import settings
+from django.core import mail
+
+from boucle.during.watch.alerts import exports
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.models import AlertSubscriber, PublicAlert
+from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.subscribers import audience, queries
+from boucle.during.watch.subscribers.actions import dispatch
+from boucle.foundation.core import clock
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms.actions import receive
+from boucle.foundation.sms.backends.base import Receipt
+from boucle.foundation.sms.models import OptOut, OutgoingSms
+from tests import scenes
+from tests.during.watch.subscribers.helpers import subscribe, work
+from tests.during.watch.test_alerts import send, write
+from tests.factories import contributions, watch
+
+NEAR, FAR, UNKNOWN, LANDLINE = "+33639980001", "+33639980002", "+33639980003", "+33465710004"
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    return watch.crew()
+
+
+@pytest.fixture
+def residents(crew, client):
+    subscribe(crew, NEAR, address="3 av. du Gal Leclerk", lat=45.733, lon=4.913)
+    subscribe(crew, FAR, address="8 rue des Lilas", lat=45.75, lon=4.93)
+    subscribe(crew, UNKNOWN)
+    subscribe(crew, LANDLINE, AlertChannel.CALL, name="Odette Essai")
+    subscribe(crew, "+33639980009", territory=contributions.commune("Oullins"))
+    client.force_login(crew.mayor)
+
+
+def list_numbers(gateway):
+    return sorted(number for number, _text in gateway.sent)
+
+
+def read(client, alert, suffix=""):
+    return client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/{suffix}").text
+
+
+@pytest.mark.parametrize(
+    ("area", "expected"),
+    [
+        ({}, [NEAR, FAR, UNKNOWN]),
+        ({"streets": "Avenue du Général-Leclerc\nquai inconnu"}, [NEAR, UNKNOWN]),
+        ({"point": "45.733, 4.913", "radius": "0.5"}, [NEAR, UNKNOWN]),
+        ({"polygon": "45.73,4.91 45.736,4.91 45.733,4.92"}, [NEAR, UNKNOWN]),
+        ({"polygon": "45.73,4.91 45.736,4.92 45.736,4.91 45.73,4.92"}, [NEAR, UNKNOWN]),
+    ],
+)
+def test_the_preview_counts_exactly_those_who_are_then_sent_the_alert(crew, residents, gateway, client, area, expected):
+    url = f"/room/{crew.room.pk}/alerts/new/"
+    form = {**client.get(url).context["form"].initial, "event": "flood", "ready": ["upstairs"], "languages": [], **area}
+    page = client.post(url, form, follow=True)
+    alert = publication.approve_alert(alert=PublicAlert.objects.get(), user=crew.press)
+    work()
+    preview = page.context["audience"]
+    assert list_numbers(gateway) == expected and preview.channels == {"sms": len(expected), "call": 1}
+    assert preview.segments == sum(OutgoingSms.objects.values_list("segments", flat=True))
+    assert gateway.sent[0][1].startswith("Bron: Inondation") and "Montez à l'étage" in gateway.sent[0][1]
+    assert ("quai inconnu (0)" in page.text) == ("streets" in area) == ("Leclerc" in gateway.sent[0][1])
+    assert ("45.736,4.91" in exports.render_cap(alert).decode()) == ("polygon" in area)
+
+
+@pytest.mark.parametrize("polygon", ["45.7,4.9", "1,1 2,2 3,3", "ici", "45,4 46,5 45", "10,10 10,11 11,11"])
+def test_a_wrong_area_is_explained(crew, residents, client, polygon):
+    response = client.post(f"/room/{crew.room.pk}/alerts/new/", {"polygon": polygon})
+    assert "polygon" in response.context["form"].errors
+
+
+def test_an_exercise_and_a_silent_alert_reach_nobody(crew, residents, gateway):
+    send(watch.crew(is_exercise=True))
+    send(crew, is_silent=True)
+    work()
+    assert gateway.sent == []
+
+
+def test_landlines_and_failures_make_the_call_list(crew, residents, gateway, client):
+    gateway.invalid = {FAR}
+    OptOut.objects.create(number=UNKNOWN, created_at=clock.now())
+    alert = send(crew)
+    work()
+    receive.record_events([Receipt(is_delivered=False, gateway_id="1001")])
+    work()
+    assert sorted(call.subscriber.destination for call in alert.calls.all()) == [LANDLINE, NEAR, FAR]
+    assert "À appeler : 3 (joints : 0)" in read(client, alert).replace("\u00a0", " ").replace("\u202f", " ")
+    assert "04 65 71 00 04" in read(client, alert, "calls/")
+    for call, action in zip(alert.calls.all(), ("unanswered", "reached", "reached"), strict=True):
+        client.post(f"/room/{crew.room.pk}/alerts/{alert.pk}/calls/", {"call": call.pk, "do": action})
+    [group] = list_open_items(user=crew.mayor, kind="alert_calls")
+    assert group.items[0].status == "1 personne à appeler"
+
+
+def test_without_a_gateway_mobiles_are_called(crew, residents):
+    alert = send(crew)
+    work()
+    assert (alert.calls.count(), OutgoingSms.objects.count()) == (4, 0)
+
+
+def test_a_gateway_without_credit_is_shown_and_its_recipients_are_called_meanwhile(crew, residents, gateway, client):
+    gateway.failure = 402, {}
+    alert = send(crew)
+    work()
+    assert "plus de crédit" in read(client, alert)
+    with clock.freeze(clock.now() + timedelta(minutes=3)):
+        work()
+        assert alert.calls.count() == 4
+    gateway.failure = None
+    with clock.freeze(clock.now() + timedelta(minutes=5)):
+        work()
+    assert (alert.calls.count(), len(gateway.sent)) == (1, 3)
+
+
+def test_the_preview_warns_of_the_daily_limit(crew, residents, gateway, client, monkeypatch):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_DAILY_LIMIT", 2)
+    assert "dépasse le plafond" in read(client, write(crew))
+
+
+def test_queueing_resumes_after_a_failure_and_skips_nobody(crew, residents, gateway, monkeypatch):
+    monkeypatch.setattr(audience, "CHUNK_SIZE", 2)
+    send(crew)
+    dispatch.queue_next_chunks()
+    with monkeypatch.context() as broken, pytest.raises(ZeroDivisionError):
+        broken.setattr(dispatch.AlertCall.objects, "bulk_create", lambda *args, **options: 1 / 0)
+        dispatch.queue_next_chunks()
+    work()
+    assert list_numbers(gateway) == [NEAR, FAR, UNKNOWN]
+
+
+def test_the_end_of_an_alert_replaces_what_has_not_left(crew, residents, gateway, client):
+    subscribe(crew, "resident@example.org", AlertChannel.EMAIL)
+    alert = send(crew)
+    dispatch.queue_next_chunks()
+    publication.cancel_alert(alert=alert, user=crew.mayor, reason="Décrue")
+    mail.outbox.clear()
+    work()
+    assert len(gateway.sent) == 3 and not [text for _number, text in gateway.sent if "Montez" in text]
+    assert ["Montez" in each.body for each in mail.outbox] == [False]
+    assert "ne la transmettez plus" in read(client, alert, "calls/")
+
+
+def test_an_expired_alert_is_not_emailed_late(crew):
+    subscribe(crew, "resident@example.org", AlertChannel.EMAIL)
+    alert = send(crew)
+    dispatch.queue_next_chunks()
+    with clock.freeze(alert.expires_at):
+        work()
+    assert queries.load_delivery(alert).email == {"queued": 0, "sent": 0, "failed": 1}
+
+
+def test_alert_emails_wait_for_other_emails_and_unsubscribe_in_one_click(crew, client):
+    subscribe(crew, "resident@example.org", AlertChannel.EMAIL)
+    send(crew)
+    OutgoingEmail.objects.all().delete()
+    dispatch.queue_next_chunks()
+    messages_actions.enqueue_prerendered(recipient="agent@example.org", subject="URGENT", text="…")
+    mail.outbox.clear()
+    work()
+    assert [each.to[0] for each in mail.outbox] == ["agent@example.org", "resident@example.org"]
+    assert "- Montez." in mail.outbox[1].body
+    client.post(mail.outbox[1].extra_headers["List-Unsubscribe"].strip("<>"))
+    assert not AlertSubscriber.objects.exists() and not OutgoingEmail.objects.filter(template="alert").exists()
+
+
+@pytest.mark.parametrize(("steps", "expected"), [(["Go up."], "Go up"), ([], "Montez")])
+def test_a_translation_is_used_only_if_it_has_every_instruction(crew, gateway, steps, expected):
+    subscribe(crew, NEAR, language="en")
+    alert = write(crew)
+    alert.texts.append({"language": "en", "event": "Flood", "headline": "Flood", "steps": steps})
+    alert.save()
+    publication.approve_alert(alert=alert, user=crew.mayor)
+    work()
+    assert expected in gateway.sent[0][1]
