@@ -142,3 +142,9 @@ class DebriefFormat(models.TextChoices):
     GROUP = "group", _("working group")
     INTERVIEWS = "interviews", _("interviews")
     MIXED = "mixed", _("mixed")
+
+
+class CallOutAnswer(models.TextChoices):
+    COMING = "coming", _("on their way")
+    UNAVAILABLE = "unavailable", _("unavailable")
+    OFF_DUTY = "off_duty", _("not on call")

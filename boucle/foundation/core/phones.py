@@ -25,6 +25,15 @@ def to_e164(text: str, country: str = "FR") -> str:
     return phonenumbers.format_number(number, PhoneNumberFormat.E164) if number else ""
 
 
+def list_numbers(text: str, country: str = "FR") -> list[str]:
+    """Return in E.164 each complete number of a text such as "06 39 98 00 01 (soir), 04/200.00.15"."""
+    found = []
+    for run in WRITTEN_NUMBER.findall(text):
+        whole = to_e164(run.strip(" ./(-"), country)
+        found += [whole] if whole else [to_e164(part.strip(" .(-"), country) for part in re.split(r"/| - ", run)]
+    return list(dict.fromkeys(filter(None, found)))
+
+
 def format_for_display(text: str, country: str = "FR") -> str:
     """Return the usual grouping, with the calling code for a foreign number. Anything else is returned unchanged."""
     number = _parse(text, country)

@@ -242,7 +242,7 @@ class Contact(models.Model):
     purpose = models.CharField(max_length=10, choices=Purpose.choices)
     name = models.CharField(max_length=80, blank=True)
     email = models.EmailField(blank=True)
-    phone = models.CharField(max_length=30, blank=True)
+    phone = models.CharField(max_length=100, blank=True)  # may hold several numbers
     street = models.CharField(max_length=200, blank=True)  # home address, for whoever comes to help
     consent_at = models.DateTimeField()
     keep_until = models.DateField()

@@ -23,6 +23,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.actions import reminders
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from tests import scenes
@@ -224,3 +225,14 @@ def test_a_cancelled_task_is_logged_and_its_unsent_instruction_replaced(crew):
     [email] = mail.outbox
     assert email.subject.startswith("Annulé") and "Déjà secourue" in email.body
     assert "abandonnée" in crew.room.entries.first().text
+
+
+def test_an_emergency_also_wakes_staff_by_sms_but_not_once_for_each(crew, gateway):
+    User.objects.filter(pk=crew.mayor.pk).update(phone="06 39 98 00 01")
+    with clock.freeze(clock.now()):
+        for text in (DROWNING, "Ma mère ne respire plus, 3 rue Haute"):
+            receive(crew.room, text)
+            escalation.escalate_emergencies()
+        sms_jobs.send_all_due()
+    [(number, text)] = gateway.sent
+    assert number == "+33639980001" and "URGENT" in text and "noie" not in text

@@ -90,7 +90,33 @@ def find_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
     """Return the roles with an unowned, unstarted task and nobody known to be notified."""
     rows = (line.task for lane in board.lanes for line in lane.lines)
     waiting = {task.role for task in rows if task.standing == TaskStatus.TO_DO and task.owner_id is None}
-    return waiting - {role for each in recipients if each.is_notified for role in each.roles}
+    return waiting - {
+        role for each in recipients if each.is_notified and not each.needs_replacement for role in each.roles
+    }
+
+
+@dataclass(frozen=True)
+class RollCall:
+    total: int
+    available: int
+    unavailable: int
+    vacant: list[Recipient]  # unavailable, and so is every deputy that they have
+
+    @property
+    def silent(self) -> int:
+        return self.total - self.available - self.unavailable
+
+
+def count_roll_call(recipients: list[Recipient]) -> RollCall:
+    called = [each for each in recipients if each.call_at or each.reached_at]
+    unavailable = [each for each in called if each.has_responded and not each.is_available]
+
+    def is_vacant(recipient: Recipient) -> bool:
+        deputies = [each for each in recipients if each.stands_in_for_id == recipient.pk and each.took_over_at]
+        return recipient in unavailable and all(map(is_vacant, deputies))
+
+    vacant = [each for each in unavailable if not each.took_over_at and is_vacant(each)]
+    return RollCall(len(called), sum(each.is_available for each in called), len(unavailable), vacant)
 
 
 def list_played(activation: Activation, role: str = "") -> list[Played]:

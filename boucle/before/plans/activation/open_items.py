@@ -1,15 +1,18 @@
-"""People of a running activation whom neither an email nor a phone call has reached."""
+"""People of a running activation whom no message has reached, or who have not answered its call-out."""
 
 from datetime import timedelta
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Recipient
+from boucle.before.plans.models.recipient import ANSWER_WITHIN
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.messages.models import MAX_PENDING
+from boucle.foundation.sms.enums import Status
+from boucle.foundation.sms.models import OutgoingSms
 
 CALL_WITHIN = timedelta(minutes=15)  # time to go through the call list before it escalates
 
@@ -18,7 +21,12 @@ def list_item_sources() -> list[ItemSource]:
     now = clock.now()
     running = Recipient.objects.filter(activation__ended_at=None, activation__situation__closed_at=None)
     failed = Q(email__next_at=None) | Q(email__trouble__gt="") | Q(email__created_at__lt=now - MAX_PENDING)
-    rows = running.filter(failed, reached_at=None, email__sent_at=None)  # `Recipient.needs_call`, in SQL
+    # `Recipient.needs_call`, in SQL.
+    is_leaving = Q(status=Status.QUEUED, error="", created_at__gte=now - MAX_PENDING)
+    fine_sms = OutgoingSms.objects.filter(is_leaving | Q(status__in=(Status.SENT, Status.DELIVERED)))
+    has_sms = Exists(Recipient.sms.through.objects.filter(recipient=OuterRef("pk"), outgoingsms__in=fine_sms))
+    is_unreached = (failed & Q(email__sent_at=None) & ~has_sms) | Q(called_at__lte=now - ANSWER_WITHIN)
+    rows = running.filter(is_unreached, reached_at=None, answer="").exclude(stands_in_for__isnull=False, call_at=None)
     return [
         ItemSource(
             kind="recipient",
@@ -38,7 +46,7 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
     return OpenItem(
         key=f"recipient:{recipient.pk}",
         title=str(recipient),
-        status=_("not notified of the activation"),
+        status=_("has not answered the call-out") if recipient.is_silent else _("not notified of the activation"),
         url=f"{reverse('plans:board', args=[activation.pk])}#recipient-{recipient.pk}",
         territory_id=activation.situation.territory_id,
         situation_id=activation.situation_id,

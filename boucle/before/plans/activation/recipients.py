@@ -2,10 +2,13 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
+from datetime import datetime
 
 from django.db.models import Q
+from django.utils import timezone
 
 from boucle.before.plans.activation.queries import INACTIVE_STATES
+from boucle.before.plans.entries import on_call
 from boucle.before.plans.models import Measure, Person, Plan, Reserve
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
@@ -25,10 +28,16 @@ class ListedPerson:
     disciplines: frozenset[str] = frozenset()
     service_phone: str = ""
     is_on_call_list: bool = False
+    entry_ids: frozenset[int] = frozenset()
+    stands_in_for_id: int | None = None
+    on_call: str = ""
 
     @property
     def email(self) -> str:
         return self.contact.email.casefold() if self.contact else ""
+
+    def is_on_call(self, at: datetime) -> bool:
+        return on_call.is_on_call(self.on_call, timezone.localtime(at))
 
     def is_responsible_for(self, measure: Measure) -> bool:
         return fold(measure.role) in self.names or measure.discipline in self.disciplines
@@ -59,7 +68,11 @@ def list_people(plan: Plan) -> list[ListedPerson]:
     for index, person in enumerate([*_iter_directory_people(plan), *_iter_reserve_people(plan)]):
         first = people.get(person.email, person)
         people[person.email or index] = replace(
-            first, names=first.names | person.names, disciplines=first.disciplines | person.disciplines
+            first,
+            names=first.names | person.names,
+            disciplines=first.disciplines | person.disciplines,
+            entry_ids=first.entry_ids | person.entry_ids,
+            stands_in_for_id=first.stands_in_for_id or person.stands_in_for_id,
         )
     return list(people.values())
 
@@ -79,6 +92,9 @@ def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
             disciplines=frozenset({person.discipline} - {""}),
             service_phone=person.public_phone,
             is_on_call_list=person.rank is not None,
+            entry_ids=frozenset({person.pk}),
+            stands_in_for_id=person.stands_in_for_id,
+            on_call=person.on_call,
         )
 
 

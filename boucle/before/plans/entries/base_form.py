@@ -138,9 +138,9 @@ def _build_contact_fields() -> dict[str, forms.Field]:
         "contact_name": forms.CharField(label=gettext_lazy("Name of the person"), max_length=80, required=False),
         "contact_phone": forms.CharField(
             label=gettext_lazy("Their telephone"),
-            max_length=30,
+            help_text=gettext_lazy("Separate several numbers with commas."),
+            max_length=100,
             required=False,
-            widget=forms.TextInput(attrs={"inputmode": "tel"}),
         ),
         "contact_email": forms.EmailField(label=gettext_lazy("Their email address"), required=False),
     }

@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.before.plans import queries
+from boucle.before.plans.entries import on_call
 from boucle.before.plans.entries.base_form import EntryForm, list_model_fields
 from boucle.before.plans.enums import NEVER_OPEN_STAKES, Content, Ownership, StakeType
 from boucle.before.plans.models import Card, Entry, Means, Message, Person, Refuge, Reserve, Return, Risk, Stake
@@ -32,7 +33,9 @@ class PersonForm(EntryForm):
         "function": gettext_lazy("The function, not the name: people change, functions stay."),
         "rank": gettext_lazy("1 is called first; whoever had this place is called next. Empty: not called first."),
         "public_phone": gettext_lazy("A switchboard or a duty number. A private number goes below."),
+        "on_call": gettext_lazy("One on each line: 04/01/2027 18:00 - 11/01/2027 08:00. Empty: always on call."),
     }
+    rows = {"on_call": 2}
 
     class Meta:
         model = Person
@@ -50,6 +53,15 @@ class PersonForm(EntryForm):
         if rank == 0:
             raise forms.ValidationError(_("The order of alert begins at 1."))
         return rank
+
+    def clean_on_call(self) -> str:
+        periods: str = self.cleaned_data["on_call"]
+        try:
+            on_call.parse_periods(periods)
+        except ValueError as error:
+            message = _("“%(line)s” is not a period. Write its first and last day: 04/01/2027 - 11/01/2027.")
+            raise forms.ValidationError(message % {"line": error.args[0][:80]}) from error
+        return periods
 
     def clean_stands_in_for(self) -> Person | None:
         chosen: Person | None = self.cleaned_data["stands_in_for"]

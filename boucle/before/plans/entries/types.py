@@ -94,6 +94,7 @@ TYPES: tuple[EntryType, ...] = (
             "rank": _("Place in the order of alert"),
             "stands_in_for": _("Stands in for"),
             "public_phone": _("Telephone of the service"),
+            "on_call": _("On-call periods"),
         },
         ("organisation", "discipline", "public_phone"),
         ("function", "organisation", "contact_name"),

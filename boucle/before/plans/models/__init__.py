@@ -18,7 +18,8 @@ from boucle.before.plans.models.exercise import Exercise
 from boucle.before.plans.models.note import Note
 from boucle.before.plans.models.placement import Placement
 from boucle.before.plans.models.plan import Milestone, Plan, Regime, Reminder
-from boucle.before.plans.models.scenario import Activation, Debrief, Inject, Played, Recipient, Scenario
+from boucle.before.plans.models.recipient import Recipient
+from boucle.before.plans.models.scenario import Activation, Debrief, Inject, Played, Scenario
 from boucle.before.plans.models.section import Measure, Point, Section, StaffText
 
 __all__ = [

@@ -8,9 +8,6 @@ from django.utils.translation import gettext_lazy as _
 from boucle.before.plans.enums import DebriefFormat, Hazard
 from boucle.before.plans.models.plan import Plan
 from boucle.before.plans.models.section import Measure
-from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.messages.enums import DeliveryState
-from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation, Template
 
 USER = settings.AUTH_USER_MODEL
@@ -77,38 +74,6 @@ class Activation(models.Model):
 
     def __str__(self) -> str:
         return str(self.situation)
-
-
-class Recipient(models.Model):
-    """A person to notify of an activation, by email or, failing that, by phone."""
-
-    activation = models.ForeignKey(Activation, models.CASCADE, related_name="recipients")
-    user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
-    function = models.CharField(max_length=160, blank=True)
-    service_phone = models.CharField(max_length=30, blank=True)
-    roles = models.JSONField(default=list)  # of the tasks they are responsible for
-    email = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
-    reached_at = models.DateTimeField(null=True, blank=True)
-    reached_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-
-    class Meta:
-        ordering = ["id"]
-
-    def __str__(self) -> str:
-        return self.function or str(self.user or _("Contact of the plan"))
-
-    @property
-    def phone(self) -> str:
-        return next((each.phone for each in (self.user, self.contact) if each and each.phone), self.service_phone)
-
-    @property
-    def needs_call(self) -> bool:
-        return self.reached_at is None and (self.email is None or self.email.delivery_state == DeliveryState.FAILED)
-
-    @property
-    def is_notified(self) -> bool:
-        return self.reached_at is not None or (self.email is not None and self.email.sent_at is not None)
 
 
 class Played(models.Model):

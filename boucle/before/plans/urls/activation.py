@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.before.plans.activation.views import activations, chronologies, control, exercises, scenarios
+from boucle.before.plans.activation.views import activations, call_out, chronologies, control, exercises, scenarios
 
 SCENARIOS, ACTIVATION = "plans/<slug:slug>/scenarios/", "activations/<int:number>/"
 
@@ -26,6 +26,7 @@ patterns: list[URLPattern] = [
     path(f"{ACTIVATION}injects/<int:inject>/play/", control.play_inject, name="play"),
     path(f"{ACTIVATION}injects/<int:inject>/seen/", control.record_reaction, name="seen"),
     path(f"{ACTIVATION}injects/alone/", control.toggle_autoplay, name="play_alone"),
+    path("call/<str:token>/", call_out.answer_call_out, name="call_out"),
     path(f"{ACTIVATION}end/", activations.end_activation, name="end"),
     path(f"{ACTIVATION}debrief/", activations.debrief_detail, name="debrief"),
     path(f"{ACTIVATION}debrief/write/", activations.edit_debrief, name="debrief_write"),

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import actions, rules
 from boucle.before.plans.activation import queries
 from boucle.before.plans.activation import rules as activation_rules
+from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.activation.actions.alerts import alert_people
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Debrief, Inject, Measure, Recipient, Scenario
@@ -21,7 +22,6 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
@@ -185,7 +185,11 @@ def access_recipients(*, activation: Activation, reader: User) -> list[Recipient
 
     Access is logged once an hour, because the board refreshes constantly.
     """
-    recipients = list(activation.recipients.select_related("user", "contact", "email", "reached_by"))
+    recipients = list(
+        activation.recipients.select_related(
+            "user", "contact", "email", "reached_by", "stands_in_for__user"
+        ).prefetch_related("sms")
+    )
     contacts = [each.contact for each in recipients if each.contact]
     recent = ContactReading.objects.filter(reader=reader, contact__in=contacts, at__gt=clock.now() - timedelta(hours=1))
     logged = set(recent.values_list("contact", flat=True))
@@ -197,7 +201,9 @@ def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
     """Record that somebody was reached by phone, or undo it. The first caller stays on record."""
     rules.check_staff(recipient.activation.scenario.plan, user)
     Recipient.objects.filter(pk=recipient.pk, reached_at__isnull=is_reached).update(
-        reached_at=clock.now() if is_reached else None, reached_by=user if is_reached else None
+        reached_at=clock.now() if is_reached else None,
+        reached_by=user if is_reached else None,
+        **({} if is_reached else {"answer": "", "arrives_at": None}),
     )
 
 
@@ -216,7 +222,7 @@ def end_activation(
         return locked
     for task in tasks_queries.list_situation_tasks(locked.situation).open().filter(pk__in=list(dropped)):
         tasks_actions.drop_task(task=task, by=user, reason=reason)
-    messages_actions.cancel_unsent(prefix=f"activated:{locked.pk}:")  # after a mail outage, it would no longer be true
+    call_out.cancel_unsent(locked)
     # If cancelled before its start, it ends at its start time.
     locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
     locked.save(update_fields=["ended_at", "ended_by"])

@@ -8,15 +8,15 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils import formats, timezone, translation
 
-from boucle.before.plans.activation.recipients import list_crisis_staff, list_people
+from boucle.before.plans.activation.actions import call_out
+from boucle.before.plans.activation.recipients import ListedPerson, list_crisis_staff, list_people
 from boucle.before.plans.models import Activation, Measure, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
@@ -27,44 +27,57 @@ MeasureTasks = Sequence[tuple[Measure, Task]]
 
 @transaction.atomic
 def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: User) -> None:
-    """Email each person once, and record everybody who must be reached, with or without an address."""
+    """Record everybody who must be reached, email each person once, and start the call-out."""
     plan, email_context = activation.scenario.plan, _build_email_context(activation)
-    pages = {
-        "private_path": reverse("plans:board", args=[activation.pk]),
-        "pack_path": reverse("plans:papers", args=[plan.slug]),
+    call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
+    members = {
+        user.email.casefold(): Recipient(activation=activation, user=user, call_at=call_at)
+        for user in list_crisis_staff(plan)
     }
-    members = {by.email.casefold(): Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)}
-    for user in list_crisis_staff(plan):
-        if user != by:
-            email = _send_alert(activation, email_context, [task for _measure, task in measure_tasks], pages, user=user)
-            members[user.email.casefold()] = Recipient(activation=activation, user=user, email=email)
-    listed = []
+    members[by.email.casefold()] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
+    listed: list[tuple[ListedPerson, Recipient]] = []
     for person in list_people(plan):
-        own_tasks = [task for measure, task in measure_tasks if person.is_responsible_for(measure)]
-        if not (person.email or own_tasks or person.is_on_call_list):
-            continue
-        recipient = members.pop(person.email, None) or Recipient(activation=activation)
-        recipient.contact, recipient.function = person.contact, person.function
-        recipient.service_phone, recipient.roles = person.service_phone, sorted({task.role for task in own_tasks})
-        if recipient.user is None and person.contact and person.email:
-            recipient.email = _assign_and_alert(activation, email_context, person.contact, own_tasks)
-        listed.append(recipient)
-    Recipient.objects.bulk_create([*listed, *members.values()])
+        roles = sorted({task.role for measure, task in measure_tasks if person.is_responsible_for(measure)})
+        if person.email or roles or person.is_on_call_list or person.stands_in_for_id:
+            recipient = members.pop(person.email, None) or Recipient(activation=activation)
+            recipient.contact, recipient.function = person.contact, person.function
+            recipient.service_phone, recipient.roles = person.service_phone, roles
+            if (roles or person.is_on_call_list) and recipient.user != by:
+                recipient.call_at = call_at
+            listed.append((person, recipient))
+    recipients = Recipient.objects.bulk_create([*(recipient for _person, recipient in listed), *members.values()])
+    call_out.arrange_deputies(listed, at=activation.started_at)
+    own_tasks = {
+        recipient.pk: [task for measure, task in measure_tasks if person.is_responsible_for(measure)]
+        for person, recipient in listed
+    }
+    for recipient in recipients:
+        if recipient.user is None:
+            recipient.email = _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
+        elif recipient.user != by:
+            pages = {
+                "private_path": reverse("plans:board", args=[activation.pk]),
+                "pack_path": reverse("plans:papers", args=[plan.slug]),
+            }
+            recipient.email = _send_alert(
+                recipient, email_context, [task for _measure, task in measure_tasks], pages, user=recipient.user
+            )
+    Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer"])
+    call_out.advance_call_out(activation)
 
 
 def _assign_and_alert(
-    activation: Activation, email_context: dict[str, Any], contact: Contact, own_tasks: list[Task]
-) -> OutgoingEmail:
+    recipient: Recipient, email_context: dict[str, Any], own_tasks: list[Task]
+) -> OutgoingEmail | None:
+    contact, plan = recipient.contact, recipient.activation.scenario.plan
+    if contact is None:
+        return None
     tasks_actions.assign_to_contact(tasks=own_tasks, contact=contact)
-    path = (
-        tasks_queries.build_contact_path(contact)
-        if own_tasks
-        else (
-            reverse("plans:plan", args=[activation.scenario.plan.slug]) if activation.scenario.plan.is_public else "/"
-        )
-    )
-    once: dict[str, Any] = {"private_path": path, "is_link": True}
-    return _send_alert(activation, email_context, own_tasks, once, contact=contact)
+    if not contact.email:
+        return None
+    public_path = reverse("plans:plan", args=[plan.slug]) if plan.is_public else "/"
+    once = {"private_path": tasks_queries.build_contact_path(contact) if own_tasks else public_path, "is_link": True}
+    return _send_alert(recipient, email_context, own_tasks, once, contact=contact)
 
 
 def _build_email_context(activation: Activation) -> dict[str, Any]:
@@ -82,14 +95,16 @@ def _build_email_context(activation: Activation) -> dict[str, Any]:
 
 
 def _send_alert(
-    activation: Activation, context: dict[str, Any], own_tasks: Iterable[Task], once: dict[str, Any], **to: Any
+    recipient: Recipient, context: dict[str, Any], own_tasks: Iterable[Task], once: dict[str, Any], **to: Any
 ) -> OutgoingEmail:
     """Task details go in `once`, which is erased after sending, because they may be staff-only."""
     task_lines = [messages_actions.build_task_context(task) for task in own_tasks]
     (recipient_key,) = (f"{kind}:{row.pk}" for kind, row in to.items())
+    if recipient.call_at and not recipient.answer:
+        once = {**once, "answer_path": call_out.build_answer_path(recipient)}
     return messages_actions.enqueue_email(
         template=Template.PLAN_ACTIVATED,
-        dedupe=f"activated:{activation.pk}:{recipient_key}",
+        dedupe=f"activated:{recipient.activation_id}:{recipient_key}",
         context=context,
         once={"tasks": task_lines[:MAX_TASKS_PER_EMAIL], "more": len(task_lines[MAX_TASKS_PER_EMAIL:]), **once},
         language=settings.LANGUAGE_CODE,

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.before.plans import rules
 from boucle.before.plans.activation import board, charts, queries
 from boucle.before.plans.activation import rules as activation_rules
-from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.activation.actions import activations, call_out
 from boucle.before.plans.activation.forms import DebriefForm, EndActivationForm
 from boucle.before.plans.models import Activation, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
@@ -66,6 +66,7 @@ def _build_live_board_context(
         "unreached": board.find_unreached_roles(shown, people) if shows_calls else [],
         "to_call": [each for each in people if each.needs_call and (not role or role in each.roles)],
         "others": [] if role else [each for each in people if not each.needs_call],
+        "roll_call": board.count_roll_call(people),
         "notified_count": sum(each.is_notified for each in people),
         "recipient_count": len(people),
     }
@@ -74,13 +75,15 @@ def _build_live_board_context(
 @require_POST
 @current_user.require_sign_in
 def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Record that a person was notified of the activation by phone, or undo it."""
+    """Record that a person was notified of the activation by phone, or is unavailable, or undo it."""
     activation = _get_activation_or_404(request, number)
     rules.check_staff(activation.scenario.plan, request.user)
     recipient = get_object_or_404(activation.recipients, pk=parse_int(request.GET.get("recipient"), 0))
     activations.set_reached(
         recipient=recipient, user=current_user.get_member(request), is_reached="undo" not in request.POST
     )
+    if "unavailable" in request.POST:
+        call_out.record_answer(recipient=recipient, is_coming=False)
     return live_views.acknowledge() if live_views.is_background_write(request) else redirect("plans:board", number)
 
 

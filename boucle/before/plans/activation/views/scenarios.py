@@ -24,6 +24,7 @@ from boucle.before.plans.models import Activation, Inject, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.sms import queries as sms_queries
 
 MAX_LENGTHS = {"title": 160, "text": 2000, "expected": 500}
 
@@ -125,6 +126,7 @@ def confirm_activation(request: HttpRequest, slug: str, number: int) -> HttpResp
         "measures": list(queries.list_active_measures(scenario)),
         "has_injects": queries.list_injects(scenario).exists(),
         "left": queries.get_scenario_history(scenario),
+        "has_sms_gateway": sms_queries.has_gateway(),
         "email_count": recipients.count_emails(plan, user),
     }
     return activations.render_activation_page(request, "activate", context, status=form_actions.get_form_status(form))

@@ -125,13 +125,14 @@ def _get_common_values(entry: Entry) -> dict[str, Any]:
 
 def _list_directory_rows(people: Iterable[Person]) -> Iterator[list[Any]]:
     """Yield the header, then one row per person in call order. Contains personal data."""
-    yield [*PERSON_COLUMNS, "stands_in_for", *CONTACT_COLUMNS, *COMMON_COLUMNS]
+    yield [*PERSON_COLUMNS, "stands_in_for", *CONTACT_COLUMNS, *COMMON_COLUMNS, "on_call"]
     for person in people:
         yield [
             *_list_cells(person, PERSON_COLUMNS),
             str(person.stands_in_for or ""),
             *_list_contact_cells(person),
             *_get_common_values(person).values(),
+            person.on_call,
         ]
 
 

@@ -1,4 +1,4 @@
-"""Emails staff about items that nobody attends to: first the closest members, then everybody responsible."""
+"""Notifies staff about items that nobody attends to: first the closest members, then everybody responsible."""
 
 import hashlib
 from collections import Counter, defaultdict
@@ -10,23 +10,29 @@ from django.db import transaction
 from django.db.models import F, Q
 from django.urls import reverse
 from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
 
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue
+from boucle.foundation.sms.enums import Priority
+from boucle.foundation.territories.models import Territory
 
 # Before each reminder; the last delay repeats.
 URGENT_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
 DELAYS = tuple(timedelta(hours=hours) for hours in (1, 4, 12, 24))
 BATCH_WINDOW = timedelta(minutes=5)  # everything but a new emergency waits this long after the previous email
 RETENTION = timedelta(days=30)
+SMS_ROUNDS, SMS_INTERVAL, SMS_VALIDITY = 3, timedelta(minutes=10), timedelta(hours=1)
 MAX_LINKS = 10
 BATCH_SIZE = 500
 
@@ -80,6 +86,8 @@ def _notify_staff(due: list[DueItem]) -> None:
         for user in list_recipients(item.territory_id, round_ > 1):
             by_user[user].append((label, item, round_))
     emails = {user: _send_digest(user, items) for user, items in by_user.items()}
+    for user, items in by_user.items():
+        _send_urgent_sms(user, [item for _label, item, round_ in items if item.is_urgent and round_ <= SMS_ROUNDS])
     for _label, item, round_ in due:
         escalation, _created = Escalation.objects.update_or_create(
             key=item.key,
@@ -103,6 +111,22 @@ def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
         closest = min((scope.distance, scope.is_deputy) for scope in scopes)
         scopes = [scope for scope in scopes if (scope.distance, scope.is_deputy) == closest]
     return list(dict.fromkeys(scope.user for scope in scopes))
+
+
+def _send_urgent_sms(user: User, items: list[OpenItem]) -> None:
+    """At night nobody reads email. The SMS holds only a link, and one is enough to wake somebody for a while."""
+    if not (items and user.phone and sms_queries.has_gateway()):
+        return
+    territory, now = Territory.objects.get(pk=items[0].territory_id), clock.now()
+    url = settings.ORIGIN.rstrip("/") + reverse("watch:open_items")
+    enqueue.enqueue_many(
+        batch=f"urgent:{user.pk}:{int(now.timestamp() // SMS_INTERVAL.total_seconds())}",
+        numbers=list(filter(phones.is_mobile, phones.list_numbers(user.phone, territory.country))),
+        text=f"{_('URGENT: a possible emergency needs your attention.')} {url}",
+        territory=territory,
+        priority=Priority.CALL_OUT,
+        expires_at=now + SMS_VALIDITY,
+    )
 
 
 def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:

@@ -1,0 +1,187 @@
+"""Call out the crisis cell by SMS, record the answers, and move on to a deputy when somebody cannot come."""
+
+from collections.abc import Iterator, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation import replies
+from boucle.before.plans.activation.recipients import ListedPerson
+from boucle.before.plans.enums import CallOutAnswer
+from boucle.before.plans.models import Activation, Recipient
+from boucle.foundation.core import clock, phones, text, tokens
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue
+from boucle.foundation.sms.enums import Priority
+from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks import queries as tasks_queries
+
+ANSWER_SIGNER = tokens.TokenSigner("boucle.plans.call-out")
+CALL_OUT_PERIOD = timedelta(hours=12)  # later, an SMS is no longer sent, nor a reply read as an answer
+
+
+def build_answer_path(recipient: Recipient) -> str:
+    return reverse("plans:call_out", args=[ANSWER_SIGNER.sign(recipient.pk)])
+
+
+def arrange_deputies(listed: Sequence[tuple[ListedPerson, Recipient]], *, at: datetime) -> None:
+    """Set who stands by for whom; the caller saves. Somebody off duty is still called if nobody can replace them."""
+    by_entry = {pk: recipient for person, recipient in listed for pk in person.entry_ids}
+    for person, recipient in listed:
+        principal = by_entry.get(person.stands_in_for_id or 0)
+        if principal is None and not person.is_on_call(at):
+            colleagues = (
+                other
+                for each, other in listed
+                if text.fold(each.function) == text.fold(person.function) and each.is_on_call(at)
+            )
+            principal = next(colleagues, None)
+            if principal is not None:
+                principal.call_at, recipient.call_at = principal.call_at or recipient.call_at, None
+        if principal is not None and principal != recipient:
+            recipient.stands_in_for = principal
+            if not person.is_on_call_list and set(recipient.roles) <= set(principal.roles):
+                recipient.call_at = None
+    replaceable = {recipient.stands_in_for_id for _person, recipient in listed}
+    for person, recipient in listed:
+        if recipient.call_at and recipient.pk in replaceable and not person.is_on_call(at):
+            recipient.answer = CallOutAnswer.OFF_DUTY
+
+
+def _select_running() -> QuerySet[Activation]:
+    return Activation.objects.filter(ended_at=None, situation__closed_at=None)
+
+
+def advance_call_outs() -> int:
+    recent = (
+        _select_running().filter(recipients__call_at__range=(clock.now() - CALL_OUT_PERIOD, clock.now())).distinct()
+    )
+    return sum(advance_call_out(activation) for activation in recent if any(_iter_due(_load_recipients(activation))))
+
+
+@transaction.atomic
+def advance_call_out(activation: Activation) -> int:
+    """Call whoever is due, deputies included; returns how many."""
+    if not _select_running().select_for_update(of=("self",)).filter(pk=activation.pk).exists():
+        return 0
+    recipients, count = _load_recipients(activation), 0
+    with translation.override(settings.LANGUAGE_CODE):
+        while due := next(_iter_due(recipients), None):
+            _call(*due)
+            count += 1
+    return count
+
+
+def _load_recipients(activation: Activation) -> list[Recipient]:
+    return list(activation.recipients.select_related("user", "contact"))
+
+
+def _iter_due(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Recipient | None]]:
+    """Yield each person to call now, with the person whom they replace."""
+    for recipient in recipients:
+        if recipient.call_at is None or recipient.call_at > clock.now():
+            continue
+        if recipient.called_at is None and not recipient.has_responded:
+            yield recipient, None
+        elif recipient.needs_replacement:
+            deputies = [each for each in recipients if each.stands_in_for_id == recipient.pk]
+            is_covered = any(each.took_over_at and not each.needs_replacement for each in deputies)
+            waiting = [each for each in deputies if each.took_over_at is None]
+            if waiting and not is_covered:
+                yield waiting[0], recipient
+
+
+def _call(recipient: Recipient, replaced: Recipient | None) -> None:
+    activation, now = recipient.activation, clock.now()
+    message = _format_call(recipient, replaced)
+    key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}"
+    if replaced is not None:
+        _hand_over(recipient, replaced, message, key)
+    territory = activation.situation.territory
+    mobiles = filter(phones.is_mobile, phones.list_numbers(recipient.phone, territory.country))
+    for number in mobiles if sms_queries.has_gateway() else ():
+        options: dict[str, Any] = {"priority": Priority.CALL_OUT, "expires_at": now + CALL_OUT_PERIOD}
+        recipient.sms.add(enqueue.enqueue_sms(batch=key, number=number, text=message, territory=territory, **options))
+    recipient.call_at, recipient.called_at = min(recipient.call_at or now, now), recipient.called_at or now
+    recipient.save(update_fields=["call_at", "called_at", "took_over_at", "roles", "email"])
+
+
+def _format_call(recipient: Recipient, replaced: Recipient | None) -> str:
+    situation = recipient.activation.situation
+    parts = [
+        "" if situation.nature in PUBLIC_NATURES else _("EXERCISE."),
+        _("Crisis cell activated: %(situation)s.") % {"situation": situation.name},
+        _("You are asked to replace: %(function)s.") % {"function": replaced} if replaced else "",
+        _("Reply OK 15 (there in 15 min) or NO, or answer here:"),
+        settings.ORIGIN.rstrip("/") + build_answer_path(recipient),
+    ]
+    return " ".join(filter(None, parts))
+
+
+def _hand_over(deputy: Recipient, replaced: Recipient, message: str, key: str) -> None:
+    """Give the deputy the same tasks, and email them. The person replaced keeps them, in case they turn up."""
+    situation = deputy.activation.situation
+    deputy.took_over_at, deputy.roles = clock.now(), sorted({*deputy.roles, *replaced.roles})
+    if deputy.contact is not None and deputy.user is None:
+        tasks = tasks_queries.list_situation_tasks(situation).open().filter(role__in=replaced.roles)
+        tasks_actions.assign_to_contact(tasks=list(tasks), contact=deputy.contact)
+    if deputy.user is not None or (deputy.contact is not None and deputy.contact.email):
+        subject = _("You are asked to replace: %(function)s.") % {"function": replaced}
+        prefix = "" if situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
+        deputy.email = messages_actions.enqueue_email(
+            template=Template.PRERENDERED,
+            dedupe=key,
+            user=deputy.user,
+            contact=None if deputy.user else deputy.contact,
+            once={"subject": f"{prefix}{situation.name}. {subject}", "text": message},
+        )
+
+
+@transaction.atomic
+def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None = None) -> None:
+    """A later answer replaces an earlier one."""
+    Activation.objects.select_for_update().get(pk=recipient.activation_id)
+    Recipient.objects.filter(pk=recipient.pk).update(
+        answer=CallOutAnswer.COMING if is_coming else CallOutAnswer.UNAVAILABLE,
+        arrives_at=clock.now() + timedelta(minutes=minutes) if is_coming and minutes is not None else None,
+        call_at=recipient.call_at or clock.now(),
+    )
+    advance_call_out(recipient.activation)
+
+
+def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
+    """Take a plain yes or no as the answer to the number's last call-out.
+
+    Any other reply is shown on the roll call and left for the crisis room too, since it may be a call for help.
+    """
+    called = Recipient.objects.filter(
+        activation__in=_select_running(), sms__number=message.number, sms__created_at__gt=clock.now() - CALL_OUT_PERIOD
+    )
+    latest = called.order_by("-sms__id").first()
+    if latest is None:
+        return False
+    same_person = called.filter(activation=latest.activation_id).distinct()  # one person may hold two functions
+    reply = replies.parse_reply(message.text)
+    if reply is None:
+        Recipient.objects.filter(pk__in=same_person.values("pk")).update(reply=text.clean_line(message.text)[:200])
+        return False
+    for recipient in same_person:
+        record_answer(recipient=recipient, is_coming=reply.is_coming, minutes=reply.minutes)
+    return True
+
+
+def cancel_unsent(activation: Activation) -> None:
+    """After an outage, nobody must be called out for an activation that has ended."""
+    messages_actions.cancel_unsent(prefix=f"activated:{activation.pk}:")
+    for batch in activation.recipients.filter(sms__next_at__isnull=False).values_list("sms__batch", flat=True):
+        enqueue.cancel_batch(batch=batch)

@@ -1,0 +1,33 @@
+"""Read an SMS reply to a call-out. Only a plain yes or no is understood: anything more is for a person to read."""
+
+import re
+from typing import NamedTuple
+
+from boucle.foundation.core import text
+
+YES = frozenset("ok okay oui yes ja arrive viens present presente dispo disponible route coming".split())
+NO = frozenset("non no nee nein pas indispo indisponible absent absente impossible unavailable".split())
+FILLERS = frozenset(
+    "j je suis serai la y en dans d ici environ env merci desole desolee ne n peux venir in sorry".split()
+)
+DELAY = re.compile(r"(\d{1,2}) ?h(?:eures?|ours?)? ?(\d\d)?\b|(\d{1,3}) ?(?:minutes?|mins?|mn|m)?\b")
+MAX_HOURS = 3  # "23 h" is a time of day rather than a delay
+
+
+class Reply(NamedTuple):
+    is_coming: bool
+    minutes: int | None = None
+
+
+def parse_reply(message: str) -> Reply | None:
+    folded = text.fold(message)
+    delays = DELAY.findall(folded)
+    words = set(re.findall(r"\w+", DELAY.sub(" ", folded)))
+    if words - YES - NO - FILLERS or len(delays) > 1 or "?" in message:
+        return None
+    if words & NO:
+        return None if delays else Reply(False)
+    if not delays:
+        return Reply(True) if words & YES else None
+    hours, extra, minutes = (int(part or 0) for part in delays[0])
+    return Reply(True, 60 * hours + extra + minutes) if hours <= MAX_HOURS else None

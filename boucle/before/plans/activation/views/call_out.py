@@ -1,0 +1,57 @@
+"""The page on which somebody answers a call-out, without signing in."""
+
+from django import forms
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans.activation.actions import call_out
+from boucle.before.plans.models import Recipient
+from boucle.foundation.situations.views import layout
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.territories import queries as territories_queries
+
+DELAYS_MINUTES = (5, 15, 30, 60)
+
+
+class AnswerForm(forms.Form):
+    answer = forms.ChoiceField(choices=[(value, value) for value in ("no", "0", *map(str, DELAYS_MINUTES))])
+
+    def save(self, recipient: Recipient) -> None:
+        answer = self.cleaned_data["answer"]
+        call_out.record_answer(
+            recipient=recipient, is_coming=answer != "no", minutes=None if answer == "no" else int(answer)
+        )
+
+
+@csrf_exempt  # the signed URL authenticates, and a messaging app's browser may keep no cookies
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def answer_call_out(request: HttpRequest, token: str) -> HttpResponseBase:
+    """Say whether and when one is coming, and find one's tasks."""
+    recipients = Recipient.objects.select_related("activation__situation__territory", "stands_in_for", "contact")
+    recipient = get_object_or_404(recipients, pk=call_out.ANSWER_SIGNER.unsign(token) or 0)
+    activation, situation = recipient.activation, recipient.activation.situation
+    layout.set_page_context(request, territories_queries.find_nearest_open(situation.territory), situation)
+    is_over = activation.ended_at is not None or situation.is_closed
+    form = AnswerForm(request.POST)
+    if not is_over and form.is_valid():
+        form.save(recipient)
+        return redirect(request.path)
+    if recipient.user_id:
+        tasks_path = reverse("plans:board", args=[activation.pk])
+    else:
+        tasks_path = (
+            tasks_queries.build_contact_path(recipient.contact) if recipient.contact and recipient.roles else ""
+        )
+    context = {
+        "recipient": recipient,
+        "situation": situation,
+        "is_over": is_over,
+        "delays": DELAYS_MINUTES,
+        "tasks_path": tasks_path,
+    }
+    return render(request, "plans/active/call_out.html", context)

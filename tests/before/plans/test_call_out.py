@@ -1,0 +1,174 @@
+"""An activation calls out the crisis cell, reads the answers and moves on to deputies."""
+
+import re
+from datetime import datetime, timedelta
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from boucle.before.plans.activation import open_items, replies
+from boucle.before.plans.activation.actions import call_out
+from boucle.before.plans.entries import on_call
+from boucle.before.plans.enums import Content
+from boucle.during.watch.models import Signal
+from boucle.foundation.core import clock, phones
+from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.messages import jobs as messages_jobs
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.sms import jobs as sms_jobs
+from tests.factories import plan_active, plan_entries, plans
+from tests.foundation.sms.helpers import reply
+
+pytestmark = pytest.mark.django_db
+HOLDER, SECOND_PHONE, DEPUTY, THIRD = (f"+3363998000{number}" for number in range(1, 5))
+PAST = "01/01/2020 - 02/01/2020"
+
+
+def activate(*, holder_periods="", nature=Nature.REAL, **fields):
+    plan = plans.plan()
+    directory = plan_entries.section(Content.DIRECTORY, of=plan)
+    details = ContactDetails(phone="06 39 98 00 01, 04 65 71 00 01 (nuit) / 0639980002")
+    holder = plan_entries.entry(directory, details, function="Logistique", rank=1, on_call=holder_periods)
+    for number, name, email in ((DEPUTY, "Adjointe", "adjointe@example.org"), (THIRD, "Chef d’atelier", "")):
+        plan_entries.entry(
+            directory, ContactDetails(phone=number, email=email), function=name, rank=None, stands_in_for=holder
+        )
+    return plan_active.activation(plan_active.scenario(plan), nature=nature, name="Crue", **fields)
+
+
+def work(gateway, minutes=0):
+    """Return the numbers written to."""
+    gateway.sent.clear()
+    with clock.freeze(clock.now() + timedelta(minutes=minutes)):
+        call_out.advance_call_outs()
+        sms_jobs.send_all_due()
+        messages_jobs.send_all_due()
+    return sorted(number for number, _text in gateway.sent)
+
+
+def get_board(activation):
+    client = Client()
+    client.force_login(plans.manager(activation.scenario.plan))
+    return client.get(reverse("plans:board", args=[activation.pk]))
+
+
+def list_to_call(activation):
+    """The open items and the board must agree."""
+    [source] = open_items.list_item_sources()
+    assert list(source.rows) == get_board(activation).context["to_call"]
+    return [str(each) for each in source.rows]
+
+
+def test_every_mobile_of_a_role_is_called_and_a_reply_shows_on_the_roll_call(gateway):
+    activation = activate()
+    assert work(gateway) == [HOLDER, SECOND_PHONE] and list_to_call(activation) == []
+    reply("Ok j'arrive dans 20 min", SECOND_PHONE)
+    assert work(gateway, minutes=6) == []
+    page = get_board(activation)
+    assert (page.context["roll_call"].available, page.context["roll_call"].silent) == (2, 0)
+    assert "arrivée à" in page.text and not Signal.objects.exists()
+
+
+def test_silence_moves_on_to_each_deputy_in_turn(gateway, mailoutbox):
+    activation = activate()
+    work(gateway)
+    assert [work(gateway, minutes) for minutes in (4, 6, 7, 12, 30)] == [[], [DEPUTY], [], [THIRD], []]
+    assert "suppléance" in mailoutbox[-1].subject
+    with clock.freeze(clock.now() + timedelta(minutes=30)):
+        assert list_to_call(activation) == ["Logistique", "Adjointe", "Chef d’atelier"]
+
+
+def test_a_refusal_by_link_calls_the_deputy_at_once_who_gets_the_tasks(gateway, client):
+    activation = activate()
+    work(gateway)
+    client.post(re.search(r"/call/\S+", gateway.sent[0][1])[0], {"answer": "no"})
+    assert work(gateway) == [DEPUTY]
+    page = client.post(re.search(r"/call/\S+", gateway.sent[0][1])[0], {"answer": "15"}, follow=True)
+    assert "Amener et essayer le groupe" in client.get(page.context["tasks_path"]).text
+    assert get_board(activation).context["roll_call"].vacant == []
+    reply("non", DEPUTY)
+    work(gateway)
+    reply("Pas dispo, désolé", THIRD)
+    assert list(map(str, get_board(activation).context["roll_call"].vacant)) == ["Logistique"]
+
+
+def test_outside_their_periods_the_deputy_is_called_instead(gateway):
+    activate(holder_periods=PAST)
+    assert work(gateway) == [DEPUTY]
+
+
+@pytest.mark.parametrize(("periods", "expected"), [("", [DEPUTY]), (PAST, [HOLDER, DEPUTY])])
+def test_a_rota_calls_whoever_is_on_call_or_else_everybody(gateway, periods, expected):
+    plan = plans.plan()
+    directory = plan_entries.section(Content.DIRECTORY, of=plan)
+    for number, own in ((HOLDER, PAST), (DEPUTY, periods)):
+        plan_entries.entry(directory, ContactDetails(phone=number), function="Logistique", on_call=own)
+    plan_active.activation(plan_active.scenario(plan))
+    assert work(gateway) == expected and "EXERCICE" in gateway.sent[0][1]
+
+
+def test_a_longer_reply_is_shown_and_becomes_a_signal(gateway):
+    activation = activate()
+    work(gateway)
+    reply("Non, je suis coincé dans ma voiture et l'eau monte", HOLDER)
+    assert "coincé dans ma voiture" in get_board(activation).text and Signal.objects.get().urgency == 2
+
+
+def test_a_failing_gateway_puts_people_on_the_call_list_and_an_ended_activation_calls_nobody(gateway):
+    gateway.failure = 401, {}
+    activation = activate()
+    work(gateway)
+    assert list_to_call(activation) == ["Logistique"] and "identifiants" in get_board(activation).text
+    plan_active.ended(activation)
+    gateway.failure = None
+    assert work(gateway, minutes=10) == []
+
+
+def test_a_future_start_delays_the_sms_and_a_planned_event_sends_none(gateway):
+    activate(nature=Nature.PLANNED)
+    activate(starts_at=clock.now() + timedelta(hours=1))
+    assert (work(gateway), work(gateway, minutes=61)) == ([], [HOLDER, SECOND_PHONE])
+
+
+def test_a_forged_link_is_not_found(client):
+    assert client.post("/call/1:guess/", {"answer": "no"}).status_code == 404
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("OK", (True, None)),
+        ("ok15", (True, 15)),
+        ("20", (True, 20)),
+        ("J’arrive dans 1h30.", (True, 90)),
+        ("Oui 5mn merci", (True, 5)),
+        ("NON", (False, None)),
+        ("Je ne peux pas venir", (False, None)),
+        ("pas avant 30 min", None),
+        ("pas de problème, j'arrive", None),
+        ("ok 23h", None),
+        ("Je viens ?", None),
+        ("", None),
+    ],
+)
+def test_only_a_plain_reply_is_understood(text, expected):
+    assert replies.parse_reply(text) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "is_on_call"),
+    [("du 4/1/27 à 18h au 11/01/2027 8h30", False), ("04/01/2027 - 11/01/2027", True), (f"{PAST}\n11.01.2027", True)],
+)
+def test_a_period_includes_its_last_day_unless_it_gives_a_time(text, is_on_call):
+    assert on_call.is_on_call(text, datetime.fromisoformat("2027-01-11 09:00")) == is_on_call
+
+
+@pytest.mark.parametrize("text", ["le week-end", "11/01/2027 - 04/01/2027", "du 4 au 11/01/2027", "31/02/2027"])
+def test_an_unreadable_period_is_refused(text):
+    with pytest.raises(ValueError, match=text):
+        on_call.parse_periods(text)
+
+
+def test_a_belgian_slash_does_not_split_a_number():
+    assert phones.list_numbers("0470/00.00.15, 04/200.00.15", "BE") == ["+32470000015", "+3242000015"]
