@@ -80,7 +80,7 @@ def run_command(arguments: list[str]) -> None:
 
 
 def _is_unexpected(error: Exception) -> bool:
-    """True for an OSError other than permissions, disk space or unreadable settings, which are not bugs."""
+    """Return whether an OSError is a bug. Permission, disk space and settings errors are not."""
     is_expected = isinstance(error, PermissionError) or getattr(error, "errno", None) in (errno.ENOSPC, errno.EDQUOT)
     return isinstance(error, OSError) and settings.configured and not is_expected
 
@@ -100,7 +100,7 @@ def _format_error(error: Exception) -> str:
 
 
 def _print_help() -> None:
-    """Our commands with what they do; those of Django and of other packages are left to `boucle help --commands`."""
+    """List Boucle's commands with their descriptions. `boucle help --commands` also lists those of other packages."""
     django.setup()
     ours = sorted(name for name, app in get_commands().items() if str(app).startswith("boucle."))
     sys.stdout.write("boucle COMMAND, or boucle COMMAND --help for its options\n\n")

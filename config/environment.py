@@ -91,7 +91,7 @@ def _is_checkout() -> bool:
 
 
 def read_env_file(file: Path) -> dict[str, str]:
-    """Parse `NAME=value` lines. Stored with the data so that the service and manual commands agree."""
+    """Parse `NAME=value` lines. The file sits with the data, so the service and manual commands share its settings."""
     lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
     pairs = [line.partition("=") for line in lines if not line.lstrip().startswith("#")]
     return {name.strip(): _strip_quotes(value.strip()) for name, is_set, value in pairs if is_set}
@@ -157,8 +157,11 @@ def _protect_database_file(file: Path) -> None:
 
 
 def _build_sqlite_settings(path: str) -> dict[str, Any]:
-    """WAL, so that readers never wait for a writer; FULL, so that an acknowledged fiche survives a power cut;
-    IMMEDIATE, so that two writers queue up at BEGIN instead of failing halfway."""
+    """Return SQLite's settings.
+
+    WAL mode keeps readers from waiting for a writer. FULL sync makes a commit survive a power cut. IMMEDIATE
+    transactions make two writers queue at BEGIN instead of failing halfway.
+    """
     return {
         "ENGINE": "django.db.backends.sqlite3",
         "NAME": path,
@@ -224,7 +227,7 @@ def build_allowed_hosts(configured: list[str], origin: str) -> list[str]:
 
 
 def choose_mail_encryption(port: int, wanted: bool) -> tuple[bool, bool]:
-    """Return (implicit TLS, as on port 465 per RFC 8314; STARTTLS)."""
+    """Return whether to use implicit TLS (as on port 465, RFC 8314), and whether to use STARTTLS."""
     return wanted and port == 465, wanted and port != 465
 
 

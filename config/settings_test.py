@@ -23,6 +23,6 @@ WAITING_MAIL = None  # use each test's EMAIL_BACKEND
 ALLOWED_HOSTS = ["*"]
 BOUCLE = {**BOUCLE, "DEMO": False, "COPIES": ""}
 
-# A file, as in production: the threads of a test have connections of their own.
+# Use a file, as in production, because each thread of a test has its own connection.
 if DATABASES["default"]["ENGINE"] == "django.db.backends.sqlite3":
     DATABASES["default"]["TEST"] = {"NAME": str(DATA / "test.sqlite3")}

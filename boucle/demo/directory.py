@@ -39,7 +39,7 @@ SeededActor = tuple[Actor, rules.Principal]
 
 @transaction.atomic
 def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None) -> None:
-    """No-op if the territory already has actors. `user` must coordinate it, and it must contain their communes."""
+    """Seed the actors, unless the territory has some. It must contain their communes, and `user` must coordinate it."""
     if Actor.objects.filter(contribution__territory__in=territories_queries.list_descendant_ids(territory)).exists():
         return
     with translation.override("fr"):

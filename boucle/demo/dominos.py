@@ -30,7 +30,7 @@ from boucle.foundation.territories.models import Territory
 INVENTORY_NAME = "Délestage tournant, bassin Ourthe-Vesdre"
 BASIN_NAME = "Bassin Ourthe-Vesdre"
 COMMUNES = ("BE-62122", "BE-62022", "BE-62032", "BE-62038", "BE-62015", "BE-62063")
-# Trooz, Chaudfontaine, Esneux, Fléron, Beyne-Heusay, Liège
+# The data covers Trooz, Chaudfontaine, Esneux, Fléron, Beyne-Heusay and Liège.
 DATA_DIR = Path(__file__).parent / "data" / "dominos"
 SEASON = "Hiver 2026-2027"
 FIRST_DAY = date(2026, 11, 16)
@@ -58,7 +58,7 @@ def seed_basin() -> Territory:
 def seed_dominos(
     *, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None
 ) -> Inventory:
-    """`territory` must contain the six communes, and `user` must coordinate it."""
+    """Seed the inventory. `territory` must contain the six communes, and `user` must coordinate it."""
     existing = Inventory.objects.filter(territory=territory, name=INVENTORY_NAME).first()
     if existing is not None:
         return existing

@@ -57,7 +57,7 @@ def _is_seeded(plan: Plan) -> bool:
 
 @transaction.atomic
 def seed_lessons(*, plan: Plan, users: tuple[User, User]) -> None:
-    """`users` is (coordinator, task owner). No-op if already seeded, or if the plan has no finished exercise."""
+    """Seed the lessons once, if the plan has a finished exercise. `users` is (coordinator, task owner)."""
     past = Activation.objects.filter(scenario__plan=plan, ended_at__isnull=False).select_related("situation").first()
     if past is None or _is_seeded(plan):
         return
@@ -80,7 +80,7 @@ def _iter_review_steps(context: SeedContext, content: list[dict[str, Any]]) -> I
 
 
 def _seed_review(context: SeedContext, content: dict[str, Any]) -> None:
-    """The exercise is closed by then, so an intra-action review is attached to the territory only."""
+    """Seed a review. An intra-action one is attached to the territory only, since the exercise is closed by then."""
     is_meanwhile = content["format"] == ReviewFormat.INTRA
     created = reviews_actions.create_review(
         territory=context.plan.territory,
@@ -145,7 +145,7 @@ def _iter_action_steps(context: SeedContext, key: str, content: dict[str, Any]) 
     for change in content.get("changes", ()):
         yield days_ago(change["ago"]), partial(_seed_change, context, key, change)
     if "finished" in content:
-        yield days_ago(content["finished"]), partial(_finish_lesson_actions, context, key)
+        yield days_ago(content["finished"]), partial(_mark_lesson_done, context, key)
     if "check" in content:
         yield days_ago(content["check"]["ago"]), partial(_seed_check, context, key, content["check"])
 
@@ -215,7 +215,7 @@ def _seed_change(context: SeedContext, key: str, content: dict[str, Any]) -> Non
     changes.record_change(lesson=lesson, user=context.user, target=Target.SECTION, section=section, revisions=versions)
 
 
-def _finish_lesson_actions(context: SeedContext, key: str) -> None:
+def _mark_lesson_done(context: SeedContext, key: str) -> None:
     changes.mark_done(lesson=context.lesson(key), user=context.user)
 
 

@@ -33,7 +33,7 @@ SESSIONS_AGO, ARTICLES_AGO = timedelta(days=6), timedelta(days=20)
 
 
 def seed_demo(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None) -> None:
-    """Does nothing if the territory already has articles. `user` must coordinate it."""
+    """Seed the library, unless the territory already has articles. `user` must coordinate the territory."""
     if Article.objects.filter(contribution__territory=territory).exists():
         return
     for row in json.loads((DATA_DIR / "sheets.json").read_text(encoding="utf-8")):

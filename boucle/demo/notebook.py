@@ -25,7 +25,7 @@ FICHES_PER_CHAPTER = 3
 
 @transaction.atomic
 def seed_parents_notebook(*, territory: Territory, user: User) -> None:
-    """Once per territory; a question with no matching fiche is left out."""
+    """Seed the notebook once per territory, leaving out the questions that no fiche matches."""
     if Notebook.objects.filter(territory=territory).exists():
         return
     notebook = notebooks_actions.create_notebook(territory=territory, user=user, title=TITLE, introduction=INTRODUCTION)

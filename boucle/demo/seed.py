@@ -147,7 +147,7 @@ def create_member(member: Member, basin: Territory, communes: dict[str, Territor
 
 
 def _pick_submission_time(rng: random.Random, start: datetime, number: int) -> datetime:
-    """Most fiches follow the first cut; pending ones are recent, except two that the dashboard shows as stuck."""
+    """Pick when a fiche is submitted. Pending fiches are recent, except two that the dashboard shows as stuck."""
     if number % CYCLE_LENGTH in PENDING_STEPS and number > CYCLE_LENGTH:
         return clock.now() - timedelta(hours=rng.uniform(0.5, 40))
     days = min(DAYS - 0.2, rng.triangular(0, DAYS, DAYS * 0.45))

@@ -5,7 +5,7 @@ from functools import cache
 
 from boucle.before.plans.models import Plan
 from boucle.commons.moderation.actions import close
-from boucle.demo import dominos, preparedness, seed
+from boucle.demo import dominos, liege_basin, seed
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -45,12 +45,12 @@ def load_belgian_reference_data() -> None:
 
 def seed_plan_demo() -> Plan:
     load_belgian_reference_data()
-    return preparedness.seed_plan()
+    return liege_basin.seed_all()
 
 
 def get_demo_plan() -> Plan:
     """Return the plan of a seeded demo; see the fixtures `demo` and `own_demo`."""
-    return Plan.objects.get(territory__code=preparedness.TROOZ)
+    return Plan.objects.get(territory__code=liege_basin.TROOZ)
 
 
 def load_reference_data() -> None:
@@ -73,7 +73,7 @@ def seed_full_demo() -> None:
     load_belgian_reference_data()
     seed.seed_fiches(limit=ENOUGH)
     seed.seed_together()
-    preparedness.seed_plan()
+    liege_basin.seed_all()
     seed_flood()
     while jobs.process_outbox():
         pass

@@ -19,7 +19,7 @@ from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
 from boucle.commons.moderation.actions import situation_review
-from boucle.demo import preparedness, seed
+from boucle.demo import liege_basin, seed
 from boucle.during.initiatives.actions import proposals, visitors
 from boucle.during.watch import actions as watch_actions
 from boucle.during.watch.enums import FirstHand
@@ -75,7 +75,7 @@ def send_sample_emails() -> Iterator[ReceivedEmail]:
     coordinator = User.objects.get(email=seed.MEMBERS[0].email)
     queue_fiche_emails(basin, rules.Principal(user=coordinator))
     queue_visitor_emails(basin, coordinator)
-    queue_plan_and_lesson_emails(User.objects.get(email=preparedness.MEMBERS[0].email))
+    queue_plan_and_lesson_emails(User.objects.get(email=liege_basin.MEMBERS[0].email))
     queue_member_emails(basin, coordinator)
     queue_panel_emails(basin)
     queue_workshop_emails(basin, coordinator)

@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from boucle.after.lessons.models import Lesson, Review
 from boucle.before.plans.models import Activation, Plan
-from boucle.demo import preparedness, seed
+from boucle.demo import liege_basin, seed
 from tests.factories import demo as demo_factories
 from tests.site import axe
 from tests.site.form_delay import backdate_form
@@ -69,7 +69,7 @@ def submit_testimony(page: Page, place: str) -> None:
 
 
 def read_the_section(page: Page, plan: Plan) -> None:
-    water = preparedness.get_section(plan, preparedness.WATER_SECTION).contribution.reference
+    water = liege_basin.get_section(plan, liege_basin.WATER_SECTION).contribution.reference
     page.goto(f"/s/{water}/")
     expect(page.get_by_role("heading", name="Ce qu’on en a appris")).to_be_visible()
     page.get_by_role("link", name=TITLE).click()
@@ -79,7 +79,7 @@ def read_the_section(page: Page, plan: Plan) -> None:
 def decide_lesson(page: Page, place: str) -> None:
     """The coordinator has a lesson decided; a refusal without its reason is sent back."""
     page.goto(f"/account/login/?next=/t/{place}/lessons/work/")
-    page.fill("input[name=login]", preparedness.MEMBERS[0].email)
+    page.fill("input[name=login]", liege_basin.MEMBERS[0].email)
     page.fill("input[name=password]", seed.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
     page.get_by_role("link", name="Le dernier bus passe avant l’ouverture de la salle").click()

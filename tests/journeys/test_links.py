@@ -14,7 +14,7 @@ from pytest_django.fixtures import Settings
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.dominos.models import Schedule
-from boucle.demo import preparedness, seed
+from boucle.demo import liege_basin, seed
 from boucle.demo.consultations import consent, short_rounds
 from boucle.during.watch.models import Signal
 from boucle.foundation.accounts import actions as accounts_actions
@@ -67,11 +67,11 @@ def coordinator() -> Reader:
 
 def plan_manager() -> Reader:
     """The coordinator of the basin that has the demo's plan, exercises and lessons."""
-    return member(preparedness.MEMBERS[0].email), [reverse("moderation:queue")]
+    return member(liege_basin.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
 def service() -> Reader:
-    return member(preparedness.MEMBERS[1].email), [reverse("tasks:mine")]
+    return member(liege_basin.MEMBERS[1].email), [reverse("tasks:mine")]
 
 
 def staff() -> Reader:
@@ -79,7 +79,7 @@ def staff() -> Reader:
     user = accounts_actions.create_member(
         email="cellule@boucle.example", name="Cellule de crise", password=seed.PASSWORD
     )
-    trooz = Territory.objects.get(code=preparedness.TROOZ)
+    trooz = Territory.objects.get(code=liege_basin.TROOZ)
     accounts_actions.grant_scope(
         user=user, offer=accounts_rules.ScopeOffer(territory=trooz, rights=frozenset({Right.SEE}))
     )

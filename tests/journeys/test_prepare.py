@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from boucle.before.plans.models import Activation, Plan
-from boucle.demo import preparedness, seed
+from boucle.demo import liege_basin, seed
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 from tests.factories import demo as demo_factories
@@ -30,8 +30,8 @@ def read(page: Page, plan: Plan) -> None:
     page.goto(f"/t/{plan.shared_with.get().slug}/plans/")
     page.get_by_role("link", name=plan.name).click()
     expect(page.get_by_text("Horloges légales")).to_be_visible()
-    page.locator(".whole").get_by_role("link", name=re.compile(f"4.3 {preparedness.WATER_SECTION}")).click()
-    expect(page.get_by_role("heading", name=f"4.3 {preparedness.WATER_SECTION}")).to_be_visible()
+    page.locator(".whole").get_by_role("link", name=re.compile(f"4.3 {liege_basin.WATER_SECTION}")).click()
+    expect(page.get_by_role("heading", name=f"4.3 {liege_basin.WATER_SECTION}")).to_be_visible()
     expect(page.locator(".changed del")).to_contain_text("trois heures de coupure")
     expect(page.locator(".changed")).to_contain_text("Né de l’exercice du")
     page.get_by_role("link", name=re.compile("Le calcul entier")).click()
@@ -43,7 +43,7 @@ def tick(page: Page, plan: Plan) -> None:
     """The coordinator opens the board of the exercise and ticks a task."""
     activation = Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False)
     page.goto(f"/account/login/?next=/activations/{activation.pk}/board/")
-    page.fill("input[name=login]", preparedness.MEMBERS[0].email)
+    page.fill("input[name=login]", liege_basin.MEMBERS[0].email)
     page.fill("input[name=password]", seed.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
     expect(page.get_by_text("Fait : 2 sur 11.")).to_be_visible()
@@ -63,7 +63,7 @@ def test_the_demo_plan_is_read_and_ticked_without_scripts(page_without_scripts: 
 @pytest.mark.look
 def test_the_demo_plan_pages_fit_a_phone(page: Page, plan: Plan) -> None:
     page.set_viewport_size({"width": 375, "height": 800})
-    water = preparedness.get_section(plan, preparedness.WATER_SECTION).contribution.reference
+    water = liege_basin.get_section(plan, liege_basin.WATER_SECTION).contribution.reference
     for path in (f"/plans/{plan.slug}/", f"/plans/{plan.slug}/law/", f"/plans/{plan.slug}/ways/", f"/s/{water}/"):
         page.goto(path)
         assert page.evaluate("document.documentElement.scrollWidth") == 375, path

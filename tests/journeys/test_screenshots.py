@@ -13,7 +13,7 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.dominos.models import Inventory
 from boucle.before.plans.models import Plan
-from boucle.demo import preparedness, seed
+from boucle.demo import liege_basin, seed
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
@@ -56,7 +56,7 @@ def test_the_readme_screenshots_come_from_the_demo_data(
     capture(page, "/moderation/", folder / "moderation.png")
     page.context.clear_cookies()
     capture(page, f"/plans/{plan.slug}/", folder / "plan.png")
-    capture(page, reverse("dominos:run", args=[dominos_slug(), preparedness.SCHEDULE_SLUG]), folder / "dominos.png")
+    capture(page, reverse("dominos:run", args=[dominos_slug(), liege_basin.SCHEDULE_SLUG]), folder / "dominos.png")
     basin = plan.shared_with.get()
     capture(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
     capture(page, reverse("library:list", args=[basin.slug]), folder / "library.png", top="form.filters")

@@ -6,7 +6,7 @@ import pytest
 from django.core.management import CommandError, call_command
 
 from boucle.before.plans.models import Plan
-from boucle.demo import preparedness, seed
+from boucle.demo import liege_basin, seed
 from boucle.demo.plans import plan
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope, User
@@ -65,7 +65,7 @@ def test_the_plan_demo_is_seeded_atomically(db: None) -> None:
 
     demo_factories.load_belgian_reference_data()
     with pytest.raises(InterruptedSeedError):
-        preparedness.seed_plan(progress=break_off)
+        liege_basin.seed_all(progress=break_off)
     assert (Plan.objects.count(), User.objects.count()) == (0, 0)
 
 

@@ -116,7 +116,7 @@ def set_regime(*, plan: Plan, user: User, code: str, version: date) -> Regime:
 
 @transaction.atomic
 def add_milestone(*, plan: Plan, user: User, type: MilestoneType, on: date, note: str = "") -> Milestone:  # noqa: A002  # the field's name
-    """Idempotent. Raises NotAllowedError for a future date."""
+    """Add a milestone, unless the same one exists. Raises NotAllowedError for a future date."""
     rules.check_manage(plan, user)
     if on > clock.today():
         raise NotAllowedError(_("This day is still to come: write it once it has happened."))

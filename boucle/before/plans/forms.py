@@ -26,11 +26,11 @@ class TerritoriesField(forms.CharField):
         return [_resolve_territory(name) for name in names if name]
 
     def validate(self, value: Any) -> None:
-        """An empty list is valid; `to_python` has already rejected unknown names."""
+        """Accept any value, even an empty list: `to_python` has already rejected unknown names."""
 
 
 def _resolve_territory(name: str) -> Territory:
-    """Raises ValidationError if the name is unknown or ambiguous."""
+    """Return the territory with this name. Raises ValidationError if it is unknown or ambiguous."""
     exact = territories_queries.find_by_code(name) or Territory.objects.filter(name__iexact=name).first()
     territory = exact or territories_queries.search_places(name, levels=tuple(Level)).only
     if territory is None:

@@ -63,7 +63,7 @@ def can_see(section: Section, user: accounts_queries.AnyUser) -> bool:
 
 
 def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:
-    """A section's owner acts as its author."""
+    """Return the principal for lifecycle actions. The owner of a section counts as its author."""
     return lifecycle_rules.Principal(
         user=user, author_of=section.contribution.uid if is_section_owner(section, user) else None
     )

@@ -66,7 +66,7 @@ def theme_token(theme_id: int) -> str:
 
 
 def regional_suffix(lane_: int, territory_id: int) -> str:
-    """Suffix that restricts a stem to one region or department, where it has far fewer documents."""
+    """Return the suffix that restricts a stem to one region or department, so that it matches far fewer documents."""
     return f"_{lane_}r{territory_id}"
 
 

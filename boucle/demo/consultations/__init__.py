@@ -39,7 +39,7 @@ def seed_demo(
     users: tuple[User, User],
     progress: Callable[[str], object] = lambda sentence: None,
 ) -> None:
-    """`users` are the territory's coordinator and a second coder."""
+    """Seed the consultations. `users` are the territory's coordinator and a second coder."""
     if _is_seeded(territory):
         return
     context = SeedContext(territory, situation, *users)

@@ -21,8 +21,10 @@ from boucle.foundation.territories.models import Territory
 
 @transaction.atomic
 def flag_danger_by_key(key: str) -> None:
-    """Flag as an emergency the text that `key` names (see `queries.list_recent_texts`), unless staff dealt with it
-    meanwhile."""
+    """Flag the text that `key` identifies as an emergency, unless staff have dealt with it meanwhile.
+
+    The keys come from `queries.list_recent_texts`.
+    """
     kind, pk = key.split(":")
     if kind == "need" and (need := queries.select_unflagged_needs().filter(pk=int(pk)).first()):
         flag_need_as_urgent(need=need, text=need.contribution.text)
@@ -55,9 +57,10 @@ def flag_need_as_urgent(*, need: Need, text: str) -> None:
 
 @transaction.atomic
 def flag_circle_note(*, note: CircleNote) -> None:
-    """Staff cannot read circles, so an alarming note is copied into an urgent need with the rest of its thread.
+    """Copy an alarming note and its thread into an urgent need, because staff cannot read circles.
 
-    The address or the phone number is often in another note than the alarm."""
+    The whole thread is copied since the address or phone number is often in another note.
+    """
     if not queries.select_unflagged_circle_notes().filter(pk=note.pk).update(is_urgent=True):
         return
     note.is_urgent = True

@@ -76,7 +76,7 @@ def _build_need_kind() -> "registry.Kind":
 
 
 def _build_offer_kind() -> "registry.Kind":
-    """Offers are private too: they reveal when someone is at home."""
+    """Build the offer kind. Offers are private, like needs, because they reveal when someone is at home."""
     from django.db.models import Q
     from django.utils.translation import gettext_lazy as _
 

@@ -47,7 +47,7 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def select_open_needs() -> QuerySet[Need]:
-    """Emergencies first, even withdrawn ones, then by deadline; possible spam comes after the rest."""
+    """List open needs: emergencies first, even withdrawn ones, then the rest by deadline, then possible spam."""
     needs = Need.objects.filter(UNRESOLVED_NEED)
     is_not_urgent = Case(When(urgent_since=None, then=1), default=0)
     return needs.select_related("contribution", "owner").order_by(is_not_urgent, "needs_review", "due_at", "pk")
@@ -99,7 +99,7 @@ def get_unattended_since(need: Need) -> datetime | None:
 
 
 def list_recent_texts(since: datetime) -> list[tuple[str, str]]:
-    """Keys and texts for a second danger detector, which answers with `actions.flag_danger(key)`."""
+    """List keys and texts for the optional danger model, which flags them with `actions.flag_danger_by_key`."""
     rows = {
         "need": select_unflagged_needs().filter(text_changed_at__gte=since).values_list("pk", "contribution__text"),
         "note": select_unflagged_notes().filter(at__gte=since).values_list("pk", "text"),
@@ -151,7 +151,7 @@ def _build_need_source() -> ItemSource:
 
 
 def _format_match_status(need: Any) -> str:
-    """Return a warning for a need from `annotate_warnings` whose stage looks better than it is; else ""."""
+    """Return a warning if the need's stage hides a problem, else "". The need must come from `annotate_warnings`."""
     if need.is_urgent:
         return ""
     if need.is_on_hold:

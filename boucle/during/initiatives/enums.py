@@ -39,10 +39,10 @@ def decode_audiences(bits: int) -> list[str]:
 
 @cache
 def _decode_audiences_cached(bits: int) -> tuple[str, ...]:
-    """Cached: there are only 256 bitmasks, and an export may look up a million."""
+    """Decode with a cache: there are only 256 bitmasks, and an export may look up a million."""
     return tuple(audience.name.lower() for audience in Audience if bits & audience)
 
 
 def encode_audiences(names: list[str]) -> int:
-    """Inverse of `audience_names`; unknown names are ignored."""
+    """Inverse of `decode_audiences`; unknown names are ignored."""
     return sum(audience for audience in Audience if audience.name.lower() in names)

@@ -34,7 +34,7 @@ class WatchConfig(AppConfig):
         unsolicited_received.connect(sms.ingest_sms)
         task_ended.connect(receivers.log_task_end)
         _register_background_tasks()
-        _register_escalation()
+        _register_escalation_tasks()
         _register_alert_sending()
 
 
@@ -70,7 +70,7 @@ def _register_background_tasks() -> None:
     )
 
 
-def _register_escalation() -> None:
+def _register_escalation_tasks() -> None:
     from boucle.during.watch.open_items.actions import escalation, screening
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
 
@@ -97,7 +97,7 @@ def _register_alert_sending() -> None:
 
 
 def _build_notice_kind() -> "registry.Kind":
-    """Notices are verified information that staff draft and publish."""
+    """Build the kind of notices, the verified information that staff draft and publish."""
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.watch.models import Notice
@@ -128,7 +128,7 @@ def _build_notice_kind() -> "registry.Kind":
 
 
 def _build_observation_kind() -> "registry.Kind":
-    """Observations are always private: only those who verify a resident's report read it."""
+    """Build the kind of residents' reports. They are always private: only the staff who verify them read them."""
     from django.db.models import Q
     from django.utils.translation import gettext_lazy as _
 

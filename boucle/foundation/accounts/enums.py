@@ -10,7 +10,7 @@ class Post(models.TextChoices):
 
 
 class Right(models.TextChoices):
-    """Four separate rights; the value names the column `can_<value>` of a scope."""
+    """A right on a scope. Each value names the scope's `can_<value>` column."""
 
     SEE = "see", _("see")
     DECIDE = "decide", _("decide")

@@ -23,7 +23,7 @@ from boucle.foundation.territories.queries import match_within
 
 AnyUser = User | AnonymousUser
 MATCH_NOTHING = Q(pk__in=[])
-MAX_ID = 2**63 - 1  # a larger, forged id raises on both databases
+MAX_ID = 2**63 - 1  # a larger id, which can only be forged, makes both databases raise
 LEVEL_RANKS = {level: rank for rank, level in enumerate(reversed(Level.values))}
 # UNION rather than UNION ALL, so that a cycle in the tree still terminates.
 THEME_ANCESTORS_SQL = """
@@ -122,7 +122,7 @@ def list_covered_territories(scopes: QuerySet[Scope]) -> QuerySet[Territory]:
 def list_assignees(
     territory_id: int, theme_id: int | None, *, right: Right = Right.DECIDE, on: date | None = None
 ) -> list[User]:
-    """Return the present holders of exactly this scope; deputies only if there is nobody else."""
+    """Return the members who hold exactly this scope and are not absent. Deputies count only if nobody else does."""
     here = Scope.objects.filter(match_present(on), match_right(right), territory=territory_id, theme=theme_id)
     scopes = list(here.select_related("user").order_by("user__name", "user_id", "id"))
     asked = [scope for scope in scopes if not scope.is_deputy] or scopes
@@ -130,10 +130,10 @@ def list_assignees(
 
 
 def list_escalation_chain(territory_id: int, theme_id: int | None, *, on: date | None = None) -> list[Assignment]:
-    """Return an item's successive assignments, each with a present decider; two queries.
+    """Return the assignments that an item escalates through, in two queries. Each has a decider who is not absent.
 
-    Referents come first, by closest territory, then by theme, parent themes and every theme. Coordinators come last,
-    closest first, where no referent already has every theme.
+    Referents come first, closest territory first. Within a territory, the item's theme comes before its parent themes,
+    then "every theme". Coordinators come last, and only in territories where no referent has every theme.
     """
     parents = dict(Theme.objects.values_list("id", "parent")) if theme_id else {}
     themes: list[int | None] = [*_list_theme_ancestors(theme_id, parents), None]
@@ -193,7 +193,7 @@ def is_fallback_secret(secret: str) -> bool:
 
 
 def build_fallback_link(invitation: Invitation) -> str:
-    """Return a second link to pass on by hand. It is derived, not stored, so a late email still works."""
+    """Return an invitation link to pass on by hand. It is derived, not stored, so the emailed link stays valid."""
     return settings.ORIGIN + reverse("accounts:invitation", args=[_build_fallback_secret(invitation)])
 
 

@@ -38,7 +38,7 @@ def stream_rows(rows: Rows, *, for_excel: bool = False, escape: bool = True) -> 
 
 
 def format_rows(rows: Rows, *, delimiter: str = ",", newline: str = "\n", escape: bool = True) -> str:
-    """Turn `escape` off only for text that no spreadsheet will open."""
+    """Return the rows as CSV. Turn `escape` off only for text that no spreadsheet will open."""
     buffer = StringIO()
     writer = csv.writer(buffer, delimiter=delimiter, lineterminator=newline)
     writer.writerows((map(format_cell, row) for row in rows) if escape else rows)

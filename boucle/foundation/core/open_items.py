@@ -42,7 +42,8 @@ class ItemSource:
     urgent: Q | None = None  # the rows whose item is urgent
     # Rows that an overlapping crisis lists too, besides the urgent ones: residents do not choose between crises.
     shared: Q | None = None
-    unattended: Q | None = None  # at least the rows whose `unattended_since` has passed; None: never notified
+    # Matches at least every row whose `unattended_since` has passed; None: staff are never notified.
+    unattended: Q | None = None
 
 
 def if_past(at: datetime | None) -> datetime | None:

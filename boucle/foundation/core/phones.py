@@ -46,13 +46,13 @@ def format_for_display(text: str, country: str = "FR") -> str:
 
 
 def is_mobile(text: str, country: str = "FR") -> bool:
-    """False when in doubt: a call reaches any phone, whereas an SMS to a landline is lost without an error."""
+    """Return False if in doubt: a call reaches any phone, but an SMS to a landline is lost without an error."""
     number = _parse(text, country)
     if number is None:
         return False
     if (kind := phonenumbers.number_type(number)) != PhoneNumberType.UNKNOWN:
         return kind in MOBILE_TYPES
-    # A range opened since the library's last update. In France and overseas, all mobiles start with 6 or 7.
+    # The library does not know ranges opened since its last update. All French mobiles start with 6 or 7.
     return number.country_code in (33, 262, 590, 594, 596) and str(number.national_number)[0] in "67"
 
 
@@ -69,7 +69,7 @@ def _parse(text: str, country: str) -> PhoneNumber | None:
 
 
 def _parse_complete(text: str, country: str) -> PhoneNumber | None:
-    """Check the length only, so that a range newer than the library is still accepted."""
+    """Parse a number, checking only its length, so that a range newer than the library is still accepted."""
     try:
         number = phonenumbers.parse(text, country)
     except phonenumbers.NumberParseException:

@@ -33,6 +33,6 @@ class TokenSigner:
 def set_device_cookie(
     response: HttpResponseBase, name: str, value: str, *, path: str, max_age: int = YEAR_SECONDS
 ) -> None:
-    """Hidden from scripts, and sent to `path` only."""
+    """Set a cookie that scripts cannot read and that browsers send to `path` only."""
     secure = settings.SESSION_COOKIE_SECURE
     response.set_cookie(name, value, max_age=max_age, path=path, httponly=True, samesite="Lax", secure=secure)

@@ -1,4 +1,4 @@
-"""Installs the optional model. Its folder appears whole and verified, or stays as it was."""
+"""Install the optional model atomically: its folder is either complete and verified, or unchanged."""
 
 import hashlib
 import importlib.util
@@ -18,16 +18,16 @@ _EXTRA_MODULES = ("huggingface_hub", "safetensors", "tokenizers")
 
 
 class InstallError(Exception):
-    """Its message is for the administrator."""
+    """The installation failed. The message is written for the administrator."""
 
 
 def install_model(*, source: Path | None, on_file: Callable[[str], None]) -> None:
-    """From a folder, or from the hub when there is none. Files that are already installed and intact are reused."""
+    """Copy the model from the folder `source`, or download it if none is given. Intact installed files are reused."""
     if not all(map(importlib.util.find_spec, _EXTRA_MODULES)):
         raise InstallError(_("The model needs an extra. Install it first: pip install 'boucle[danger]'"))
     target = detector.get_model_folder()
     target.parent.mkdir(parents=True, exist_ok=True)
-    # Beside the target, because a rename is atomic only within one file system.
+    # The temporary folder is next to the target, because a rename is atomic only within one file system.
     with tempfile.TemporaryDirectory(prefix=f".{target.name}-", dir=target.parent) as temporary:
         staged = Path(temporary) / "new"
         staged.mkdir()
@@ -61,14 +61,14 @@ def _download_file(name: str, staged: Path) -> None:
     os.environ.setdefault("HF_HUB_DISABLE_TELEMETRY", "1")  # read when the client is imported
     import huggingface_hub
 
-    logging.getLogger("httpx2").setLevel(logging.WARNING)  # its line for each request would break the progress bar
+    logging.getLogger("httpx2").setLevel(logging.WARNING)  # it logs each request, which would break the progress bar
 
     downloads = staged.parent / "downloads"  # the client leaves its own files there
     try:
         path = huggingface_hub.hf_hub_download(
             semantic.REPOSITORY, name, revision=semantic.REVISION, local_dir=downloads, token=False
         )
-    except Exception as error:  # those of its HTTP library share no base class, and change with its version
+    except Exception as error:  # the HTTP library's errors share no base class, and change with its version
         raise InstallError(
             _("%(name)s could not be downloaded (%(error)s). Try again, or use --from FOLDER.")
             % {"name": name, "error": str(error).strip().partition("\n")[0]}

@@ -20,7 +20,7 @@ class Grade(Enum):
 
 
 def may_be_in_danger(text: str) -> bool:
-    """The built-in detector: no network, under a millisecond for a short text."""
+    """Run the built-in detector. It uses no network and takes under a millisecond for a short text."""
     return builtin.score_text(text) > 0
 
 
@@ -39,7 +39,7 @@ def has_model() -> bool:
 
 
 def detect_with_model(texts: Sequence[str]) -> list[bool] | None:
-    """The optional model's flags, to be added to the built-in ones. None when it is absent or broken.
+    """Flag texts with the optional model, to complement the built-in flags. Return None if it is absent or broken.
 
     Each call loads the model, which takes seconds: call it from the worker, in batches, outside any transaction.
     """

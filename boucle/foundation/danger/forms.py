@@ -15,5 +15,5 @@ class DangerForm(forms.Form):
 
     @property
     def declares_danger(self) -> bool:
-        """A "no" never overrules the detector: people understate."""
+        """Return whether the user reports a danger. A "no" never overrules the detector, since people understate."""
         return self.cleaned_data.get("in_danger") == "yes"

@@ -58,7 +58,7 @@ class GuardedForm(forms.Form):
         return data
 
     def is_help_request(self) -> bool:
-        """Override it in a form that only sometimes carries one; `cleaned_data` is available."""
+        """Return whether this submission asks for help. Subclasses may decide from `cleaned_data`."""
         return False
 
     @property

@@ -76,7 +76,7 @@ def _is_in_networks(ip: str, networks: Iterable[str]) -> bool:
 
 
 def _is_private_ip(ip: str) -> bool:
-    """A private peer is a proxy, not a visitor forging X-Forwarded-For."""
+    """Return whether the IP address is private. Such a peer is a proxy, so its X-Forwarded-For can be trusted."""
     try:
         return ipaddress.ip_address(ip).is_private
     except ValueError:
@@ -105,7 +105,7 @@ def hash_network(ip: str) -> str:
 
 
 def build_throttle_key(network: str, scope: str = "sent") -> str:
-    """One counter per clock hour, so that no attempt can prolong a block."""
+    """Return a key that changes every clock hour, so that new attempts cannot prolong a block."""
     return f"guard:{scope}:{network}:{int(clock.now().timestamp()) // 3600}"
 
 

@@ -236,7 +236,10 @@ class ContactQuerySet(models.QuerySet["Contact"]):
 
 
 class Contact(models.Model):
-    """Never in a public row, an export, an index, a log or a URL. Purged after `keep_until`."""
+    """Personal data, purged after `keep_until`.
+
+    It never appears in a public row, an export, an index, a log or a URL.
+    """
 
     contribution = models.ForeignKey(Contribution, models.CASCADE, null=True, blank=True, related_name="contacts")
     purpose = models.CharField(max_length=10, choices=Purpose.choices)

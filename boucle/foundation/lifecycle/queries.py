@@ -122,7 +122,7 @@ def is_valid_secret(contribution: Contribution, secret: str) -> bool:
 
 
 def build_signed_secret(contribution: Contribution) -> str:
-    """Derive a secret for emails: the receipt's is not stored, and this one opens the same page."""
+    """Derive a secret that opens the private page, for use in emails. The original secret is not stored."""
     return tokens.TokenSigner(f"boucle.author.{contribution.secret_hash}").sign(contribution.uid.hex)
 
 
@@ -208,7 +208,10 @@ def verify_history(contribution: Contribution) -> int | None:
 
 
 def find_history_break(contribution: Contribution, lines: Sequence[Transition]) -> int | None:
-    """Verify loaded transitions, oldest first; a state that does not match the last one is a break after it."""
+    """Return the number of the first bad transition, or None. `lines` must be ordered oldest first.
+
+    If the last transition does not lead to the current state, the one after it is reported as missing.
+    """
     uid = str(contribution.uid)
     broken = engine.find_chain_break(
         (build_chain_entry(transition, uid), transition.previous_hash, transition.hash) for transition in lines

@@ -43,15 +43,15 @@ class Kind:
     apply: Callable[[Contribution, dict[str, Any]], None]  # saves them, creating the row if needed
     labels: dict[str, Any] = field(default_factory=dict)  # field name → lazy label, for diffs
     search_text: Callable[[Contribution], str] = lambda contribution: ""  # extra text for the search index
+    # `whole` returns the public page as Markdown, with headings from level 4, for publications.
     whole: Callable[[Contribution], str] = lambda contribution: contribution.text
-    # the whole public page as Markdown, headings from level 4, for publications
+    # `filters` maps a URL parameter to a queryset filter.
     filters: dict[str, Callable[[models.QuerySet[Any], str], models.QuerySet[Any]]] = field(default_factory=dict)
-    # URL parameter → queryset filter
     open_data_filter: str = ""  # filter whose value 1 selects the open data rows; empty: every public row
     columns: Sequence[Column] = ()  # after the shared columns
     phase: str = ""  # a situations.Phase; empty: any, or set by its own `phase` filter
+    # `lookups` maps a column name to scalar SQL that reads another table; `k` is the kind's table.
     lookups: Mapping[str, str] = field(default_factory=dict)
-    # column name → scalar SQL reading another table; `k` is the kind's table
     is_moderated: bool = True  # False: staff publish it directly, with no moderation queue
     review_days: int | None = None  # until the next review; None: the situation's setting
     review_months: Callable[[Contribution], int] | None = None  # the same, per contribution
@@ -60,19 +60,19 @@ class Kind:
     follow_name: str = ""  # route of the author's private page, taking the secret
     is_correctable: bool = True  # False: the private page is read-only
     form_class: str = ""  # dotted path of the form used by imports and the API
+    # `initial` builds the form's initial data. If it is None, the form cannot edit existing rows.
     initial: Callable[[dict[str, Any], Territory], dict[str, Any]] | None = None
-    # (content, territory) → the form's initial data; None: the form cannot edit existing rows
+    # `words` formats a field's value for moderators, or returns None for the default formatting.
     words: Callable[[str, Any], Any] = lambda name, value: None
-    # formats a field's value for moderators; None: default formatting
     panels: Sequence[Callable[[Contribution], Panel | None]] = ()  # on the moderation page
+    # `check` is an extra rule, run after the transition table's. It raises rules.NotAllowedError.
     check: Callable[[Contribution, str], None] = lambda contribution, verb: None
-    # extra rule, checked after the transition table; raises rules.NotAllowedError
+    # If `is_silent` is true, publishing reveals only that the contribution exists, and its author is told so.
     is_silent: Callable[[Contribution], bool] = lambda contribution: False
-    # once published only its existence is public, and its author is notified of that
+    # `before_erase` removes what other rows of the kind's package copied from the contribution.
     before_erase: Callable[[Contribution], None] = lambda contribution: None
-    # removes what other rows of the kind's package copied from it
+    # `closed` matches contributions that only staff may see, whatever their state, because their parent is private.
     closed: models.Q | None = None
-    # staff-only contributions, whatever their state, because their parent is private
 
 
 @dataclass(frozen=True)
@@ -146,7 +146,7 @@ def get_kind(code: str) -> Kind:
 
 
 def match_hidden(kinds: Iterable[str] | None = None) -> models.Q:
-    """Match contributions of these kinds (None: all) that must never be public; see `Kind.hidden_filter`."""
+    """Match contributions of these kinds (None: all) that must never be public; see `Kind.closed`."""
     condition = models.Q(pk__in=())
     for each in KINDS.values() if kinds is None else [KINDS[code] for code in kinds]:
         if each.closed is not None:

@@ -22,5 +22,5 @@ def is_background_write(request: HttpRequest) -> bool:
 
 
 def acknowledge(error: str = "") -> HttpResponse:
-    """204 is the only proof that a write arrived: a sign-in page and a captive portal both respond 200."""
+    """Answer a background write. Success is a 204, because sign-in pages and captive portals also answer 200."""
     return JsonResponse({"error": error}, status=422) if error else HttpResponse(status=204)

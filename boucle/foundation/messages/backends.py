@@ -48,7 +48,7 @@ class SMTPBackend(smtp.EmailBackend):
         return SMTPSSLClient if self.use_ssl else SMTPClient
 
     def open(self) -> bool | None:
-        """Send EHLO at once, so that a silent server counts as a connection failure, not as this email's."""
+        """Connect and send EHLO at once, so that a silent server is a connection failure rather than an email's."""
         is_new = super().open()
         if is_new and self.connection is not None:
             self.connection.ehlo_or_helo_if_needed()

@@ -48,7 +48,7 @@ class Template(models.TextChoices):
 
 
 class ErrorType(models.TextChoices):
-    """Why an email was not sent, by what must be fixed."""
+    """Why an email was not sent, classified by what must be fixed."""
 
     CONNECTION = "post", _("the mail server takes no letter")
     SERVER = "server", _("the mail server refuses this letter")

@@ -70,7 +70,7 @@ class OutgoingEmail(models.Model):
 
     @property
     def delivery_state(self) -> DeliveryState:
-        """Failed from the first error on, even if it is retried: staff must telephone now, not after the last retry."""
+        """An email counts as failed from its first error, even if it is retried, so that staff phone at once."""
         if self.sent_at is not None:
             return DeliveryState.SENT
         if self.trouble or self.next_at is None or clock.now() - self.created_at > MAX_PENDING:

@@ -71,7 +71,7 @@ def build_unsubscribe_path(email: OutgoingEmail) -> str:
 
 
 def sign_unsubscribe_token(subscription_id: int) -> str:
-    """The token never expires, because links in old emails must work."""
+    """Sign a subscription's unsubscribe token. It never expires, because links in old emails must work."""
     return UNSUBSCRIBE_SIGNER.sign(subscription_id)
 
 

@@ -12,8 +12,8 @@ from boucle.foundation.messages.models import Subscription
 class SavedSearchProvider:
     format_label: Callable[[Subscription], str]  # in the active language
     build_path: Callable[[Subscription], str]
+    # `list_new` returns the contributions not yet notified, up to a limit, newest first, excluding exercises.
     list_new: Callable[[Subscription, datetime, int], list[Contribution]]
-    # contributions not yet notified, up to a limit, newest first; never from an exercise
     mark_notified: Callable[[Subscription, Sequence[Contribution]], None]
 
 

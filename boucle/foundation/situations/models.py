@@ -56,7 +56,7 @@ class SituationQuerySet(models.QuerySet["Situation"]):
         return self.filter(closed_at=None)
 
     def public(self) -> Self:
-        """Exclude exercises, which never reach residents."""
+        """Keep the situations that residents may see, which excludes exercises."""
         return self.filter(nature__in=PUBLIC_NATURES)
 
 
@@ -128,7 +128,7 @@ class Situation(models.Model):
 
     @property
     def label(self) -> str:
-        """For lists of choices: an exercise often has the name of the real crisis that it rehearses."""
+        """Return the name, with the nature unless it is real: an exercise often has the name of a real crisis."""
         return self.name if self.nature == Nature.REAL else f"{self.name} ({self.get_nature_display()})"
 
     @property

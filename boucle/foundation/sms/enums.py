@@ -20,7 +20,7 @@ class Status(models.TextChoices):
 
 
 class ErrorType(models.TextChoices):
-    """Why an SMS was not delivered, by who can do something about it."""
+    """Why an SMS was not delivered, classified by who can fix it."""
 
     CONFIGURATION = "config", _("the SMS gateway rejects this site’s settings or credentials")
     CREDIT = "credit", _("the SMS account has no credit left")

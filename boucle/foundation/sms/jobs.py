@@ -9,7 +9,7 @@ last_poll = {"at": -POLL_SECONDS}
 
 
 def send_all_due() -> int:
-    """For callers that are not the worker, such as the demo."""
+    """Send every due message now. This is for callers other than the worker, such as the demo."""
     total = 0
     while attempts := send.send_due():
         total += attempts
@@ -17,7 +17,7 @@ def send_all_due() -> int:
 
 
 def receive_messages() -> int:
-    """Every commit wakes this job, so it keeps its own polling interval."""
+    """Collect and dispatch incoming SMS. Every commit wakes this job, so it limits how often it polls the gateway."""
     if time.monotonic() - last_poll["at"] >= POLL_SECONDS:
         last_poll["at"] = time.monotonic()
         receive.poll_incoming()

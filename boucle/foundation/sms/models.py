@@ -41,7 +41,7 @@ class OutgoingSms(models.Model):
 
     @property
     def needs_call(self) -> bool:
-        """True from the first error on, even if it is retried: staff must telephone now."""
+        """Return True from the first error, even if the message is retried, so that staff phone without waiting."""
         if self.status == Status.QUEUED:
             return bool(self.error) or clock.now() - self.created_at > MAX_PENDING
         return self.status == Status.FAILED
@@ -82,7 +82,7 @@ class GatewayState(models.Model):
     detail = models.CharField(max_length=60, blank=True)  # status code or exception type, never a number
     error_since = models.DateTimeField(null=True, blank=True)
     paused_until = models.DateTimeField(null=True, blank=True)
-    day = models.DateField(null=True, blank=True)  # that the two fields below are about
+    day = models.DateField(null=True, blank=True)  # the day that the next two fields refer to
     segments_used = models.PositiveIntegerField(default=0)
     is_limit_lifted = models.BooleanField(default=False)
     webhook_accepted_at = models.DateTimeField(null=True, blank=True)

@@ -48,7 +48,7 @@ def get_usage(state: GatewayState | None = None) -> Usage:
 
 
 def get_blocking_error() -> ErrorType | None:
-    """Why queued messages are not leaving, for the pages that show them."""
+    """Return the error that keeps queued messages from being sent, for the pages that show them."""
     state = get_gateway_state()
     if state.error:
         return ErrorType(state.error)
@@ -57,7 +57,7 @@ def get_blocking_error() -> ErrorType | None:
 
 
 def select_queued() -> QuerySet[OutgoingSms]:
-    """In sending order."""
+    """Return the queued messages in sending order."""
     return OutgoingSms.objects.filter(next_at__isnull=False).order_by("priority", "id")
 
 
@@ -78,7 +78,7 @@ def seconds_until_next_send() -> float:
 
 
 def count_by_status(batch: str = "") -> dict[Status, int]:
-    """Of one batch, or of everything still stored."""
+    """Count messages by status, in one batch or in all those still stored."""
     messages = OutgoingSms.objects.filter(batch=batch) if batch else OutgoingSms.objects.all()
     counts = dict(messages.order_by().values_list("status").annotate(Count("pk")))
     return {status: counts.get(status, 0) for status in Status}
@@ -89,6 +89,9 @@ def has_opted_out(number: str) -> bool:
 
 
 def find_last_territory(message: IncomingSms) -> Territory | None:
-    """The territory that last wrote to the sender: one gateway number serves the whole site."""
+    """Return the territory that last wrote to the sender.
+
+    The gateway's number cannot tell: all territories share it.
+    """
     sent = OutgoingSms.objects.filter(number=message.number, territory__isnull=False).select_related("territory").last()
     return sent.territory if sent else None

@@ -272,9 +272,9 @@ def _send_task_assigned(task: Task, by: User | None, step: int) -> None:
 
 
 def forward_alarming_note(*, task: Task, note: str) -> bool:
-    """Pass an alarming note to the crisis room, whether or not the task can still change. Return whether it was one.
+    """Forward a note to the crisis room if it suggests danger, whatever the task's status; return whether it did.
 
-    For a team in the field, this is often the only text field at hand.
+    For a team in the field, a task's note is often the only text field at hand.
     """
     note = text.clean(note)
     is_alarming = bool(note) and task.situation is not None and detector.may_be_in_danger(note)

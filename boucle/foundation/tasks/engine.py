@@ -68,7 +68,7 @@ def is_late(task: TaskLike, now: datetime) -> bool:
 
 
 def is_past_deadline(task: TaskLike, timestamp: datetime | None) -> bool:
-    """An immediate task's deadline is ten minutes after its creation, since nobody could meet it otherwise."""
+    """Return whether the deadline has passed. A task that is due immediately gets ten minutes from its creation."""
     if task.due_at is None or timestamp is None:
         return False
     return timestamp > (task.created_at + IMMEDIATE_GRACE if is_immediate(task) else task.due_at)

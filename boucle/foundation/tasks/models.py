@@ -112,8 +112,8 @@ class Step(models.Model):
     source = models.CharField(max_length=9, choices=TaskStatus.choices, blank=True)
     target = models.CharField(max_length=9, choices=TaskStatus.choices)
     at = models.DateTimeField()
+    # `by` is null for the system, or for a contact without an account.
     by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
-    # null: the system, or a contact without an account
     role = models.CharField(max_length=60, blank=True)  # assignee from this step on
     owner = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
     note = models.CharField(max_length=1000, blank=True)  # evidence or reason

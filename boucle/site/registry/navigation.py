@@ -86,7 +86,10 @@ def build_home_url(territory: Territory | None) -> str:
 
 
 def build_links(entries: Iterable[Entry], territory: Territory | None, package: str = "") -> list[NavLink]:
-    """Skip entries that need a territory when there is none; `package` is that of the current view."""
+    """Build the navigation links.
+
+    `package` is the current view's; entries that need a missing territory are skipped.
+    """
     found = [(entry, _build_entry_url(entry, territory)) for entry in entries]
     return [
         NavLink(entry.label, url, bool(entry.package) and package.startswith(entry.package))

@@ -5,7 +5,7 @@ from django.test import Client
 
 from boucle.after.library.models import Article
 from boucle.demo import library as demo_library
-from boucle.demo import preparedness
+from boucle.demo import liege_basin
 from boucle.foundation.accounts.models import User
 from config.translations import insert_no_break_spaces
 from tests import scenes
@@ -50,9 +50,9 @@ def test_nobody_of_the_demo_is_named_without_agreement() -> None:
 
 def test_a_demo_seeded_before_the_library_existed_gets_its_articles_once() -> None:
     plan = plans.plan()
-    accounts.coordinator(plan.territory, email=preparedness.MEMBERS[0].email)
+    accounts.coordinator(plan.territory, email=liege_basin.MEMBERS[0].email)
     progress: list[object] = []
     for _time in range(2):
-        preparedness.seed_library(plan, progress.append)
+        liege_basin.seed_library(plan, progress.append)
     count = Article.objects.filter(contribution__territory=plan.territory).count()
     assert progress == [insert_no_break_spaces(f"Bibliothèque : {count} fiches")]

@@ -17,7 +17,7 @@ from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.models import PUBLIC_MODELS, Activation, Note, Plan, Section, StaffText
 from boucle.before.plans.sections import tree
-from boucle.demo import plans, preparedness
+from boucle.demo import liege_basin, plans
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import LinkType, Purpose, State
@@ -37,16 +37,16 @@ def plan(demo: None, db: None) -> Plan:
 
 
 def coordinator() -> User:
-    return User.objects.get(email=preparedness.MEMBERS[0].email)
+    return User.objects.get(email=liege_basin.MEMBERS[0].email)
 
 
 def section(plan: Plan, title: str) -> Section:
-    return preparedness.get_section(plan, title)
+    return liege_basin.get_section(plan, title)
 
 
 def test_the_demo_plan_is_seeded_once(plan: Plan) -> None:
     before = (Contribution.objects.count(), Task.objects.count(), User.objects.count())
-    assert preparedness.seed_plan() == plan
+    assert liege_basin.seed_all() == plan
     assert plans.seed_demo(territory=plan.territory, basin=plan.territory, users=(coordinator(), coordinator())) == plan
     assert (Contribution.objects.count(), Task.objects.count(), User.objects.count()) == before
 
@@ -82,12 +82,12 @@ def test_notes_cover_every_outcome(plan: Plan) -> None:
             (State.PUBLISHED, NoteFate.DECLINED),
         ]
     )
-    assert Note.objects.get(fate=NoteFate.TAKEN).taken_into == section(plan, preparedness.WATER_SECTION)
+    assert Note.objects.get(fate=NoteFate.TAKEN).taken_into == section(plan, liege_basin.WATER_SECTION)
 
 
 def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(plan: Plan) -> None:
-    assert Computed.objects.get(is_whole=False, stage=Stage.DONE).schedule.slug == preparedness.SCHEDULE_SLUG
-    panel = sections_panel.build_panel(section(plan, preparedness.WATER_SECTION))
+    assert Computed.objects.get(is_whole=False, stage=Stage.DONE).schedule.slug == liege_basin.SCHEDULE_SLUG
+    panel = sections_panel.build_panel(section(plan, liege_basin.WATER_SECTION))
     assert panel is not None
     (run,) = panel.context["runs"]
     assert run.risks
@@ -97,11 +97,11 @@ def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(
 
 
 def check_consultation(plan: Plan) -> None:
-    row = Contribution.objects.get(title=preparedness.QUESTION)
+    row = Contribution.objects.get(title=liege_basin.QUESTION)
     link = Link.objects.get(source=row)
     assert (row.state, link.target, link.type) == (
         State.PUBLISHED,
-        section(plan, preparedness.SHELTERS_SECTION).contribution,
+        section(plan, liege_basin.SHELTERS_SECTION).contribution,
         LinkType.CHANGES,
     )
 
@@ -118,7 +118,7 @@ def test_one_exercise_has_its_debrief_and_one_is_open(plan: Plan) -> None:
         "Changer le texte des trois panneaux lumineux"
     ]
     changed = [str(one.section) for one in activation_queries.list_changed_sections(plan, past, today)]
-    assert sorted(changed) == [preparedness.WATER_SECTION, preparedness.SHELTERS_SECTION, "Moyens propres"]
+    assert sorted(changed) == [liege_basin.WATER_SECTION, liege_basin.SHELTERS_SECTION, "Moyens propres"]
 
 
 def test_the_next_exercise_is_foreseen_with_its_scenario(plan: Plan) -> None:
@@ -177,7 +177,7 @@ def test_its_coordinator_reads_every_page(plan: Plan) -> None:
 
 
 def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:
-    keeper = User.objects.get(email=preparedness.MEMBERS[1].email)
+    keeper = User.objects.get(email=liege_basin.MEMBERS[1].email)
     activation = Activation.objects.get(ended_at=None, plays_alone=False)
     html = plan_pages_factories.page(
         plan_pages_factories.client_for(keeper), reverse("plans:board", args=[activation.pk])

@@ -236,10 +236,10 @@ def test_a_fully_checked_directory_can_be_recorded_as_verified(db: None) -> None
     entries_actions.verify_entry(entry=entry, user=keeper)
     assert entries_queries.find_unrecorded_verification(plan) is None
     with pytest.raises(NotAllowedError, match="pas encore été vérifiées"):
-        entries_actions.record_contacts_verified(plan=plan, user=keeper)
+        entries_actions.add_contacts_verified_milestone(plan=plan, user=keeper)
     assert entries_actions.verify_entries(section=section, user=keeper) == 1
     assert entries_queries.find_unrecorded_verification(plan) == clock.today()
-    made = entries_actions.record_contacts_verified(plan=plan, user=keeper)
+    made = entries_actions.add_contacts_verified_milestone(plan=plan, user=keeper)
     assert (made.type, made.on) == (MilestoneType.CONTACTS, clock.today())
     assert entries_queries.find_unrecorded_verification(plan) is None
     with clock.freeze(clock.now() + timedelta(days=60)):
@@ -252,7 +252,7 @@ def test_only_a_plan_manager_can_mark_its_contacts_as_verified(db: None) -> None
     plan_entries.entry(section)
     entries_actions.verify_entries(section=section, user=somebody)
     with pytest.raises(ForbiddenError):
-        entries_actions.record_contacts_verified(plan=section.plan, user=somebody)
+        entries_actions.add_contacts_verified_milestone(plan=section.plan, user=somebody)
 
 
 def test_no_access_is_logged_when_nobody_is_named(db: None) -> None:

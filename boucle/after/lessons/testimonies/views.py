@@ -56,7 +56,7 @@ class TestimonyPages(ContributionPages):
         return _build_follow_context(own)
 
     def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
-        """Hide the history, where staff record the reasons for an embargo."""
+        """Return no history, because staff record in it the reasons for an embargo."""
         return []
 
     def build_form(self, request: HttpRequest, own: Testimony) -> CorrectTestimonyForm:
@@ -68,7 +68,7 @@ class TestimonyPages(ContributionPages):
         actions.correct_testimony(testimony=own, by=by, **form.get_correction_fields())
 
     def get_revised_message(self, contribution: Contribution) -> str:
-        """Always confirm: the private text may be all that changed."""
+        """Always say that the correction has arrived, since it may have changed only the private text."""
         return _("Your correction has arrived.")
 
 

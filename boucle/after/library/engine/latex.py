@@ -27,7 +27,7 @@ ESCAPES = {
     "_": r"\_",
     "~": r"{\textasciitilde}",
     "^": r"{\textasciicircum}",
-    "`": "{`}",  # doubled, these make quotation marks, and hyphens a dash
+    "`": "{`}",  # LaTeX turns doubled backticks into quotation marks, and doubled hyphens into a dash
     "'": "{'}",
     "-": "{-}",
 }

@@ -33,7 +33,7 @@ def parse_link(match: re.Match[str]) -> Link:
 
 
 def _strip_trailing_punctuation(url: str) -> str:
-    """A closing parenthesis stays if it was opened inside the URL."""
+    """Strip punctuation from the end of a URL, except a closing parenthesis that was opened inside it."""
     while url and (url[-1] in TRAILING_PUNCTUATION or (url[-1] == ")" and url.count("(") < url.count(")"))):
         url = url[:-1]
     return url

@@ -80,7 +80,7 @@ class Report:
 
 
 def parse_report(text: str) -> Report:
-    """Without any session heading, all text goes to the preface, with a warning."""
+    """Parse a report's text. If it has no session heading, all of it goes to the preface, with a warning."""
     lines = [core_text.clean(line) for line in text.replace("\r\n", "\n").replace("\r", "\n").split("\n")]
     report = Report(link_count=len(links.find_links(text)))
     reader = ReportParser(report)

@@ -56,7 +56,7 @@ class PendingPiece:
 
 
 def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
-    """Every line becomes part of a piece, or the sub-theme of the following ones."""
+    """Split a part into pieces. Each line joins a piece, or becomes the sub-theme of the following pieces."""
     pieces: list[tuple[str, PendingPiece]] = []
     part = ["", ""]  # an upper-case heading, and its subheading
     following = _list_next_non_blank_lines(body)
@@ -110,7 +110,7 @@ def _format_sub_theme(part: list[str]) -> str:
 
 
 def _stop_taking_bullets(last: PendingPiece | None) -> None:
-    """A heading ends the list that an arrow introduced."""
+    """End the bullet list that an arrow line introduced, when a heading follows it."""
     if last is not None:
         last.is_arrow = False
 

@@ -126,7 +126,7 @@ def _parse_notes(data: Item, notes: list[str]) -> None:
 
 
 def _detect_isbn_or_issn(number: str) -> str:
-    """RIS has one tag for ISBN and ISSN; an ISBN is longer."""
+    """Tell an ISBN from an ISSN by its length, because RIS has one tag for both."""
     return "ISBN" if sum(char.isdigit() for char in number) >= MIN_ISBN_DIGITS else "ISSN"
 
 

@@ -30,7 +30,7 @@ def compute_costs(model: Model, lost: Sequence[Longs] | Longs, length: int, hori
 
 
 def _iter_chunks(lost: Longs, model: Model) -> Iterator[Longs]:
-    """The chunk size is fixed, so that results do not depend on the number of workers."""
+    """Yield chunks of a fixed size, so that results do not depend on the number of workers."""
     step = max(1, MAX_BATCH_CELLS // (len(model) + model.gates + 1))
     for first in range(0, len(lost), step):
         yield lost[first : first + step]

@@ -56,7 +56,10 @@ def _pick_blockers(model: Model, stuck: Longs) -> Longs:
 
 
 def _find_cycles(stuck: Longs, following: Longs) -> list[Deadlock]:
-    """Each service waits for exactly one other, so each weak component has exactly one cycle."""
+    """Find the cycles of waiting services.
+
+    Each service waits for exactly one other, so each component has one cycle.
+    """
     count = len(stuck)
     graph = scipy.sparse.coo_array((np.ones(count, np.int8), (np.arange(count), following)), (count, count)).tocsr()
     _, strong = scipy.sparse.csgraph.connected_components(graph, connection="strong")

@@ -58,7 +58,7 @@ class SharedInput:
 def draw(
     model: Model, outages: Outages, horizon: int, draws: int, seed: int, *, later: TimedChanges = NO_CHANGES, **how: Any
 ) -> Draws:
-    """`later` holds mid-run changes. `how` takes `workers` or `cluster`, which never change the result."""
+    """Run Monte Carlo draws. `later` holds mid-run changes; `workers` and `cluster` never change the result."""
     count = min(draws, -(-draws * (len(model) + model.gates + 1) // MAX_BATCH_CELLS))
     parts = [range(draws * part // count, draws * (part + 1) // count) for part in range(count)]
     found = parallel.parallel_map(_run_draws, SharedInput(model, outages, horizon, seed, later), parts, **how)

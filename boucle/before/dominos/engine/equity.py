@@ -24,7 +24,7 @@ class Equity:
 
 
 def of_outages(model: Model, outages: Outages, horizon: int) -> Equity:
-    """Covers the people served by services that have a tranche or are cut."""
+    """Compute the fairness of outages among the people served by services that have a tranche or are cut."""
     hours = np.zeros(len(model))
     outages = merge_outages(outages)
     durations = np.minimum(outages.end, horizon) - np.minimum(outages.start, horizon)
@@ -35,7 +35,7 @@ def of_outages(model: Model, outages: Outages, horizon: int) -> Equity:
 
 
 def compute_equity(hours: Floats, people: Longs) -> Equity:
-    """Each group has its `hours` of outage and its number of `people`."""
+    """Compute fairness from each group's `hours` of outage and its number of `people`."""
     is_populated = people > 0
     hours, weight = np.asarray(hours, float)[is_populated], np.asarray(people, float)[is_populated]
     count, total = float(weight.sum()), float((hours * weight).sum())

@@ -107,7 +107,10 @@ class Model:
 
 
 def compile(services: Services, given: Dependencies) -> Model:  # noqa: A001  # public API name
-    """Rows may be in any order. A gate takes its first row's autonomy; an ungrouped "all" row is its own gate."""
+    """Build the model from rows in any order.
+
+    A gate takes the autonomy of its first row. An "all" row without a group is a gate of its own.
+    """
     order, is_first = group_into_gates(services, given)
     firsts = order[is_first]
     gate = (np.cumsum(is_first) - 1).astype(np.int32)

@@ -1,7 +1,7 @@
-"""Network reachability: a node is supplied if links in service connect it to a source.
+"""Find the nodes of a network that no working link connects to a source.
 
-Gates cannot express this, as two nodes needing "any neighbour" would keep each other up. Unsupplied nodes become the
-outages of a run.
+The caller passes these nodes to a run as outages. Gates cannot model such a network: two nodes that each need "any
+neighbour" would keep each other up after losing the source.
 """
 
 from collections.abc import Sequence
@@ -13,7 +13,7 @@ from boucle.before.dominos.engine.model import Flags, Longs
 
 
 def unsupplied(count: int, links: Longs, in_service: Flags, sources: Sequence[int]) -> Flags:
-    """Flag the nodes that no source reaches. `links` has one undirected (from, to) row per link."""
+    """Return a boolean mask of the nodes that no source reaches. Each row of `links` joins two nodes, both ways."""
     used = links[in_service]
     graph = scipy.sparse.coo_array((np.ones(len(used), np.int8), (used[:, 0], used[:, 1])), (count, count))
     _, component = scipy.sparse.csgraph.connected_components(graph, directed=False)

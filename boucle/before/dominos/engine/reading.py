@@ -46,7 +46,7 @@ class Territory:
 
 
 def territory(services_file: BinaryIO, dependencies_file: BinaryIO) -> Territory:
-    """Raises a ValueError if a file has no header or lacks a column."""
+    """Parse a services file and a dependencies file. Raises a ValueError if one has no header or lacks a column."""
     problems: dict[str, list[Problem]] = {"services": [], "dependencies": []}
     found, lines = parse_services(services_file, problems["services"])
     dependencies = dependency_parser.parse_dependencies(dependencies_file, found, problems["dependencies"])

@@ -54,7 +54,7 @@ class Plan:
 
 
 def schedule(file: BinaryIO, services: Services) -> Plan:
-    """Raises a ValueError if the file has no header or lacks a column."""
+    """Parse an outage schedule. Raises a ValueError if the file has no header or lacks a column."""
     rows, tranches = {service_id: row for row, service_id in enumerate(services.ids)}, group_by_tranche(services)
     problems: list[Problem] = []
     service_rows, targets, parts, events = (
@@ -104,7 +104,7 @@ def _parse_times(
 
 
 def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:
-    """Flag the rows to keep, rejecting those that start during another of the same service or tranche.
+    """Return a mask of the rows to keep. A row is rejected if it starts during another cut of its service or tranche.
 
     A service cut both by itself and with its tranche is out while either lasts.
     """

@@ -139,7 +139,10 @@ class Simulation:
             shut.append(gates)
 
     def record_causes(self, gates: Longs, services: Longs, minute: int) -> None:
-        """Of a service's gates that shut now, blame the one of the earliest wave."""
+        """Record the cause of each loss.
+
+        If several gates of a service shut now, the one of the earliest wave is blamed.
+        """
         state = self.state
         new = state.lost_at[services] == 0
         gates = gates[new]

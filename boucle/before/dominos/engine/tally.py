@@ -61,7 +61,7 @@ def sum_by_copy(model: Model, losses: Losses) -> Floats:
 
 
 def _count_copies(model: Model, losses: Losses) -> int:
-    """A territory without services counts as one copy."""
+    """Return how many copies of the territory were simulated; 1 if it has no services."""
     return max(losses.services // max(len(model), 1), 1)
 
 

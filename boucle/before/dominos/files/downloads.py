@@ -127,7 +127,7 @@ def _get_service_code(town: Town, pk: int | None) -> str:
 
 
 def _format_hours(minutes: int) -> str:
-    """`1:30` is exact, where a decimal would be rounded."""
+    """Format minutes as `1:30`, which is exact, whereas decimal hours would be rounded."""
     return f"{minutes // 60}:{minutes % 60:02}"
 
 

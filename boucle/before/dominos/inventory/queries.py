@@ -103,7 +103,10 @@ def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
 
 
 def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Dependency]:
-    """Keep dependencies with both ends in `rows`, lowering "at least k" to the suppliers left."""
+    """List the dependencies whose two ends are in `rows`.
+
+    An "at least k" gate needs at most its remaining suppliers.
+    """
     dependencies = Dependency.objects.filter(service__inventory=inventory).order_by("service__code", "pk")
     remaining = [
         dependency for dependency in dependencies if dependency.service_id in rows and dependency.supplier_id in rows

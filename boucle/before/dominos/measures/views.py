@@ -35,7 +35,7 @@ def measure_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
-    """Reusing a name adds a change to the existing measure."""
+    """Add a change to the measure with the submitted name, creating the measure if needed."""
     cleaned = form.cleaned_data
     former = Measure.objects.filter(inventory=inventory, name=cleaned["name"]).first()
     parts = list(former.parts.select_related("service", "supplier")) if former else []

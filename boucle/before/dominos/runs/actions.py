@@ -120,7 +120,7 @@ def _save_results(computation: Computed, result: dict[str, object]) -> None:
 
 @transaction.atomic
 def queue_computation(*, schedule: Schedule, user: User, draws: int, seed: int, is_whole: bool = False) -> Computed:
-    """Idempotent for the same seed and draws, except that a failed computation is retried."""
+    """Queue a computation, unless one exists for the same seed and draws. A failed one is queued again."""
     rules.check_manage(schedule.inventory, user)
     if not MIN_DRAWS <= draws <= MAX_DRAWS or not 0 <= seed <= MAX_SEED:
         raise NotAllowedError(_("Between 100 and 10,000 draws."))

@@ -26,7 +26,7 @@ NOTE_KEY_NAMESPACE = UUID("0198c7a2-5e0f-7c31-9d54-6a1b2f8e4d70")
 
 @transaction.atomic
 def attach_run(*, schedule: Schedule, section: Section, user: User) -> Attachment:
-    """Idempotent. Raises NotAllowedError if the inventory is unpublished, since the section is public."""
+    """Attach a run to a section, once. Raises NotAllowedError if the inventory is unpublished: sections are public."""
     rules.check_write(section, user)
     if not schedule.inventory.is_open:
         raise NotAllowedError(_("Open the inventory to the public first: the section shows its figures to everybody."))
@@ -76,7 +76,7 @@ def create_risk_note(*, attachment: Attachment, section: Section, user: User, ri
 
 
 def build_note_key(attachment: Attachment, section: Section, risk: str) -> UUID:
-    """Deterministic form key: one note per run, section and risk."""
+    """Return a deterministic form key, so that each run, section and risk gets only one note."""
     return uuid5(
         NOTE_KEY_NAMESPACE, f"{attachment.schedule.inventory.slug}/{attachment.schedule.slug}/{section.pk}/{risk}"
     )

@@ -59,7 +59,7 @@ def _build_axis_field(label: Any) -> forms.IntegerField:
 
 
 class PlacementForm(forms.Form):
-    """A moved slider counts as a placement even if unticked; unticked and unmoved deletes the placement."""
+    """A placement is saved if its box is ticked or its slider was moved. Otherwise it is deleted."""
 
     def __init__(
         self,

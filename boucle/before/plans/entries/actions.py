@@ -134,7 +134,7 @@ def add_entry(
     entry = model(section=section, form_key=form_key, **{"is_open": type_.is_public_by_default, **fields})
     entry.position = _get_next_position(section, model)
     if type_.has_contact and contact:
-        entry.contact = _save_directory_contact(contact, None)  # type: ignore[attr-defined]  # types with a contact have the column
+        entry.contact = _save_unlinked_contact(contact, None)  # type: ignore[attr-defined]  # types with a contact have the column
     _save_entry(entry)
     _renumber_ranks(entry)
     _log_change(entry, user, EntryVerb.ADDED, {})
@@ -157,7 +157,7 @@ def add_entries(
     ]
     for entry, draft in zip(created, drafts, strict=True):
         if type_.has_contact and draft.contact:
-            entry.contact = _save_directory_contact(draft.contact, None)  # type: ignore[attr-defined]  # its type has a contact
+            entry.contact = _save_unlinked_contact(draft.contact, None)  # type: ignore[attr-defined]  # its type has a contact
     model._default_manager.bulk_create(created)
     _log_changes(created, user, EntryVerb.ADDED)
     if created:
@@ -188,7 +188,7 @@ def update_entry(
     contact: ContactDetails | None = None,
     seen: int | None = None,
 ) -> Entry:
-    """Update an entry; a no-op if nothing changed. `contact=None` leaves the contact, an empty one deletes it.
+    """Update an entry; a no-op if nothing changed. The contact is kept if `contact` is None, deleted if empty.
 
     Raises StaleEntryError if the entry changed since the form was opened.
     """
@@ -282,14 +282,14 @@ def _update_contact(entry: Entry, details: ContactDetails) -> bool:
         return contact is not None
     if contact and all(getattr(contact, name) == getattr(details, name) for name in ("name", "phone", "email")):
         return False
-    entry.contact = _save_directory_contact(details, contact)  # type: ignore[attr-defined]  # as above
+    entry.contact = _save_unlinked_contact(details, contact)  # type: ignore[attr-defined]  # as above
     return True
 
 
-def _save_directory_contact(details: ContactDetails, contact: Contact | None) -> Contact | None:
-    """Save a contact with no contribution.
+def _save_unlinked_contact(details: ContactDetails, contact: Contact | None) -> Contact | None:
+    """Save an entry's contact without linking it to a contribution.
 
-    Attached to a published section, it would be retained forever and shown to referents in the moderation queue.
+    A contact linked to a published section would never be purged, and referents would see it in the moderation queue.
     """
     return lifecycle_actions.save_contact(contribution=None, purpose=Purpose.DIRECTORY, details=details, known=contact)
 
@@ -333,7 +333,7 @@ def _list_contacts(entries: list[Entry]) -> list[Contact]:
 
 
 @transaction.atomic
-def record_contacts_verified(*, plan: Plan, user: User) -> Milestone:
+def add_contacts_verified_milestone(*, plan: Plan, user: User) -> Milestone:
     """Add a "contacts verified" milestone, dated on the last verification.
 
     Raises if the user does not manage the plan or a directory entry is unverified.

@@ -78,7 +78,7 @@ def import_entries(
     report = ImportReport(is_trial, mapping, samples, notes=notes)
     row_importer = RowImporter(section, type_, mapping, rows, variety)
     report.variety = row_importer.cells.variety
-    drafts = [draft for row in rows if (draft := row_importer.process_row(row, report)) is not None]
+    drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     if not is_trial:
         created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
         if any(row_importer.deputies):
@@ -132,14 +132,14 @@ class RowImporter:
             (getattr(contact, "name", "") if name == "contact_name" else getattr(entry, name)) for name in self.type.key
         )
 
-    def process_row(self, row: files.Row, report: ImportReport) -> actions.EntryDraft | None:
+    def build_draft(self, row: files.Row, report: ImportReport) -> actions.EntryDraft | None:
         if row.problem:
             report.rows.append(
                 ImportedRow(row.line, "", Outcome.SKIPPED, opendata_rows.format_parse_error(row.problem))
             )
             return None
         parsed = self.cells.parse(row)
-        data = self.apply_visibility(parsed.data)
+        data = self.apply_default_visibility(parsed.data)
         form = self.form_class(data, section=self.section)
         title = data.get(self.type.key[0], "")[:120]
         if form.errors:
@@ -155,7 +155,7 @@ class RowImporter:
         self.deputies.append(parsed.deputy_of)
         return actions.EntryDraft(form.get_entry_values(), form.get_contact_details())
 
-    def apply_visibility(self, data: dict[str, str]) -> dict[str, str]:
+    def apply_default_visibility(self, data: dict[str, str]) -> dict[str, str]:
         """Make the entry public by default, unless its type or the law forbids it."""
         is_public = self.type.is_public_by_default and data.get("variety") not in NEVER_OPEN_STAKES
         return {**data, "is_open": "on"} if is_public else data

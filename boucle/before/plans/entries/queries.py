@@ -150,7 +150,7 @@ def _group_rows(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[EntryGro
 
 
 def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, int]]:
-    """Sum quantities per type: two buses and two pumps are not four of anything."""
+    """Sum quantities per type, since adding buses to pumps would be meaningless."""
     ordered = sorted(rows, key=lambda row: format_value(row.entry, "variety"))
     return [
         (kind, sum(getattr(row.entry, "quantity", None) or 1 for row in members))  # unknown counts as one
@@ -214,7 +214,7 @@ class Lender:
 
 
 def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
-    """Return the means pooled by neighbouring plans, by name, then by the plan itself, without contacts.
+    """Return the means pooled by neighbouring plans, in name order, then the plan's own. Contacts are left out.
 
     The public sees public entries of public plans. Crisis staff also see the others, since pooling offers them to
     neighbours.

@@ -49,7 +49,7 @@ class RiskRow:
 
 
 def parse_gaspar_file(file: BinaryIO) -> list[RiskRow]:
-    """Raises NotAllowedError if the file is unreadable or lacks the register's columns."""
+    """Parse a GASPAR file. Raises NotAllowedError if it is unreadable or lacks the register's columns."""
     try:
         table = files.read_table(file, known=[name for names in GASPAR_HEADERS.values() for name in names])
         columns = _map_gaspar_columns(table.columns)

@@ -175,7 +175,10 @@ def evaluate_checklist(
 def _evaluate_point(
     checklist: Checklist, point: Point, answers: Sequence[Answer], today: date, facts: Sequence[DatedMilestone]
 ) -> EvaluatedPoint:
-    """A point that needs a milestone is partial without it, and late once its legal clock is."""
+    """Evaluate one point.
+
+    If it needs a milestone, it is partial without one, and late when its legal deadline has passed.
+    """
     verdict = compute_verdict(answers, today)
     if verdict != Verdict.COVERED or not point.proved_by:
         return EvaluatedPoint(point, verdict, answers)

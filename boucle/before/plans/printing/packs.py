@@ -106,7 +106,7 @@ def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) ->
 def _list_people_to_call(
     whole_plan: PlanContent, wanted: str, disciplines: set[str], text: str
 ) -> list[entries_queries.EntryRow]:
-    """Return the people named in the role's instructions, then its holders, their deputies and its disciplines.
+    """Return the people named in the role's instructions, its holders, their deputies and its disciplines' members.
 
     The command discipline is left out, since it appears in the call chain.
     """

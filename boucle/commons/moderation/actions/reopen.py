@@ -20,7 +20,7 @@ BATCH_SIZE = 50
 
 @transaction.atomic
 def reopen_situation(*, situation: Situation, by: User) -> Situation:
-    """Does nothing to an open situation. Raises PermissionDenied for anybody but a coordinator."""
+    """Reopen a closed situation; an open one is left alone. Raises PermissionDenied for non-coordinators."""
     accounts_rules.check_coordinate(by, situation.territory_id)
     locked = situations_situation.lock_situation(situation)
     if locked.closed_at is None:

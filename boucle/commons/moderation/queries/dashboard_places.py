@@ -39,7 +39,7 @@ class CommuneStats:
 
 @dataclass(frozen=True)
 class CommuneSummary:
-    """`shown`: the most populated, the recently active and the first silent ones, by population."""
+    """Commune statistics. `shown` holds the most populated, the recently active and the first few inactive ones."""
 
     shown: list[CommuneStats]
     total: int

@@ -10,7 +10,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def list_coordinators(territory: Territory) -> list[User]:
-    """Return the present coordinators of the territory, or of the closest enclosing one that has any."""
+    """Return the available coordinators of the territory, or of the closest enclosing one that has any."""
     scopes = Scope.objects.filter(
         accounts_queries.match_present(), post=Post.COORDINATOR, territory__inward__inside=territory
     ).annotate(distance=F("territory__inward__distance"))

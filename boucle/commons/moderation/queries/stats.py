@@ -36,7 +36,7 @@ class Scope:
 
     @cached_property
     def is_small(self) -> bool:
-        """Whether filtering by territory first is faster than by pending or recent rows."""
+        """Return whether the scope has so few contributions that queries should filter by territory first."""
         return (
             Contribution.objects.filter(territory__in=select_descendant_ids(self.territory))
             .order_by()[: SMALL_SCOPE_SIZE + 1]
@@ -105,7 +105,7 @@ class Counts:
 
 
 def compute_counts(scope: Scope) -> Counts:
-    """Three indexed queries: recent submissions, pending items, proposed items."""
+    """Count recent submissions, pending items and proposed items, in three indexed queries."""
     now = clock.now()
     transitions = Transition.objects.filter(match_scope(scope, "contribution__"), at__gte=now - WEEK, verb=Verb.PROPOSE)
     recent = transitions.order_by().aggregate(

@@ -23,7 +23,7 @@ def require_coordinator(request: HttpRequest, slug: str) -> tuple[Territory, Use
 
 
 def get_own_situation_or_404(territory: Territory, slug: str) -> Situation:
-    """A situation is managed only in the territory that activated it."""
+    """Return the situation if this territory activated it, since no other territory may manage it."""
     return get_object_or_404(queries.list_own_situations(territory), slug=slug)
 
 

@@ -122,7 +122,7 @@ def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queu
 
 
 def set_page_context(request: HttpRequest, user: User) -> None:
-    """Show in the header the open territory around the user's first scope: a commune may have no home page."""
+    """Show in the header the open territory that contains the user's first scope, which may have no site of its own."""
     scope = accounts_queries.list_scopes(user).first()
     if scope is not None and getattr(request, "territory", None) is None:
         layout.set_page_context(request, territories_queries.find_nearest_open(scope.territory), None)

@@ -65,7 +65,7 @@ def _lock_run(run_id: int) -> ImportRun | None:
 
 
 def _try_import_row(importer: RowImporter, row: ImportRow) -> RowResult:
-    """An error rolls back this row only."""
+    """Import a row in a savepoint, so that an error rolls back this row only."""
     try:
         with transaction.atomic():
             return importer.import_row(row)
@@ -89,7 +89,7 @@ def _save_unknown_places(run: ImportRun, unknown: Mapping[str, str]) -> None:
 
 
 def _finish_run(run: ImportRun) -> None:
-    """After a real import, clear the cells: the importer still has the file."""
+    """Finish the run. After a real import the stored cells are cleared, since the user still has the file."""
     is_dry_run = run.stage == Stage.DRY_RUNNING
     run.stage = Stage.DRY_RUN_DONE if is_dry_run else Stage.DONE
     run.finished_at = clock.now()

@@ -36,7 +36,7 @@ class CommuneResolver:
         return code
 
     def match_code_and_name(self, postal_code: str, name: str) -> str:
-        """Try with the postal code, restoring a leading zero that a spreadsheet dropped, then the name alone."""
+        """Return a commune's code, matching postal code and name together, then the name alone; "" if none matches."""
         codes = scalars.list_postal_codes(postal_code)
         if not name or name.isdecimal():
             return next(filter(None, map(self.lookup_code, scalars.list_postal_codes(name) or codes)), "")

@@ -39,7 +39,7 @@ def create_key(*, name: str, territory: Territory | None = None, per_hour: int =
 
 
 def revoke_key(*, name: str) -> None:
-    """Raises ImportRefusedError if no active key has this name."""
+    """Revoke an API key. Raises ImportRefusedError if no active key has this name."""
     if not ApiKey.objects.filter(name=name, revoked_at__isnull=True).update(revoked_at=clock.now()):
         raise rules.ImportRefusedError(_("No key is called “%(name)s”.") % {"name": name})
 

@@ -29,7 +29,7 @@ def propose_via_api(
     contact: lifecycle_actions.ContactDetails | None = None,
     idempotency_key: str = "",
 ) -> lifecycle_actions.ProposalResult:
-    """Idempotent per API key and `idempotency_key`."""
+    """Submit a contribution. Repeating a call with the same API key and `idempotency_key` creates nothing."""
     proposed = lifecycle_actions.propose(
         kind=kind,
         territory=territory,

@@ -88,7 +88,10 @@ class RowImporter:
         return self._warn_of_details(result, details) if details else result
 
     def _warn_of_details(self, verdict: RowResult, details: list[str]) -> RowResult:
-        """Only a dry run quotes the details, because an import's report is stored."""
+        """Add a personal data warning to a row's result.
+
+        Only a dry run quotes the data, as an import's report is stored.
+        """
         fiche = verdict.contribution
         if self.run.stage == Stage.DRY_RUNNING:
             warning = _("Personal details that publication would show: %(details)s.") % {"details": ", ".join(details)}

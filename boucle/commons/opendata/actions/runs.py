@@ -168,14 +168,14 @@ def _check_columns(run: ImportRun, choices: ImportChoices, targets: dict[str, ob
 
 @transaction.atomic
 def stop_run(*, run: ImportRun) -> None:
-    """Rows already imported stay."""
+    """Stop the run. Rows that are already imported stay."""
     ImportRun.objects.filter(pk=run.pk).update(stage=Stage.STOPPED, finished_at=clock.now())
     ImportRow.objects.filter(run=run).update(cells={})
 
 
 @transaction.atomic
 def delete_run(*, run: ImportRun) -> None:
-    """The contributions that it created stay."""
+    """Delete the run, but not the contributions that it created."""
     run.delete()
 
 

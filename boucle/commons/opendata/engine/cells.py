@@ -52,7 +52,7 @@ def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
 
 
 def normalize_postal_code(value: str) -> str:
-    """Add no leading zero: `1000` may be Belgian or a shortened 01000, which its commune decides."""
+    """Normalise a postal code without adding a leading zero: only the commune can tell if `1000` means 01000."""
     return value.split(".")[0].strip()
 
 

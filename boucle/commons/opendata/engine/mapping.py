@@ -115,7 +115,7 @@ def _match_by_stems(source: set[str], themes: Sequence[ThemeNames]) -> str:
 
 
 def _score_stems(shared: Collection[str]) -> int:
-    """WEAK_STEMS only break ties: a loan of bicycles is about bicycles."""
+    """Score shared stems. WEAK_STEMS only break ties, so that "a loan of bicycles" is classed under bicycles."""
     return sum(1 if word in WEAK_STEMS else 2 for word in shared)
 
 

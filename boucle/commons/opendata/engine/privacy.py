@@ -48,7 +48,7 @@ CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
 
 def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]) -> bool:
-    """Judge by the headers, or by titles that are personal names. "Prénom du responsable" does not count."""
+    """Return whether the headers or the titles show that rows are people. A contact person's column does not count."""
     headers = (name for name in map(files.normalize_header, columns) if not CONTACT_WORDS & set(name.split()))
     return any(map(PERSON_HEADER.search, headers)) or bool(_find_name_columns(mapping, rows))
 
@@ -60,7 +60,7 @@ def make_private(
     private = dict(mapping)
     for column, target in mapping.items():
         if target in PRIVATE_TARGETS:
-            # Two joined emails would be invalid.
+            # Keep only one email column, since two addresses joined in one field would be invalid.
             is_taken = target == "public_email" and "contact_email" in private.values()
             private[column] = "" if is_taken else PRIVATE_TARGETS[target]
         elif files.normalize_header(column) in REMARK_HEADERS:
@@ -95,7 +95,10 @@ def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: 
 
 
 def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, str]]) -> list[str]:
-    """A third of the rows is enough: only common given names are known."""
+    """Return the title columns in which at least a third of the cells are personal names.
+
+    The threshold is low because only common given names are recognised.
+    """
     titles = [column for column, target in mapping.items() if target == "title" and rows]
     return [each for each in titles if 3 * sum(_is_person_name(row.get(each, "")) for row in rows) >= len(rows)]
 

@@ -78,6 +78,7 @@ HXL_TAGS: Mapping[str, str] = {
 
 
 def list_columns() -> list[Column]:
+    """Return the columns of all kinds. A name that is listed several times takes its last position."""
     kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
     named = [*SHARED_COLUMNS, *(column for kind in kinds for column in kind.columns)]
     return list({column.name: column for column in reversed(named)}.values())[::-1]

@@ -78,7 +78,7 @@ def export_response(request: HttpRequest, search_filter: BaseFilter, format_name
 
 
 def _compute_etag(request: HttpRequest, search_filter: BaseFilter) -> str:
-    """Depends on the URL, language, territory revision and day (the minute, with the open-now filter)."""
+    """Compute the ETag from the URL, language, territory revision and day (or minute, with the open-now filter)."""
     now = clock.now()
     period = f"{now:%Y-%m-%dT%H:%M}" if search_filter.is_open_now else f"{now:%Y-%m-%d}"
     parts = [request.get_full_path(), translation.get_language() or "", str(search_filter.territory.revision), period]

@@ -125,7 +125,7 @@ class RecordLoader:
         return [self.build_record(found[pk]) for pk in ids if pk in found]
 
     def filter_shareable(self, ids: Sequence[int]) -> Sequence[int]:
-        """Checked for every list, so that consent never depends on the URL."""
+        """Keep the ids that may be shared as open data. Every list is checked, so consent never depends on the URL."""
         if not ids or not (self.kind.open_data_filter or self.kind.closed):
             return ids
         contributions = Contribution.objects.filter(pk__in=ids).exclude(registry.match_hidden())

@@ -106,7 +106,10 @@ def _upsert_counts(table: str, keys: tuple[str, ...], counts: Mapping[Any, int])
 
 
 def list_search_facts(situation: Situation) -> list[Fact]:
-    """Registered with the lifecycle; one query. Empty for an exercise: public searches are unrelated to it."""
+    """Return a situation's search statistics in one query.
+
+    An exercise has none: public searches are unrelated to it.
+    """
     if situation.nature not in PUBLIC_NATURES:
         return []
     counts = _count_empty_searches(situation)

@@ -49,7 +49,7 @@ class MatchBatch(NamedTuple):
 def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matches:
     """Return up to COUNT_LIMIT + 1 matches, or FIRST_PAGE_LIMIT + 1 for a first page by relevance.
 
-    Both give the same order: past the scored rows, matches follow by age.
+    The order is the same with either limit: the scored rows come first, then the others from newest to oldest.
     """
     is_first = after is None and search_filter.sort == Sort.RELEVANCE
     below = after.below if after else 0

@@ -92,7 +92,7 @@ def list_similar(
 
 
 def _find_exercise(situation: Situation | None) -> Situation | None:
-    """Exercise data is compared only within its exercise; anything else with all public data."""
+    """Return the situation if it is an exercise or a test, whose data is compared only with its own; else None."""
     return situation if situation is not None and situation.nature not in PUBLIC_NATURES else None
 
 

@@ -115,6 +115,6 @@ def find_enclosing_area(place: Territory) -> int | None:
 
 @lru_cache(maxsize=ENCLOSING_CACHE_SIZE)
 def load_enclosing_area(territory_id: int, revision: int) -> int | None:
-    """Cached per revision: a change of nesting requires a reindex, which bumps it."""
+    """Return the id of the department, else region, that contains the territory. `revision` is only a cache key."""
     found = {level: id_ for id_, level in fetch_rows(ENCLOSING_SQL, [*LARGE_LEVELS, territory_id, territory_id])}
     return next((found[level] for level in LARGE_LEVELS if level in found), None)

@@ -29,7 +29,7 @@ PHASES = tuple(Phase.values)
 
 
 def build_alert_filter(search_filter: GlobalFilter) -> GlobalFilter:
-    """Drop the dates, sort and cursor: an alert is about future publications."""
+    """Return the filter without its dates, sort and cursor, since an alert is about future publications."""
     default_sort = Sort.RELEVANCE if search_filter.q else Sort.FRESHNESS
     return search_filter.changed(first=None, last=None, sort=default_sort, is_sort_chosen=False, view="", after=None)
 

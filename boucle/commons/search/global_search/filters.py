@@ -65,7 +65,7 @@ class GlobalFilter(filters.BaseFilter):
         return [kind for kind in self.kinds if PHASE_FILTER in kind.filters] if self.phase else []
 
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return the kinds without their own phase whole, and the others filtered by phase."""
+        """Filter by phase the kinds whose rows have their own phase, and keep every row of the other kinds."""
         phased_kinds = self.list_phased_kinds()
         contributions = Contribution.objects.order_by()
         phased = [kind.filters[PHASE_FILTER](contributions.filter(kind=kind.code), self.phase) for kind in phased_kinds]

@@ -85,7 +85,7 @@ class GlobalPage:
 
     @property
     def total(self) -> int:
-        """Capped at 1,000, or 300 with a text query."""
+        """The number of results, capped at 1,000, or at 300 with a text query."""
         return min(self.raw_count, self.most)
 
     @property

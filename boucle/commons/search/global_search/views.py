@@ -236,7 +236,7 @@ def _render_follow_form(
 
 
 def _save_search_from_form(form: BaseSubscriptionForm, search_filter: GlobalFilter) -> None:
-    """Silently discard submissions that fill the honeypot."""
+    """Save the search, unless the honeypot field is filled: that submission is silently discarded."""
     if form.cleaned_data["website"]:
         return
     save_search(

@@ -99,7 +99,10 @@ def find_territory_box(territory: Territory) -> tiles.Box | None:
 
 
 def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Count rows by map cell for a filter with no text query. Rows in a circle are measured, unless too many."""
+    """Count rows by map cell, without a text query.
+
+    A circle is tested per row, or per cell if there are too many rows.
+    """
     if search_filter.point is None or search_filter.distance is None:
         return _count_cells_in_index(search_filter, bits, box)
     inner, parameters = sorting.build_candidates_sql(search_filter, limit=MAX_MEASURED_ROWS + 1)
@@ -118,7 +121,7 @@ def _count_cells_in_index(search_filter: Filter, bits: int, box: tiles.Box) -> l
     within = f"FROM search_shelf s WHERE {where.sql} AND s.tile BETWEEN g.first AND g.last"
     extras = conditions.match_extras(search_filter)
     here = within
-    if extras.pieces:  # however few the filters of the kind keep, no cell reads more than it may count
+    if extras.pieces:  # limit before filtering, so that a selective filter cannot make a cell read every row
         here = f"FROM (SELECT s.tile, s.contribution_id {within} LIMIT {CELL_COUNT_LIMIT + 1}) s WHERE {extras.sql}"
     values = ",".join(["(%s, %s, %s)"] * len(cells))
     sql = (
@@ -159,7 +162,7 @@ def _group_into_cells(placed: Iterable[tuple[int, int]], bits: int) -> list[Cell
 def _build_cluster(
     cell: int, bits: int, number: int, least: int, greatest: int, row: ListRow | None, *, is_truncated: bool = False
 ) -> Cluster:
-    """Placed midway between its first and last tiles, which keeps it inside its cell."""
+    """Build a cluster, placed midway between its first and last tiles so that it stays inside its cell."""
     here, there = engine.tile_to_point(least), engine.tile_to_point(greatest)
     assert here is not None and there is not None
     shift = bits // 2

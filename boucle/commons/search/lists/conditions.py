@@ -128,7 +128,7 @@ def _find_circle_box(search_filter: BaseFilter) -> tiles.Box | None:
 
 
 def match_box(box: tiles.Box) -> Conditions:
-    """Exact to the tile (about 2 m): masked Morton codes sort by column or by row."""
+    """Match the tiles in a box, to about 2 m. Masking a Morton code isolates its column or row for comparison."""
     left, right, top, bottom = engine.compute_box_masks(box)
     conditions = Conditions().add("(s.tile & %s) BETWEEN %s AND %s", engine.COLUMN_MASK, left, right)
     return conditions.add("(s.tile & %s) BETWEEN %s AND %s", engine.ROW_MASK, top, bottom)

@@ -101,7 +101,7 @@ class BaseFilter(ABC):
 
     @property
     def is_open_now(self) -> bool:
-        """Only kinds with opening hours support it."""
+        """Always False here: only the filters of kinds with opening hours support this."""
         return False
 
     @property
@@ -119,12 +119,15 @@ class BaseFilter(ABC):
 
     @cached_property
     def own_parameters(self) -> dict[str, object]:
-        """Cached, because a page builds about thirty URLs from them."""
+        """The filter's URL parameters, cached because a page builds about thirty URLs from them."""
         return self.list_parameters()
 
     @property
     def narrowest(self) -> Territory:
-        """The territory to search in; a commune only sets the point from which distances are measured."""
+        """Return the territory to search in.
+
+        A chosen commune does not narrow it: it only sets the origin of distances.
+        """
         return self.territory if self.place is None or self.point is not None else self.place
 
     @property

@@ -133,7 +133,7 @@ def _build_batch(
 
 
 def count_rows(search_filter: BaseFilter) -> int:
-    """Capped at 1,001."""
+    """Count the matching rows, up to 1,001."""
     return matching.find_matches(search_filter).total if search_filter.q else sorting.count_matching(search_filter)
 
 

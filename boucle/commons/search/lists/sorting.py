@@ -139,7 +139,7 @@ def _fetch_area_filtered(
 
 
 def count_matching(search_filter: BaseFilter) -> int:
-    """Capped just above COUNT_LIMIT, which is also returned if there are too many rows to test."""
+    """Count the matching rows. Return COUNT_LIMIT + 1 if there are more than COUNT_LIMIT, or too many to test."""
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)
         return int(fetch_rows(f"SELECT count(*) FROM ({inner}) capped", parameters)[0][0])
@@ -202,7 +202,7 @@ def _fetch_circle(search_filter: Filter, radius: float) -> tuple[list[FoundRow],
 
 
 def _fetch_unlocated(search_filter: Filter) -> list[FoundRow]:
-    """Unlocated rows match anywhere in the territory and sort last."""
+    """Fetch the rows without a location. They match anywhere in the territory and sort last."""
     if search_filter.box is not None:
         return []
     where = conditions.match_index_key(search_filter).join(Conditions().add(f"s.tile = {engine.NO_TILE}"))

@@ -9,7 +9,7 @@ from boucle.during.exchange.models import Notification
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 
-# A warning or a cancellation may be read out after another volunteer was found, so it names whom it is about.
+# These events name the volunteer concerned, since staff may read them out after another volunteer was found.
 EVENTS_WITH_DETAILS = (Event.AGREED, Event.CHANGED, Event.UPCOMING, Event.PAUSED, Event.ENDED)
 
 

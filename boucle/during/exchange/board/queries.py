@@ -38,7 +38,7 @@ def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> Query
 
 
 def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
-    """Emergencies, then reports (even on closed needs), then by deadline; possible spam comes last."""
+    """List the board's needs: emergencies, reported ones (even if closed), the rest by deadline, then possible spam."""
     is_open = queries.UNRESOLVED_NEED
     needs = queries.annotate_warnings(_select_needs(territory, user))
     rank = Case(

@@ -105,7 +105,7 @@ def _rank_candidates(need: Need, offers: list[Offer]) -> list[Candidate]:
 
 
 def _build_need_arrays(need: Need) -> pairing.Needs:
-    """Omit the required verification level: the offers are already filtered by it."""
+    """Build the engine's arrays for a need, without its verification level: the offers are already filtered by it."""
     row = need.contribution
     waited = (clock.now() - row.created_at).total_seconds() / 86400
     values = (row.lat, row.lon, 1, need.moments, int(TrustLevel.NEW), waited)
@@ -113,7 +113,7 @@ def _build_need_arrays(need: Need) -> pairing.Needs:
 
 
 def _build_offer_arrays(offers: list[Offer]) -> pairing.Offers:
-    """Omit the themes: the offers are already filtered by theme."""
+    """Build the engine's arrays for offers, without their themes: the offers are already filtered by theme."""
     rows = [
         (
             offer.contribution.lat,

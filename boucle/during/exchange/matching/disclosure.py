@@ -25,7 +25,10 @@ class VisibleMatch:
 
     @property
     def has_warning(self) -> bool:
-        """The requester was warned about this volunteer, or should be: the end of the match lifts nothing."""
+        """Whether the requester was or should be warned about this volunteer.
+
+        Ending the match does not cancel a warning.
+        """
         warnings = self.match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
         return not self.is_helper and (self.match.is_helper_unsafe or warnings.exists())
 

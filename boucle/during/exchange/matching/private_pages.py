@@ -36,7 +36,7 @@ class HelpPages(ContributionPages):
     def get_revised_message(self, contribution: Contribution) -> str:
         return _("It is corrected.")
 
-    def ask(
+    def handle_confirmation(
         self,
         request: HttpRequest,
         own: Any,
@@ -47,8 +47,7 @@ class HelpPages(ContributionPages):
         act: Callable[..., object],
         done: str = "",
     ) -> HttpResponseBase:
-        """Override the shared confirmations: they promise that nobody sees the item any more, which is untrue
-        during a hold."""
+        """Adapt erasure and withdrawal: the shared pages say that the item is gone, which is false during a hold."""
         if what == "erase" and request.method == "POST":
             if erasure.request_erasure(contribution=own.contribution, by=by):
                 return self.render(request, "erased", {})
@@ -56,7 +55,7 @@ class HelpPages(ContributionPages):
         if what == "withdraw" and isinstance(own, Need) and own.is_urgent:
             done = _("Your request is withdrawn. A dispatcher will still check that nobody is in danger.")
         act = erasure.restore_and_cancel_erasure if what == "restore" else act
-        return super().ask(request, own, by, secret, what=what, act=act, done=done)
+        return super().handle_confirmation(request, own, by, secret, what=what, act=act, done=done)
 
     def render_with_row(
         self, request: HttpRequest, page: str, own: Any, secret: str, context: dict[str, Any], *, status: int = 200

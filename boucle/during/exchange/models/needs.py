@@ -104,7 +104,7 @@ class Need(models.Model):
 
     @property
     def is_urgent(self) -> bool:
-        """Withdrawal lowers nothing: the button may be pressed under threat, or in despair."""
+        """A withdrawn need stays urgent, because its author may have withdrawn it under threat or in despair."""
         return self.urgent_since is not None and self.stage in OPEN_STAGES
 
     @property
@@ -127,7 +127,7 @@ class Need(models.Model):
 
     @property
     def next_weekly_visit(self) -> datetime:
-        """Visits go on even while an earlier one awaits confirmation."""
+        """Return the next weekly visit, even if an earlier one has not been confirmed yet."""
         visit = timezone.localtime(self.next_visit_at or self.due_at)  # local time keeps the hour across clock changes
         while visit <= clock.now():
             visit += WEEK
@@ -186,7 +186,10 @@ class Offer(models.Model):
 
 
 class SuspendedContact(models.Model):
-    """A keyed hash of a suspended volunteer's email or phone. It outlives the offer: signing up again lifts nothing."""
+    """A keyed hash of a suspended volunteer's email or phone.
+
+    It outlives the offer, so that signing up again does not evade the suspension.
+    """
 
     digest = models.CharField(max_length=64, unique=True)
     created_at = models.DateTimeField()
@@ -267,14 +270,14 @@ class Match(models.Model):
 
     @property
     def status_label(self) -> str:
-        """Without a "no" from either side, nobody knows that an agreed visit did not happen."""
+        """Return the status to display. An agreed match that ended without a "no" shows as "help not confirmed"."""
         if self.standing == MatchStatus.ENDED and self.agreed_at and False not in (self.needy_says, self.helper_says):
             return str(_("help not confirmed"))
         return self.get_standing_display()
 
     @property
     def answer_delay(self) -> timedelta:
-        """Half the time left, so that somebody else can still be asked."""
+        """Return the time allowed to answer: half of the time left, so that somebody else can still be asked."""
         return min(max((self.need.due_at - self.proposed_at) / 2, MIN_ANSWER_DELAY), MAX_ANSWER_DELAY)
 
     @property

@@ -136,7 +136,7 @@ def _change_contact(need: Need, changes: dict[str, str]) -> None:
         else lifecycle_actions.ContactDetails()
     )
     if need.is_urgent and (former := ", ".join(filter(None, (getattr(details, name) for name in changes)))):
-        # Whoever holds the link must not be able to hide where the emergency is.
+        # Keep the former contact details, so that whoever holds the link cannot hide where the emergency is.
         line = _("Contact details before a correction: %(details)s") % {"details": former}
         save_need_fields(need, danger_text=f"{line}\n\n{need.danger_text}")
     details = replace(details, **changes)

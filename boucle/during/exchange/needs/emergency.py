@@ -14,7 +14,10 @@ TRUNCATED_FIELDS = {"name": 80, "phone": 30, "address": 200}  # truncated to the
 
 
 class EmergencyForm(DangerForm):
-    """List it first among the bases, so that it sees every error. Invalid input is saved for staff in `alarm`."""
+    """Accept a possible emergency despite validation errors, saving the invalid input in `alarm` for staff.
+
+    List this mixin first among the bases, so that it sees every error.
+    """
 
     alarm = ""  # empty: no sign of danger
 

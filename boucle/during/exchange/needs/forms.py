@@ -77,7 +77,7 @@ class HelpForm(PlaceForm):
     def contact(self) -> ContactDetails:
         form_data = self.cleaned_data
         details = ContactDetails(form_data["name"], form_data["email"], form_data["phone"], form_data["address"])
-        # Details without a name or a number are not stored, and an emergency may give nothing but its address.
+        # Details without a name or number are not stored, so add a placeholder name to keep an emergency's address.
         return details if details or not details.street else replace(details, name="—")
 
 
@@ -114,7 +114,7 @@ def list_time_slots(bits: int) -> list[int]:
 
 
 class SensitivitiesForm(forms.Form):
-    """Optional, so that no request is rejected; no answer counts as the most sensitive."""
+    """The question is optional, so that no request is rejected. An unanswered one counts as the most sensitive."""
 
     cares = forms.MultipleChoiceField(
         label=gettext_lazy("Does the help involve any of these?"),
@@ -169,7 +169,7 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
         return day
 
     def format_title(self, place: Territory) -> str:
-        """Never the requester's words: titles appear in emails."""
+        """Return a title that quotes none of the requester's words, because titles appear in emails."""
         theme = self.themes.get(self.cleaned_data["theme"]) or _("Request for help")
         return f"{theme}, {place.name}"[:120]
 

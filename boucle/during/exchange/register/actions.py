@@ -141,7 +141,7 @@ def _merge_people(first: ListedPerson, second: ListedPerson) -> ListedPerson:
 
 def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> None:
     is_new = person.pk is None
-    # `purge_register` deletes it: the general purge of contacts knows nothing of running campaigns.
+    # Only `purge_register` deletes this contact, because the general purge ignores running campaigns.
     contact = (
         Contact(purpose=Purpose.DIRECTORY, consent_at=clock.now(), keep_until=date.max) if is_new else person.contact
     )

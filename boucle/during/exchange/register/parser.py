@@ -21,7 +21,7 @@ PHONE = re.compile(
     rf"|(?:\+|00)\d(?:{_GAP}\d){{7,13}})(?!\d)"
 )
 HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
-# Not "Sorties d'hôpital": those people are among the frailest.
+# This must not match "Sorties d'hôpital", which lists some of the frailest people.
 ARCHIVE_WORKSHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?)\b|^sortie?s( \d+)?$")
 SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|residence|commune|section)\b")
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b")

@@ -35,7 +35,7 @@ def create_report(
 
 @transaction.atomic
 def mark_report_handled(*, report: Report, user: User) -> Report:
-    """Raise PermissionDenied outside the user's scope."""
+    """Mark a report as handled. Raise PermissionDenied if the fiche is outside the user's scope."""
     rules.check_decide(report.contribution, user)
     if report.handled_at is None:
         report.handled_at, report.handled_by = clock.now(), user

@@ -44,7 +44,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
         return data
 
     def handle_missing_proof(self) -> None:
-        """The fiche waits until its sender opens a link sent by mail: any person can, with any browser."""
+        """Require an email address, to which a confirmation link is sent in place of the proof of work."""
         if not self.cleaned_data.get("email"):
             self.add_error(
                 "email",

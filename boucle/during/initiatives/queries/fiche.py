@@ -63,7 +63,7 @@ def is_review_due(verified_at: datetime | None, review_on: date | None) -> bool:
 
 
 def is_hidden(contribution: Contribution) -> bool:
-    """Return whether an archived fiche's content is hidden: it was never published, or was itself the reason."""
+    """Return whether an archived fiche's content is hidden: it was never published, or was archived as harmful."""
     last = lifecycle_queries.get_last_transition(contribution)
     return contribution.published_at is None or (last is not None and last.reason in HIDDEN_REASONS)
 

@@ -47,5 +47,5 @@ def _get_warnings(place: Territory) -> tuple[ExternalAlert, ...]:
 
 @territories_queries.cache_by_revision
 def _get_cached_alerts(place: Territory) -> tuple[PublicAlert, ...]:
-    """Sending, updating or cancelling an alert bumps the revision, which invalidates this cache."""
+    """Return the alerts from a per-revision cache. Sending, updating or cancelling an alert bumps the revision."""
     return tuple(alert for alert in queries.list_current(place) if alert.type != CapMessageType.CANCEL)

@@ -62,7 +62,7 @@ def _build_reference(alert: PublicAlert) -> cap_xml.Reference:
 
 
 def _build_info(alert_text: display.AlertText) -> cap_xml.Info:
-    """Mark an exercise in every text field: some clients show only one."""
+    """Build the CAP `info` block. An exercise is marked in every text field, since some clients show only one."""
     prefix = f"{alert_text.exercise}. " if alert_text.exercise else ""
     return cap_xml.Info(
         language=alert_text.language,

@@ -12,7 +12,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 
-# They need a writable log, or an open situation. Any other kind, including a future one, stays open.
+# Closing freezes these kinds, which need a writable log or an open situation. Every other kind stays open.
 FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient")
 
 

@@ -45,7 +45,7 @@ def prefetch_annotations(entries: QuerySet[LogEntry]) -> QuerySet[LogEntry]:
 
 
 def build_display_entries(entries: Iterable[LogEntry], role: str = "") -> list[DisplayEntry]:
-    """`entries` come from `prefetch_annotations`; `role` is the viewer's."""
+    """Prepare entries from `prefetch_annotations` for display to a viewer who has this `role`."""
     return [build_display_entry(entry, role) for entry in entries]
 
 

@@ -33,7 +33,7 @@ def _iter_entries(entries: QuerySet[LogEntry]) -> Iterator[DisplayEntry]:
 
 
 def stream_csv(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
-    """Use semicolons and a byte-order mark, which a French spreadsheet needs to open the file directly."""
+    """Stream entries as CSV, with the semicolons and byte-order mark that French spreadsheets need."""
     mark = _("exercise") if queries.is_exercise(room) else ""
     rows = ([*_build_csv_row(shown), mark] for shown in _iter_entries(entries))
     yield from csv_writer.stream_rows(chain([_list_headers()], rows), for_excel=True)

@@ -80,7 +80,7 @@ class EntryForm(forms.Form):
         return signal
 
     def build_draft(self, files: Sequence[Attachment] = ()) -> EntryDraft:
-        """The form must be valid."""
+        """Build the entry's draft from a valid form."""
         data = self.cleaned_data
         return EntryDraft(
             text=data["text"],

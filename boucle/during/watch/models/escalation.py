@@ -26,7 +26,7 @@ class Escalation(models.Model):
         return self.key
 
     def covers(self, item: OpenItem) -> bool:
-        """False once the item has raised a new alarm, or has become urgent."""
+        """Return False if the item has raised a new alarm or become urgent since this escalation."""
         is_newer = item.unattended_since is not None and item.unattended_since > self.unattended_since
         return not is_newer and self.is_urgent >= item.is_urgent
 
@@ -36,7 +36,7 @@ class Escalation(models.Model):
 
     @property
     def sent_at(self) -> datetime | None:
-        """Hours after `notified_at` when the mail server was down."""
+        """Return when the emails were sent, which is after `notified_at` if the mail server was down."""
         return max((email.sent_at for email in self.emails.all() if email.sent_at), default=None)
 
     @property

@@ -55,7 +55,7 @@ class ItemGroup:
         return self._list_rows(is_urgent=False)
 
     def _list_rows(self, *, is_urgent: bool) -> list[tuple[OpenItem, Escalation | None]]:
-        """Each item with its current escalation: one that predates the latest alarm proves nothing about it."""
+        """Pair each item with its escalation, ignoring one that is older than the item's latest alarm."""
         pairs = [(item, self.escalations.get(item.key)) for item in self.items if item.is_urgent == is_urgent]
         return [(item, found if found and found.covers(item) else None) for item, found in pairs]
 
@@ -85,11 +85,11 @@ def list_open_items(
     kind: str = "",
     offset: int = 0,
 ) -> list[ItemGroup]:
-    """The kinds that have open items, those with emergencies first.
+    """Return the open items grouped by kind, with the groups that hold emergencies first.
 
-    With `situation`, its items; for a real one, also those of its territory that are urgent, shared between crises
-    or attached to no open situation. Without, everything real.
-    With `user`, only where they may see everything."""
+    A real `situation` also gets its territory's items that are urgent, shared between crises or in no open situation.
+    Without `situation`, every real item is listed. `user` keeps only the territories where they may see every theme.
+    """
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:
         return []

@@ -102,7 +102,7 @@ def _build_task_item(task: Any) -> OpenItem:
     if due_at is None and (task.has_signal or not is_started):  # no task waits unseen for lack of a deadline
         due_at = task.created_at + DEFAULT_TASK_DELAY
     late_since = if_past(due_at)
-    # After closing, the daily reminder takes over, but it only reaches an active account, for a task with a deadline.
+    # After closing, the daily reminder replaces escalation, but only if the task has a deadline and an active owner.
     has_daily_reminder = task.due_at and task.owner and task.owner.is_active
     is_left_to_owner = task.situation.is_closed and has_daily_reminder and not task.has_signal
     status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
@@ -140,7 +140,7 @@ def _build_log_entry_source() -> ItemSource:
 
 
 def _build_log_entry_item(entry: LogEntry) -> OpenItem:
-    # The only question that the site asks by itself. Staff must hear of it before its deadline, not after.
+    # A renewal question is the only one that the site asks by itself. Staff must be notified before its deadline.
     is_renewal = entry.written_by_id is None and entry.kind == EntryKind.QUESTION
     return OpenItem(
         key=f"log_entry:{entry.pk}",

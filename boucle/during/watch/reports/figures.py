@@ -120,7 +120,7 @@ def compute_figures(room: Room, user: User, since: datetime, now: datetime) -> l
 
 
 def _build_figure(name: str, label: Any, value: float | None, address: str, unit: Any = "") -> Figure:
-    """`name` starts with the figure's group."""
+    """Build a figure. Its `name` starts with the name of its group."""
     return Figure(
         name=name,
         group=name.partition(".")[0],
@@ -135,7 +135,7 @@ def build_open_item_figures(room: Room) -> Iterator[Figure]:
     """Yield the figures on people still waiting, counted as on the dashboard."""
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
     page = f"{reverse('watch:open_items')}?situation={room.pk}"
-    # Tasks, log entries and alerts answer an emergency: counting them would count it twice.
+    # Tasks, log entries and alerts are responses to an emergency, so counting them would count that emergency twice.
     people = [group for kind, group in groups.items() if kind not in ("task", "log_entry", "alert")]
     yield _build_figure("open.urgent", _("Open emergencies"), sum(group.urgent_count for group in people), page)
     if count := sum(group.other_urgent_count for group in people):
@@ -192,9 +192,10 @@ def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[
 
 
 def select_fiches(room: Room) -> QuerySet[Contribution]:
-    """Exclude never-public kinds: residents' reports are counted as signals, and needs separately.
+    """Select the situation's fiches, as in the public directory: no notices, residents' reports or needs.
 
-    Notices are left out too, as they are from the public directory."""
+    Residents' reports are counted as signals, and needs have their own figure.
+    """
     return room.situation.contributions.exclude(registry.match_hidden()).exclude(kind="notice")
 
 

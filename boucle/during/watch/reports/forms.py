@@ -94,7 +94,7 @@ class ReportForm(forms.Form):
             yield SectionEditor(section, self[section.name], current, base, last, entries)
 
     def build_draft(self, post: Mapping[str, Any]) -> ReportDraft:
-        """For a valid form. `post` holds the submitted buttons and checkboxes."""
+        """Build the draft from a valid form. `post` holds the submitted buttons and checkboxes."""
         data, is_all_read = self.cleaned_data, post.get("do") == "read"
         edits = {
             section.name: SectionEdit(

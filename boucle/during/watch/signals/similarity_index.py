@@ -55,7 +55,10 @@ def extract_message_features(message: Message, reading: str = "") -> TextFeature
 def extract_features(
     text: str, origin: str, place: str, lat: float | None, lon: float | None, reading: str, *, is_urgent: bool = False
 ) -> TextFeatures:
-    """Transcribed messages get no shingles, so are never duplicates: their wording is the agent's."""
+    """Extract a message's features.
+
+    A transcribed one gets no shingles, so an agent's wording never makes a duplicate.
+    """
     point = None if lat is None or lon is None else (lat, lon)
     features = tokenizer.extract_features(text, point, place=place, is_request=reading == MessageCategory.REQUEST)
     features = replace(features, is_urgent=is_urgent and origin not in (Origin.WATCHED, Origin.INJECT))
@@ -63,7 +66,7 @@ def extract_features(
 
 
 def build_title(text: str) -> str:
-    """Titles are quoted in the log, which is never purged, so they hold no email address."""
+    """Build a signal's title without email addresses, because titles are quoted in the log, which is never purged."""
     text = EMAIL_ADDRESS.sub("…", text)
     lines = (
         core_text.clean_line(line)

@@ -51,7 +51,7 @@ class Audience:
 
     def load_chunk(self, after: int) -> tuple[list[Recipient], int | None]:
         """Return the recipients among the next subscribers, and the id to resume from; None at the end."""
-        # Territories are filtered here: in SQL, each chunk would sort all of their subscribers again.
+        # Filter by territory in Python: in SQL, each chunk would sort all of the territories' subscribers again.
         subscribers = AlertSubscriber.objects.filter(pk__gt=after, confirmed_at__isnull=False).order_by("pk")
         rows = list(subscribers.values_list("territory", *Recipient._fields)[:CHUNK_SIZE])
         local = [Recipient(*row[1:]) for row in rows if row[0] in self.territory_ids]
@@ -79,7 +79,7 @@ class Audience:
         return [name for name, key_words in self.streets.items() if streets.is_in_street(words, key_words)]
 
     def get_text(self, language: str) -> display.AlertText:
-        """A translation that lacks an instruction is not used: the main language has them all."""
+        """Return the text in this language, or in the main language if the translation lacks an instruction."""
         found = self.texts.get(language)
         return found if found and not found.untranslated_steps else next(iter(self.texts.values()))
 

@@ -17,7 +17,8 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.forms import PlaceForm
 from boucle.foundation.territories.models import Territory
 
-# France with its overseas departments, Belgium and their neighbours. Fraudsters have codes sent to costly networks.
+# Codes go only to France, its overseas departments, Belgium and their neighbours, because fraudsters request codes for
+# costly networks.
 CODE_PREFIXES = ("+33", "+262", "+590", "+594", "+596", "+32", "+31", "+34", "+39", "+41", "+49", "+352", "+377")
 
 

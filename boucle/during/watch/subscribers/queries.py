@@ -40,7 +40,7 @@ class Delivery:
 
 
 def get_batch(alert_id: int) -> str:
-    """The SMS batch, and with a colon the start of each email's key."""
+    """Return the alert's SMS batch name. Followed by a colon, it is also the prefix of its emails' keys."""
     return f"alert:{alert_id}"
 
 
@@ -49,7 +49,7 @@ def select_emails(alert_id: int) -> QuerySet[OutgoingEmail]:
 
 
 def load_delivery(alert: PublicAlert) -> Delivery | None:
-    """None if the alert is not sent to subscribers."""
+    """Load an alert's delivery counts; None if the alert is not sent to subscribers."""
     dispatch = AlertDispatch.objects.filter(alert=alert).first()
     if dispatch is None or alert.sent_at is None:
         return None
@@ -79,7 +79,7 @@ def select_dispatched() -> QuerySet[PublicAlert]:
 
 
 def select_calls(alert: PublicAlert) -> QuerySet[AlertCall]:
-    """Those never tried come first, those who were reached last."""
+    """List an alert's calls: people never tried come first, and people already reached come last."""
     calls = alert.calls.select_related("subscriber__territory", "called_by")
     return calls.order_by("is_reached", F("called_at").asc(nulls_first=True), "pk")
 

@@ -13,7 +13,7 @@ GENERIC_WORDS |= {
 
 
 def list_key_words(street: str) -> list[str]:
-    """For instance, "Av. du Général-Leclerc" gives "leclerc"; house numbers and dates are left out."""
+    """Return a street's distinctive words, without numbers or dates: "Av. du Général-Leclerc" gives "leclerc"."""
     words = text.tokenize(street)
     return [word for word in words if word not in GENERIC_WORDS and not word.isdigit()] or words
 

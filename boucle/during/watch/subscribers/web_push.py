@@ -29,7 +29,7 @@ def get_public_key() -> str:
 
 
 def _derive_key() -> ec.EllipticCurvePrivateKey:
-    """From the site's secret key, so that it needs no storage and comes back with a backup."""
+    """Derive the VAPID key from the site's secret key, so that it needs no storage and is restored with a backup."""
     digest = salted_hmac("boucle.alerts.vapid", "", algorithm="sha256").digest()
     return ec.derive_private_key(int.from_bytes(digest[:31]) + 1, ec.SECP256R1())
 
@@ -50,7 +50,7 @@ def parse_subscription(text: str) -> tuple[str, dict[str, str]]:
 
 
 def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, ttl: int) -> int:
-    """Return the HTTP status; raise FetchError without one. A visitor chose the URL, so it must be public."""
+    """Send a push and return the HTTP status, or raise FetchError. A visitor chose the URL, so it must be public."""
     # Imported late: it loads aiohttp, which no web process needs.
     from py_vapid import Vapid02
     from pywebpush import WebPusher

@@ -20,7 +20,7 @@ NUMBER = re.compile(r"\d+")
 
 @register.filter
 def link_numbers(text: str, room: int) -> SafeString:
-    """`room` is the id of the room that the numbers refer to."""
+    """Link the entry and signal numbers cited in a text. `room` is the id of their room."""
 
     def link(found: re.Match[str]) -> str:
         route = "watch:line" if found[1].lower().startswith("li") else "watch:signal"

@@ -175,7 +175,10 @@ def publish_replacing(
 
 
 def reopen_contradicted_denials(alert: PublicAlert) -> None:
-    """The public then reads that they are being checked again. Runs in the caller's transaction."""
+    """Reopen the denials that an alert contradicts, so that they show as being checked.
+
+    Runs in the caller's transaction.
+    """
     for notice, is_similar in contradictions.list_denials(alert).items():
         if is_similar and notice.signal is not None:
             actions.lock_room(notice.signal.room)

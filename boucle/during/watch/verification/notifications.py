@@ -40,7 +40,7 @@ def notify_reporters(*, signal: Signal, answer: str = "") -> int:
 
 
 def cancel_unsent(signal: Signal) -> None:
-    """After a mail outage, a decision must not arrive when it no longer holds."""
+    """Cancel unsent emails about the signal, so that an outdated decision does not arrive after a mail outage."""
     for contribution in _select_reported(signal):
         messages_actions.cancel_unsent(prefix=_build_key_prefix(contribution))
 

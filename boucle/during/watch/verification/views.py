@@ -105,7 +105,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
 
 
 def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> HttpResponseBase:
-    """Go straight to the notice form after a denial, or when the site says the opposite."""
+    """Redirect to the notice form if the signal is or was denied, or if a public notice says the opposite."""
     signal.refresh_from_db(fields=["rung"])
     is_awaited = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
     is_awaited = is_awaited or any(contradictions.list_opposite_notices(signal, ctx.user).values())

@@ -26,7 +26,7 @@ def withdraw_consent(*, contribution: Contribution, by: Principal) -> Contributi
 
 @transaction.atomic
 def renew_consent(*, contribution: Contribution, by: Principal) -> Contribution:
-    """Record consent again and restore the contribution: to moderation, or to the directory if archived."""
+    """Record consent again. An archived entry is published again; a withdrawn one goes back to moderation."""
     actor = Actor.objects.select_related("contribution").get(pk=contribution.pk)
     rules.check_actor(actor, by)
     actor.agreed_at = clock.now()

@@ -21,8 +21,8 @@ def request_meeting(
 ) -> Meeting:
     """Email a request without disclosing any address; sending it counts as consent. Idempotent on `form_key`.
 
-    `answer` builds the response page's path from a secret. Rejected while a request between the two is pending, or
-    until the asker's previous one is purged.
+    `answer` builds the response page's path from a secret. The request is rejected if one between the two actors is
+    pending, or if the asker's previous one has not been purged yet.
     """
     existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
     if existing is not None:

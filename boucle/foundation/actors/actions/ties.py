@@ -20,7 +20,7 @@ CLOSED_STATUSES = (RequestStatus.DECLINED, RequestStatus.ENDED, RequestStatus.EX
 def request_tie(*, asker: Actor, asked: Actor, by: Principal, answer: PathBuilder, theme: Theme | None = None) -> Tie:
     """Ask the other actor to confirm; `answer` builds the response page's path from a secret.
 
-    Rejected if a tie is pending or accepted, or until the asker's previous request is purged.
+    The request is rejected if a tie is pending or accepted, or if the asker's previous one has not been purged yet.
     """
     rules.check_request(asker, asked, by, Tie)
     if Tie.objects.filter(asker=asker, asked=asked, answer__in=CLOSED_STATUSES).exists():

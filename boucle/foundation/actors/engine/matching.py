@@ -71,7 +71,7 @@ def compute_match(profile: Profile, other: Profile) -> Match | None:
 
 
 def _list_theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
-    """List each theme once per direction: offered, else known, else shared."""
+    """List why two actors match. A theme gives one reason per direction: offered, else known, else shared."""
     they_offer = profile.seeks & other.offers
     they_know = (profile.seeks & other.knows) - they_offer
     you_offer = profile.offers & other.seeks

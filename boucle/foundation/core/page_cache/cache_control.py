@@ -42,7 +42,7 @@ def mark_public(
 def mark_private(response: Response) -> Response:
     """Forbid caching and indexing.
 
-    The URL may contain a secret, so the referrer goes to our own origin only, where the CSRF check needs it.
+    The URL may contain a secret, so the referrer is sent only to our own origin, which needs it for the CSRF check.
     """
     add_never_cache_headers(response)
     patch_vary_headers(response, ("Cookie",))

@@ -22,7 +22,7 @@ class Encoder:
         self._tokenizer.no_padding()
         self._tokenizer.enable_truncation(MAX_TOKENS)
         checkpoint = safe_open(folder / "model.safetensors", framework="numpy")
-        # Four fifths of the file: only the rows of the tokens met are read.
+        # The vocabulary is four fifths of the file, so only the rows of the tokens in use are read.
         self._vocabulary = checkpoint.get_slice(_VOCABULARY)
         self._tensors = {name: checkpoint.get_tensor(name) for name in set(checkpoint.keys()) - {_VOCABULARY}}
 

@@ -16,7 +16,7 @@ class Sample:
 
 @dataclass(frozen=True)
 class Quality:
-    """A figure is None when the messages that it needs are lacking."""
+    """Detection metrics. A metric is None if the sample lacks the messages needed to compute it."""
 
     recall: float | None
     false_alarm_rate: float | None

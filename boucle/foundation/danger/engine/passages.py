@@ -8,7 +8,10 @@ _SENTENCE_END = re.compile(r"(?<=[.!?…])\s+|\n")
 
 
 def split_passages(text: str) -> list[str]:
-    """A short text whole; a long one as overlapping windows and as sentences. No word is in more than three."""
+    """Keep a short text whole; split a long one into overlapping windows and sentences.
+
+    Each word is in three at most.
+    """
     words = text.split()
     if len(words) <= MAX_WORDS:
         return [" ".join(words)] if words else []

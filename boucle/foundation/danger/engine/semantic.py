@@ -15,7 +15,7 @@ from boucle.foundation.danger.engine import passages
 
 REPOSITORY = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
 REVISION = "e8f8c211226b894fcb81acc59f3b34ba3efd5f42"
-# SHA-256. On the embeddings of any other model, the classifier would give meaningless scores without an error.
+# The files are checked by SHA-256: with any other model, the classifier would silently give meaningless scores.
 CHECKSUMS = {
     "config.json": "6300193cb75e01cf80c96decef7187dfb33094d97cc1490b7ead6ff134476e4e",
     "tokenizer.json": "2c3387be76557bd40970cec13153b3bbf80407865484b209e655e5e4729076b8",
@@ -24,7 +24,7 @@ CHECKSUMS = {
 WEIGHTS = Path(__file__).parents[1] / "data" / "semantic.npz"
 LOAD_TIMEOUT = 60.0  # seconds
 PASSAGE_TIMEOUT = 1.0
-LONG_TEXT_PENALTY = 0.2  # the highest of several scores is high by chance
+LONG_TEXT_PENALTY = 0.2  # a long text has more passages, so its best score is higher by chance
 _KERNEL_SHARPNESS = 3.0
 
 

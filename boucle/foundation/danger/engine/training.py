@@ -12,7 +12,8 @@ from sklearn.svm import SVC
 from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages, semantic
 
 FOLDER = Path(__file__).parents[1] / "data" / "training"
-# Shares of held-out calm messages, many of which were written to look grave: ordinary ones are flagged less often.
+# These false alarm rates are shares of the held-out calm messages. Many of those were written to look grave, so
+# ordinary messages are flagged less often.
 BUILTIN_FALSE_ALARMS = 0.16
 UNION_FALSE_ALARMS = 0.19
 _BUILTIN_C = 6.0
@@ -77,7 +78,7 @@ def train_builtin(corpus: Corpus) -> Classifier:
 
 
 def train_semantic(corpus: Corpus, embeddings: np.ndarray, builtin_scores: np.ndarray) -> Classifier:
-    """Its threshold spends the false alarms that the built-in classifier leaves to their union."""
+    """Train the SVM, with a threshold at which both classifiers together flag UNION_FALSE_ALARMS of calm messages."""
     labels = corpus.is_grave[corpus.owners]
     similarities = semantic.compute_similarities(embeddings, embeddings)
 
@@ -100,7 +101,7 @@ def save_builtin(classifier: Classifier, path: Path) -> None:
 
 
 def save_semantic(classifier: Classifier, embeddings: np.ndarray, path: Path) -> None:
-    """Support vectors take a byte a coordinate: only their direction counts."""
+    """Save the classifier. Support vectors are stored as one byte per coordinate, since only their direction counts."""
     support = embeddings[classifier.weights != 0]
     support = np.round(support / np.abs(support).max(axis=1, keepdims=True) * 127).astype(np.int8)
     np.savez_compressed(
@@ -126,7 +127,10 @@ def _cross_validate(corpus: Corpus, features: np.ndarray, fit: _Fit, floors: np.
 
 
 def _fit_messages(corpus: Corpus, features: np.ndarray, fit: _Fit, rows: np.ndarray) -> tuple[np.ndarray, float]:
-    """Most passages of a long grave message are calm: a first fit without those messages picks the grave one."""
+    """Fit on passages, keeping only the gravest passage of each long grave message, since its others are mostly calm.
+
+    A first fit, made without those messages, decides which passage is the gravest.
+    """
     is_ambiguous = (corpus.is_grave & corpus.is_long)[corpus.owners[rows]]
     certain, ambiguous = rows[~is_ambiguous], rows[is_ambiguous]
     scores = features @ fit(certain)[0]

@@ -96,7 +96,7 @@ def format_point(point: Point) -> str:
 
 
 def draw_markers(svg: Element, points: Sequence[Point], css_class: str, shape: str) -> None:
-    """Points on the same pixel are drawn once."""
+    """Draw a marker per point. Points on the same pixel are drawn once."""
     places = sorted({_to_pixels(point) for point in points})
     if places:
         opacity = {} if css_class == UNGROUPED_STYLE else {"opacity": ".75"}

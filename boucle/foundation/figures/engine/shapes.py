@@ -21,7 +21,7 @@ def add_element(parent: Element, tag: str, kind: str, **attributes: Number | str
 
 
 def add_text(parent: Element, css_class: str, text: str, *, x: Number | str, y: Number) -> None:
-    """The CSS class sets size and anchor (m: middle, e: end)."""
+    """Add a text element. Its CSS class sets the size and the anchor (m: middle, e: end)."""
     add_element(parent, "text", css_class, x=x, y=y).text = text
 
 

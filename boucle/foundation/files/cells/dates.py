@@ -56,7 +56,7 @@ def detect_date_order(column: Iterable[str]) -> str:
 def parse_date(
     cell: str, order: str = DAY_FIRST, *, near: date | None = None, is_end: bool = False
 ) -> ParsedCell[date]:
-    """A date without a year takes the one closest to `near`; with `is_end`, a month or year means its last day."""
+    """Parse a date. A missing year is the closest to `near`; with `is_end`, a month or year means its last day."""
     normalized = " ".join(text.fold(cell).replace("\u2019", "'").split())
     if normalized in EMPTY_VALUES:
         return ParsedCell()

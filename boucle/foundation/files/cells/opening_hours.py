@@ -83,7 +83,7 @@ def _is_osm_expression(value: str) -> bool:
 
 
 def _parse_rules(folded: str) -> list[Rule]:
-    """Raise HoursError on an unknown word or invalid hours."""
+    """Parse opening hours into rules. Raise HoursError on an unknown word or invalid hours."""
     tokens = list(_tokenize(folded))
     builder = RuleBuilder(next((kind for kind, _value in tokens if kind in {"time", "all_day", *DAY_KINDS}), ""))
     index = 0
@@ -103,7 +103,7 @@ def _parse_rules(folded: str) -> list[Rule]:
 
 
 class RuleBuilder:
-    """Group tokens into rules; the `first` token's kind decides whether hours precede their days."""
+    """Group tokens into rules. The kind of the `first` token tells whether hours are written before their days."""
 
     def __init__(self, first: str) -> None:
         self.is_hours_first = first not in DAY_KINDS
@@ -196,7 +196,7 @@ def _parse_span(tokens: list[tuple[str, str]], index: int) -> weekly_hours.Span:
 
 
 def _format_rules(rules: list[Rule]) -> str:
-    """Return "" if there are no hours. A later rule adds its hours to the days that it names."""
+    """Format rules in OpenStreetMap syntax, or return "" if they have no hours. Later rules add to earlier ones."""
     if [rule.is_closed and not rule.days for rule in rules] == [True]:
         return "off"
     if not any(rule.spans for rule in rules):

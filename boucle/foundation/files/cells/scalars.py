@@ -25,7 +25,7 @@ def split_phones(cell: str) -> list[str]:
 
 
 def format_phones(cell: str, country: str = "FR", most: int = 30) -> str:
-    """Join a cell's numbers on one line, dropping digit separators if it exceeds `max_length`."""
+    """Join a cell's phone numbers on one line. Digit separators are dropped if the line is longer than `most`."""
     phones = parse_phones(cell, country)
     joined = ", ".join(phones)
     return joined if len(joined) <= most else ", ".join(re.sub(r"[\s.()-]", "", phone) for phone in phones)
@@ -55,7 +55,7 @@ def _group_digits(digits: str) -> str:
 
 
 def list_postal_codes(cell: str) -> list[str]:
-    """Return the possible codes: `1000` is Brussels, or 01000 without its zero; the commune decides."""
+    """Return the postal codes that a cell may mean: `1000` is Brussels, or the French 01000 without its zero."""
     code = re.sub(r"[.,]0+$", "", re.sub(r"\s", "", cell))
     if not re.fullmatch(r"\d{4}", code):
         return [code] if code else []

@@ -182,7 +182,7 @@ def _walk(root: ElementTree.Element, skipped: set[str]) -> Iterator[ElementTree.
 
 
 def _format_paragraph(mark: str, runs: list[Run]) -> str:
-    """Emphasis that covers the whole paragraph is dropped."""
+    """Format a paragraph as Markdown, dropping emphasis that covers all of it."""
     joined: list[Run] = []
     for content, stars in runs:
         if joined and (joined[-1][1] == stars or not content.strip()):

@@ -43,7 +43,7 @@ def find_records(content: Any) -> list[dict[str, Any]]:
 
 
 def is_published(record: Mapping[str, Any]) -> bool:
-    """GoGoCarto gives pending, rejected and deleted records a status of 0 or less; YesWiki gives pending ones 0."""
+    """Return whether a record is published. GoGoCarto and YesWiki give the others a status of 0 or less."""
     status = record.get("status") if "geo" in record or "moderationState" in record else record.get("statut_fiche")
     try:
         return status is None or int(status) > 0 or int(status) == PENDING_CHANGE

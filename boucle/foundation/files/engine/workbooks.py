@@ -48,7 +48,7 @@ def _is_encrypted(file: BinaryIO) -> bool:
 
 
 def has_uncomputed_formulas(file: BinaryIO) -> bool:
-    """Programs write formulas without results, leaving them to the spreadsheet."""
+    """Return whether the workbook has formulas without stored results, as files written by programs often do."""
     file.seek(0)
     if not zipfile.is_zipfile(file):
         return False

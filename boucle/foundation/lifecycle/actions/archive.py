@@ -66,10 +66,11 @@ def restore(
 
 @transaction.atomic
 def undo_archive(*, contribution: Contribution, since: datetime, note: str) -> bool:
-    """Put back what the closing of its situation archived, in the state it had; return whether it did.
+    """Undo an archiving caused by closing the situation, and return whether the contribution was restored.
 
-    This reverses a move instead of making one from the table: a proposal must wait again, and a published fiche keeps
-    its review date, because nobody has checked it."""
+    The contribution returns to its previous state, bypassing the transition table. A proposal awaits moderation again.
+    A published fiche keeps its review date, because nobody has checked it.
+    """
     locked = record.lock(contribution)
     last, *earlier = locked.transitions.order_by("-number")[:2]
     is_by_closing = last.verb == Verb.ARCHIVE and last.role == Role.SYSTEM and not last.reason and last.at >= since

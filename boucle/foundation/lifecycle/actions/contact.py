@@ -105,7 +105,7 @@ def renew_retention(*, contacts: Iterable[Contact]) -> None:
 def purge_contacts() -> int:
     """Delete expired contacts and return how many.
 
-    Only authors of published contributions outside closed situations are spared, not a consultation's invitees.
+    An author's contact is kept while their contribution is published and its situation is not closed.
     """
     expired = Contact.objects.filter(keep_until__lt=clock.today()).exclude(
         purpose=Purpose.AUTHOR,

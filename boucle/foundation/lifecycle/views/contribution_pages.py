@@ -96,7 +96,7 @@ class ContributionPages(ABC):
     def render_receipt(
         self, request: HttpRequest, made: actions.ProposalResult, context: dict[str, Any]
     ) -> HttpResponseBase:
-        """The secret is shown once; a replayed form gets the receipt without it."""
+        """Render the receipt. It shows the secret only the first time, not when the form is submitted again."""
         path = self.build_private_path(made.secret) if made.secret else ""
         contribution, link = made.contribution, request.build_absolute_uri(path) if path else ""
         context = {
@@ -124,24 +124,30 @@ class ContributionPages(ABC):
     def verify(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Confirm that a contribution is still true."""
         done = _("Thank you: %(yours)s is marked as checked today.")
-        return self.dispatch_private(request, secret, self.ask, what="verify", act=actions.verify, done=done)
+        return self.dispatch_private(
+            request, secret, self.handle_confirmation, what="verify", act=actions.verify, done=done
+        )
 
     @require_form_methods
     def withdraw(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Withdraw a contribution."""
         done = _("Done: nobody sees %(yours)s any more.")
-        return self.dispatch_private(request, secret, self.ask, what="withdraw", act=actions.withdraw, done=done)
+        return self.dispatch_private(
+            request, secret, self.handle_confirmation, what="withdraw", act=actions.withdraw, done=done
+        )
 
     @require_form_methods
     def restore(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Restore a withdrawn or archived contribution."""
         done = _("Done: %(yours)s is back.")
-        return self.dispatch_private(request, secret, self.ask, what="restore", act=actions.restore, done=done)
+        return self.dispatch_private(
+            request, secret, self.handle_confirmation, what="restore", act=actions.restore, done=done
+        )
 
     @require_form_methods
     def erase(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Erase a contribution after confirmation."""
-        return self.dispatch_private(request, secret, self.ask, what="erase", act=self.erase_all)
+        return self.dispatch_private(request, secret, self.handle_confirmation, what="erase", act=self.erase_all)
 
     def erase_all(self, *, contribution: Contribution, by: rules.Principal) -> None:
         actions.erase(contribution=contribution, by=by)
@@ -203,7 +209,7 @@ class ContributionPages(ABC):
             return _("It says what everybody reads already: no correction waits.")
         return _("Your correction has arrived: a referent reads it.")
 
-    def ask(
+    def handle_confirmation(
         self,
         request: HttpRequest,
         own: Any,

@@ -114,7 +114,7 @@ def _submit_email(email: OutgoingEmail, address: str, backend: BaseEmailBackend)
 
 
 def _open_connection(backend: BaseEmailBackend) -> None:
-    """Raise MailServerDownError if the connection, greeting or login fails."""
+    """Connect to the mail server. Raise MailServerDownError if the connection, greeting or login fails."""
     try:
         backend.open()
     except smtplib.SMTPResponseException as error:

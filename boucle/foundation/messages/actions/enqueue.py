@@ -78,12 +78,12 @@ def delete_emails(*, template: str, contacts: QuerySet[Contact]) -> int:
 
 
 def cancel_unsent(*, prefix: str) -> int:
-    """Delete queued emails that events have overtaken, by the start of their `dedupe`; returns how many."""
+    """Delete the queued emails whose `dedupe` key starts with `prefix`, and return how many."""
     return cancel_emails(OutgoingEmail.objects.filter(dedupe__startswith=prefix))
 
 
 def cancel_emails(emails: QuerySet[OutgoingEmail]) -> int:
-    """Delete those that are still queued. One that a worker is sending at this moment is left alone."""
+    """Delete the given emails if they are still queued. An email that a worker is sending is left alone."""
     return emails.filter(sent_at=None, taken_by="").delete()[0]
 
 

@@ -68,10 +68,10 @@ def mark_sent(email: OutgoingEmail) -> None:
 
 
 def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
-    """Schedule a retry or, if permanent or after two days, stop with the content intact.
+    """Schedule a retry. After a permanent error or two days of retries, stop trying but keep the content.
 
-    Raise MailServerDownError if the server accepts nothing. A mid-transfer timeout from a server that recently accepted
-    others is attributed to this email.
+    Raise MailServerDownError if the server accepts nothing. If the server recently accepted other emails, a timeout
+    during the transfer is blamed on this email instead.
     """
     if (
         failure.error_type == ErrorType.CONNECTION
@@ -94,11 +94,14 @@ def _record_failure(email: OutgoingEmail, failure: DeliveryFailure, wait: timede
 
 @_retry_on_database_error
 def _postpone_queue(email: OutgoingEmail, error: str) -> None:
-    """Postpone every due email, this one last, without counting an attempt: an outage never exhausts retries."""
+    """Postpone every due email and put this one last.
+
+    No attempt is counted, so an outage never exhausts the retries.
+    """
     retry_at = clock.now() + SERVER_RETRY_DELAY
     email.attempts, email.next_at, email.error = email.attempts - 1, retry_at + timedelta(seconds=1), error
     _save_outcome(email, ErrorType.CONNECTION)
-    due = queries.list_due_emails().exclude(template=Template.HELP, contact__email="")  # those leave as SMS
+    due = queries.list_due_emails().exclude(template=Template.HELP, contact__email="")  # these are sent by SMS
     OutgoingEmail.objects.filter(pk__in=due.values("pk")).update(
         next_at=retry_at, trouble=ErrorType.CONNECTION, error=error
     )
@@ -114,7 +117,7 @@ def release_claim(email: OutgoingEmail) -> None:
 
 
 def reset_skewed_emails() -> int:
-    """Make due the emails that a wrong clock scheduled too far ahead; return how many."""
+    """Reschedule to now the emails that a wrong clock scheduled too far ahead; return how many."""
     return queries.list_skewed_emails().update(next_at=clock.now()) if queries.list_skewed_emails().exists() else 0
 
 

@@ -38,7 +38,7 @@ def send_as_sms(email: OutgoingEmail, text: str) -> DeliveryFailure | None:
 
 
 def mark_undelivered(*, message: OutgoingSms, **kwargs: Any) -> None:
-    """The receipt contradicts "sent", so the person goes on the callback list."""
+    """Mark an email sent by SMS as undelivered after a failure receipt, which puts the person on the callback list."""
     if message.batch.startswith(BATCH_PREFIX):
         email = OutgoingEmail.objects.filter(pk=message.batch.removeprefix(BATCH_PREFIX).partition("/")[0])
         email.update(sent_at=None, next_at=None, trouble=ErrorType.MAILBOX, error="SMS not delivered")

@@ -48,7 +48,7 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
 
 
 def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: Any) -> OutgoingEmail:
-    """The task's text may be confidential, so it goes in `once` and is cleared after sending."""
+    """Queue an email about a task. Its text may be confidential, so it goes in `once` and is cleared after sending."""
     once = {
         **build_task_context(task),
         "place": task.territory.name,

@@ -19,8 +19,8 @@ Migration = tuple[str, str]  # (app label, name)
 class IncrementalState(ProjectState):
     """Faster migration state for a database without rows.
 
-    Django re-renders all related models for each new one. They only need it for deletes and joins, so here it is
-    rendered alone.
+    Each time a model is added, Django re-renders all related models, which matters only for deletes and joins. This
+    class renders the new model alone.
     """
 
     def add_model(self, model_state: ModelState) -> None:

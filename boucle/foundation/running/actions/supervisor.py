@@ -41,7 +41,10 @@ class BindError(Exception):
 
 
 def wait_for_port(host: str, port: int, seconds: float = PORT_WAIT_SECONDS) -> None:
-    """Raise BindError if the port stays in use; Granian would silently share it and its visitors."""
+    """Wait for the port, and raise BindError if it stays in use.
+
+    Granian would silently share it with the other server.
+    """
     deadline = time.monotonic() + seconds
     while not is_port_free(host, port):
         if time.monotonic() > deadline:
@@ -56,7 +59,7 @@ def wait_for_port(host: str, port: int, seconds: float = PORT_WAIT_SECONDS) -> N
 
 
 def is_port_free(host: str, port: int) -> bool:
-    """Raise BindError for errors that waiting cannot fix."""
+    """Return whether the port can be bound. Raise BindError for errors that waiting cannot fix."""
     if not 0 < port <= MAX_PORT:  # the system would wrap it to another port
         raise BindError(_("There is no port %(port)d: choose a --port up to 65535.") % {"port": port})
     try:

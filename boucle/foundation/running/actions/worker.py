@@ -45,10 +45,10 @@ class WorkerThread:
         connection.close()
 
     def sleep_until_change(self, seconds: float, version: tuple[int, int]) -> None:
-        """Sleep until another connection commits; waking on its own writes would loop forever."""
+        """Sleep until another connection commits. The thread ignores its own commits, or it would never sleep."""
         deadline = time.monotonic() + seconds
         while self.is_woken.wait(max(0.0, deadline - time.monotonic())) and not self.is_stopping.is_set():
-            self.is_woken.clear()  # before the check, for the same reason
+            self.is_woken.clear()  # before the check, so that a concurrent commit is not missed
             if wakeup.get_data_version() != version:
                 return
 
@@ -69,7 +69,7 @@ class Worker:
         return WorkerThread(name, lambda: scheduler.run_threaded_task(periodic), pause, self.is_stopping)
 
     def run(self) -> bool:
-        """Return whether all threads finished within the grace period."""
+        """Run the threads until the worker stops; return whether they all finished within the grace period."""
         listener = self.recover_and_listen()
         for worker_thread in self.lines:
             worker_thread.thread.start()

@@ -15,7 +15,7 @@ from boucle.foundation.running.backups.archive import BackupError
 
 
 def create_backup(*, target: Path) -> dict[str, Any]:
-    """Write a .tar.gz readable only by its owner, and return its manifest."""
+    """Write a backup as a .tar.gz readable only by its owner, and return its manifest."""
     names = tables.list_content_tables()
     if not names:
         raise BackupError(_("There is nothing to backup yet: the database is empty."))

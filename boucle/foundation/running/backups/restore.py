@@ -108,7 +108,7 @@ def _restore_basemap(backed_up: Path) -> None:
 
 
 def _reset_after_restore(made_at: datetime) -> None:
-    """Reset heartbeats to now, and move revisions past any served since the backup, so no cached page stays valid."""
+    """Reset heartbeats to now, and raise revisions above any served since the backup to invalidate cached pages."""
     ContentType.objects.clear_cache()
     now = clock.now()
     Heartbeat.objects.exclude(name="worker").update(at=now)

@@ -108,7 +108,10 @@ def create_pre_restore_backup() -> Path | None:
 
 
 def _prune_backups() -> None:
-    """Call only after a successful backup. Future-dated ones are left alone, since the clock may be wrong."""
+    """Delete old backups; call only after a successful one.
+
+    Backups dated in the future are kept: the clock may be wrong.
+    """
     now = clock.now()
     backups = [backup for backup in list_backups() if backup.made_at <= now]
     retained = _select_retained([backup for backup in backups if backup.reason == NIGHTLY])

@@ -97,7 +97,7 @@ def _diagnose_database() -> Finding:
 
 
 def _has_all_migrations() -> bool:
-    """Compare file names only, so that startup need not import every migration."""
+    """Return whether every migration is applied. Only file names are compared, so startup need not import them."""
     applied = set(MigrationRecorder(connection).applied_migrations())
     for app in apps.get_app_configs():
         package = find_spec(str(MigrationLoader.migrations_module(app.label)[0]))
@@ -196,7 +196,7 @@ def _diagnose_translations() -> Finding:
 
 
 def _diagnose_data_folder() -> Finding:
-    """Data inside the installed package may be deleted by an update."""
+    """Warn if the data folder is inside the installed package, where an update may delete it."""
     folder = {"folder": settings.DATA, "target": settings.SYSTEM_PLACE}
     if settings.DATA.is_relative_to(settings.ROOT) and "site-packages" in settings.ROOT.parts:
         return Finding(
@@ -208,7 +208,7 @@ def _diagnose_data_folder() -> Finding:
 
 
 def diagnose_proxy() -> Finding:
-    """The web server has no TLS, so an https origin implies a proxy."""
+    """Check the proxy setting. The web server has no TLS, so an https origin implies that there is a proxy."""
     if settings.BOUCLE["BEHIND_PROXY"]:
         return Finding("ok", _("Visitors are told apart behind the proxy"))
     if settings.SECURE or guard_rules.has_undeclared_proxy():
@@ -270,7 +270,7 @@ def diagnose_territories() -> Finding:
 
 
 def diagnose_addresses() -> Finding:
-    """Open territories need an address database for geocoding."""
+    """Check that open territories have the address database that geocoding needs."""
     lacking = [territory.name for territory in Territory.objects.open() if not geocoder.has_addresses(territory)]
     if not lacking:
         return Finding("ok", _("Addresses that people type become points"))

@@ -27,7 +27,7 @@ EMAIL_REMEDIES = {
 
 
 def diagnose_mail() -> Finding:
-    """Use a thread to bound the wait whatever the network does, since a page calls this."""
+    """Probe the mail server in a thread, so that the page that calls this never waits beyond the timeout."""
     if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
         return Finding("ok", _("Mail stays on this machine"))
     findings: list[Finding] = []

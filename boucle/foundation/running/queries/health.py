@@ -28,7 +28,7 @@ def get_health() -> dict[str, object]:
 
 
 def is_worker_alive() -> bool:
-    """A heartbeat in the future (wrong clock) counts within the same tolerance."""
+    """Return whether the last heartbeat is within WORKER_TIMEOUT of now, in the past or (wrong clock) in the future."""
     beat = Heartbeat.objects.filter(name="worker").values_list("at", flat=True).first()
     return beat is not None and abs(clock.now() - beat) <= WORKER_TIMEOUT
 

@@ -31,7 +31,7 @@ def mail_outage() -> dict[str, bool]:
 def invitation_deliveries(
     invitations: Iterable[Invitation], user: User
 ) -> list[tuple[Invitation, OutgoingEmail | None, str]]:
-    """Each invitation, its email, and after a failure the link that its sender may pass on."""
+    """List each invitation with its email and, if that email failed, a link that the inviter can pass on."""
     addresses = [invitation.email for invitation in invitations]
     queued = list(
         OutgoingEmail.objects.filter(template=Template.PRERENDERED, contact__email__in=addresses).select_related(

@@ -88,7 +88,7 @@ def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
 
 
 def _prune_branch(root: Branch, chosen: set[int]) -> Branch | None:
-    """A chosen root retains all its children; any other, only the chosen ones."""
+    """Keep all the children of a chosen root. For any other root, keep only the chosen children."""
     if root.theme.pk in chosen:
         return root
     children = tuple(child for child in root.children if child.theme.pk in chosen)

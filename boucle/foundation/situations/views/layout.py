@@ -32,7 +32,7 @@ class PageTab:
 
 
 def build_tabs(request: HttpRequest, links: Sequence[tuple[Any, str]], default: str = "") -> list[PageTab]:
-    """Turn (label, URL) pairs into tabs. The current one is the longest URL that begins the request's path."""
+    """Turn (label, URL) pairs into tabs. The current tab has the longest URL that is a prefix of the path."""
     current = max((url for _label, url in links if request.path.startswith(url)), key=len, default=default)
     return [PageTab(label, url, url == current) for label, url in links]
 
@@ -81,7 +81,7 @@ def render_page(request: HttpRequest, template: str, context: dict[str, Any], *,
 
 
 def get_request_territory(request: HttpRequest) -> Territory:
-    """The page context must already be set."""
+    """Return the request's territory. The page context must already be set."""
     territory = cast(PageRequest, request).territory
     assert territory is not None
     return territory

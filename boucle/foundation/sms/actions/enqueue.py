@@ -16,7 +16,7 @@ RETENTION = timedelta(days=30)
 
 
 def prepare_text(text: str, territory: Territory | None) -> str:
-    """Return the text as it is sent: in the GSM alphabet, and naming the sender, whose number nobody knows."""
+    """Convert the text to the GSM alphabet and add the sender's name, since recipients do not know the number."""
     prefix = "" if territory is None or text.startswith(territory.name) else f"{territory.name}: "
     return sms.transliterate(prefix + text)
 
@@ -34,7 +34,7 @@ def enqueue_many(
 ) -> None:
     """Queue one text for mobile numbers in E.164, each at most once per `batch`. Pass up to 1,000 at a time.
 
-    A number that replied STOP gets a failed row instead, unless `ignores_opt_out`: for a code that it asked for.
+    A number that replied STOP gets a failed row instead. Set `ignores_opt_out` to send it a code that it asked for.
     """
     text, now = prepare_text(text, territory), clock.now()
     opted_out = (
@@ -67,7 +67,7 @@ def enqueue_sms(
     expires_at: datetime | None = None,
     ignores_opt_out: bool = False,
 ) -> OutgoingSms:
-    """`enqueue_many` for one number; returns its row."""
+    """Queue one SMS, as `enqueue_many` does, and return its row."""
     enqueue_many(
         batch=batch,
         numbers=[number],
@@ -85,7 +85,7 @@ def fail_queued(messages: QuerySet[OutgoingSms], error: ErrorType) -> int:
 
 
 def cancel_batch(*, batch: str) -> int:
-    """Give up on what has not left yet, when events have overtaken it; returns how many."""
+    """Cancel the messages of a batch that have not been sent yet, and return how many."""
     return fail_queued(OutgoingSms.objects.filter(batch=batch), ErrorType.EXPIRED)
 
 

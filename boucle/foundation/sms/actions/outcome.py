@@ -30,7 +30,7 @@ def lock_gateway_state() -> GatewayState:
 
 
 def can_send_now() -> bool:
-    """Reads only, so that an idle or paused worker never takes SQLite's only write lock."""
+    """Return whether a message can be sent now. It only reads, so an idle worker never takes SQLite's write lock."""
     first = queries.select_due().first()
     if first is None:
         return False
@@ -71,7 +71,8 @@ def record_outcomes(outcomes: Iterable[Outcome]) -> None:
             continue
         state.error, state.detail, state.error_since = "", "", None
         row.update(gateway_id=result[:64], sent_at=clock.now(), next_at=None, text="")
-        # Its receipt may have come first, and must stand. It may also have been cancelled while it was leaving.
+        # The delivery receipt may have arrived first, or the message may have been cancelled meanwhile. Keep that
+        # status.
         row.exclude(status=Status.DELIVERED).exclude(error=ErrorType.RECIPIENT).update(status=Status.SENT, error="")
     state.save()
 
@@ -83,7 +84,7 @@ def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewaySta
         enqueue.fail_queued(row, error.error_type)
         return
     pause_gateway(state, error)
-    # A message that the gateway chokes on falls behind, so that another one is the next probe.
+    # Delay the failed message, so that the next probe of the gateway uses a different one.
     delay = min(MAX_RETRY_SECONDS, 10 * message.attempts) if error.error_type == ErrorType.UNAVAILABLE else 0
     row.update(error=error.error_type, next_at=clock.now() + timedelta(seconds=delay))
 
@@ -105,7 +106,7 @@ def record_gateway_error(error: GatewayError) -> None:
 
 @transaction.atomic
 def resume_sending(*, lifts_limit: bool = False) -> None:
-    """Try again at once, after a top-up or a repair. A lifted limit comes back at midnight."""
+    """Resume sending at once, after a top-up or a repair. `lifts_limit` suspends the daily limit until midnight."""
     state = lock_gateway_state()
     state.paused_until, state.is_limit_lifted = None, state.is_limit_lifted or lifts_limit
     state.save()

@@ -25,7 +25,7 @@ WEBHOOK_RECORD_INTERVAL = timedelta(minutes=1)
 
 
 def record_events(received: Iterable[Receipt | Incoming]) -> None:
-    """Gateways repeat their calls, so recording an event twice changes nothing."""
+    """Store receipts and incoming messages. It is idempotent, because gateways repeat their calls."""
     for event in received:
         if isinstance(event, Receipt):
             _record_receipt(event)
@@ -71,7 +71,7 @@ def _record_incoming(incoming: Incoming) -> None:
 
 
 def record_webhook_call(*, is_accepted: bool) -> None:
-    """At most one write a minute, since anybody can call the URL with a wrong token."""
+    """Record that the webhook was called, at most once a minute, since anybody can call it with a wrong token."""
     field = "webhook_accepted_at" if is_accepted else "webhook_refused_at"
     last = getattr(queries.get_gateway_state(), field)
     if last is None or abs(clock.now() - last) > WEBHOOK_RECORD_INTERVAL:
@@ -92,7 +92,10 @@ def poll_incoming() -> None:
 
 
 def dispatch_incoming() -> int:
-    """A message that nobody takes, or whose receiver fails, stays stored and is tried again."""
+    """Pass incoming messages to the receivers.
+
+    A message that none accepts, or whose receiver fails, is retried later.
+    """
     due = list(IncomingSms.objects.filter(next_at__lte=clock.now()).values_list("pk", flat=True)[:50])
     for pk in due:
         try:
@@ -131,5 +134,5 @@ def _apply_keyword(message: IncomingSms) -> bool:
 
 
 def remove_opt_out(*, number: str) -> None:
-    """Only when the holder of the number has asked for messages again."""
+    """Allow messages to this number again. Call it only if the number's owner has asked for them."""
     OptOut.objects.filter(number=number).delete()

@@ -59,7 +59,7 @@ def send_due() -> int:
 
 
 def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> int:
-    """Claim only what can leave at once, so that a call-out queued meanwhile is next."""
+    """Send due messages. Only those that can be sent at once are claimed, so that a new call-out does not wait."""
     deadline, count = time.monotonic() + RUN_SECONDS, 0
     in_flight: set[Future[outcome.Outcome]] = set()
     while (is_sending := time.monotonic() < deadline and outcome.can_send_now()) or in_flight:
@@ -72,7 +72,7 @@ def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> in
         time.sleep(max(0.0, tick_end - time.monotonic()))
         if done := {future for future in in_flight if future.done()}:
             in_flight -= done
-            # Failures last, so that a success of the same tick does not clear the pause
+            # Record failures last, so that a success in the same tick does not cancel the pause that they cause.
             results = [future.result() for future in done]
             outcome.record_outcomes(sorted(results, key=lambda each: isinstance(each[1], GatewayError)))
     return count

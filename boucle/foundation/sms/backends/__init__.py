@@ -23,13 +23,13 @@ SETTING_NAMES["url"] = "SMS"
 
 
 def get_backend_name() -> str:
-    """Empty: this site sends no SMS."""
+    """Return the configured backend's name, or "" if this site sends no SMS."""
     default = "mailbox" if settings.BOUCLE["DEMO"] else "generic" if settings.BOUCLE["SMS"] else ""
     return str(settings.BOUCLE["SMS_BACKEND"] or default)
 
 
 def get_backend() -> Backend:
-    """Raise GatewayError, naming the setting at fault, if the backend is unknown or incomplete."""
+    """Return the configured backend. Raise GatewayError, naming the setting, if it is unknown or incomplete."""
     name = get_backend_name()
     try:
         backend_class: type[Backend] = import_string(SHORT_NAMES.get(name.lower(), name))
@@ -43,7 +43,7 @@ def get_backend() -> Backend:
 
 
 def get_webhook_token() -> str:
-    """Most gateways sign nothing, so the URL itself is the secret."""
+    """Return the secret part of the webhook's URL, which authenticates calls: most gateways do not sign them."""
     return salted_hmac("boucle.sms.webhook", "", algorithm="sha256").hexdigest()[:32]
 
 

@@ -49,7 +49,10 @@ class AndroidBackend(Backend):
         return True
 
     def _check_signature(self, request: HttpRequest) -> None:
-        """The timestamp's age is not checked: the phone retries for two days, and a repeated event changes nothing."""
+        """Verify the webhook's signature.
+
+        Old timestamps pass: the phone retries for two days, and repeats are harmless.
+        """
         if self.config.signing_key:
             signed = request.body + request.headers.get("X-Timestamp", "").encode()
             expected = hmac.new(self.config.signing_key.encode(), signed, "sha256").hexdigest()

@@ -58,7 +58,7 @@ class Incoming:
 
 
 class GatewayError(Exception):
-    """`detail` is a status code or an exception type: the gateway's own words may contain the number."""
+    """A gateway failure. `detail` is a status code or an exception type, since the gateway's text may hold a number."""
 
     def __init__(self, error_type: ErrorType, detail: str = "", retry_after: int = 0) -> None:
         super().__init__(f"{error_type.label} ({detail})" if detail else str(error_type.label))
@@ -88,7 +88,7 @@ class Backend(ABC):
         return []
 
     def fetch_incoming(self) -> Iterator[Incoming]:
-        """For gateways that are polled. A message may be deleted there once the next one is asked for."""
+        """Poll the gateway for incoming messages. Save each before reading the next: the gateway may then delete it."""
         return iter(())
 
     def register_webhook(self) -> bool:
@@ -96,7 +96,10 @@ class Backend(ABC):
         return False
 
     def classify_error(self, status: int, body: bytes) -> ErrorType:
-        """An unknown refusal counts as our own mistake: it is retried, whereas blaming the number is final."""
+        """Classify a refusal.
+
+        An unknown one is treated as our mistake and retried, since blaming the number is final.
+        """
         return ERRORS_BY_STATUS.get(status, ErrorType.UNAVAILABLE if status >= 500 else ErrorType.CONFIGURATION)
 
     def request(self, method: str, url: str, *, body: bytes = b"", headers: Mapping[str, str] | None = None) -> bytes:
@@ -134,7 +137,7 @@ def parse_object(body: bytes) -> dict[str, Any]:
 
 
 def parse_response(body: bytes) -> dict[str, Any]:
-    """A captive portal or a wrong URL may answer 200 with a web page, which must not count as sent."""
+    """Parse a JSON response. A web page with status 200, as from a captive portal, must not count as sent."""
     try:
         return parse_object(body)
     except ValueError as error:
@@ -143,5 +146,5 @@ def parse_response(body: bytes) -> dict[str, Any]:
 
 @cache
 def _get_pool(scheme: str, host: str) -> urllib3.PoolManager:
-    """No address guard: the administrator chose this host, and it may be a phone on the local network."""
+    """Return a connection pool with no SSRF check: the administrator chose the host, which may be a local phone."""
     return http_client.build_proxy_manager(scheme, host) or urllib3.PoolManager(maxsize=MAX_CONNECTIONS)

@@ -42,7 +42,10 @@ class OvhBackend(Backend):
         return str(job["ids"][0])
 
     def classify_error(self, status: int, body: bytes) -> ErrorType:
-        """A wrong number comes back in a 200, so a 400 is about our request: its signature, for instance."""
+        """Classify a refusal.
+
+        OVHcloud reports a wrong number with status 200, so a 400 means that our request is wrong.
+        """
         return ErrorType.CONFIGURATION if status == 400 else super().classify_error(status, body)
 
     def parse_webhook(self, request: HttpRequest) -> list[Receipt | Incoming]:
@@ -62,7 +65,7 @@ class OvhBackend(Backend):
 
     @cached_property
     def _clock_offset(self) -> int:
-        """Signatures are dated, and OVHcloud compares them with its own clock."""
+        """Return the offset of OVHcloud's clock, against which it checks the timestamps of our signatures."""
         content = self.request("GET", f"{self.url.rstrip('/')}/auth/time").strip()
         if not content.isdigit():
             raise GatewayError(ErrorType.CONFIGURATION, "not JSON")

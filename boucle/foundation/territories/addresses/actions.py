@@ -153,7 +153,7 @@ def _replace_streets(content: ParsedAddresses, territories: dict[CommuneKey, int
 
 
 def _delete_streets(territories: Sequence[int], kinds: Iterable[bool]) -> None:
-    """Use raw SQL: Django would load each row first."""
+    """Delete the streets with raw SQL, because Django would load each row first."""
     streets, uses = _quote_table(Street), _quote_table(StreetWordUse)
     with connection.cursor() as cursor:
         for start in range(0, len(territories), MAX_IN_VALUES):

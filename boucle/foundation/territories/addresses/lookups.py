@@ -42,7 +42,10 @@ def _build_placeholders(values: Collection[Any]) -> str:
 
 
 def _build_within_condition(column: str, inside: Territory | None) -> tuple[str, list[Any]]:
-    """Return SQL and parameters, tested per row: an index on a region's communes would not be selective."""
+    """Return SQL that keeps the rows inside a territory.
+
+    It tests each row: a region is too wide for an index to help.
+    """
     if inside is None:
         return "", []
     if inside.level == Level.COMMUNE:

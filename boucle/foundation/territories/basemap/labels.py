@@ -167,7 +167,7 @@ class CollisionGrid:
         return Label(line.text, style, x, y, angle, self.zoom, MAX_ZOOM, length)
 
     def has_duplicate_nearby(self, text: str, x: float, y: float) -> bool:
-        """Both sides of an avenue carry the same name."""
+        """Return whether the same label is already placed nearby, as happens on the two sides of an avenue."""
         apart = MIN_REPEAT_DISTANCE * self.pixel
         return any(math.hypot(x - one, y - other) < apart for one, other in self.where.get(text, ()))
 

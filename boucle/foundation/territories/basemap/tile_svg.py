@@ -25,7 +25,7 @@ class TileGeometry:
 
 
 def render_svg(zoom: int, shown: dict[Kind, TileGeometry], names: Sequence[Label], corner: tuple[float, float]) -> str:
-    """`corner` is the tile's origin in world units."""
+    """Render a tile as SVG. `corner` is the tile's origin in world units."""
     paths = {kind: build_path_data(geometry, kind in SURFACES) for kind, geometry in sorted(shown.items())}
     parts = [
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {TILE_SIZE} {TILE_SIZE}">'
@@ -53,7 +53,7 @@ def render_hatched_svg(zoom: int) -> str:
 
 
 def build_path_data(geometry: TileGeometry, is_closed: bool) -> str:
-    """Use relative moves, which are shorter."""
+    """Build SVG path data with relative moves, which are shorter."""
     points = np.rint(geometry.points).astype(np.int64)
     owners = np.repeat(np.arange(len(geometry.lengths)), geometry.lengths)
     is_first = np.ones(len(points), bool)

@@ -57,7 +57,7 @@ def parse_place_queries(value: str) -> list[PlaceQuery]:
 
 
 def _parse_postal_queries(line: str) -> list[PlaceQuery]:
-    """`69100`, `69100 Villeurbanne`, `Villeurbanne (69100)`, `12 rue des Lilas, 69100 Villeurbanne Cedex`."""
+    """Parse input with a postal code: `69100`, `Villeurbanne (69100)`, `12 rue des Lilas, 69100 Villeurbanne`."""
     matches = list(POSTAL_CODE.finditer(line))
     if not matches:
         return [PlaceQuery(postal_code=line)] if line.isascii() and line.isdigit() and 2 <= len(line) <= 5 else []
@@ -69,7 +69,7 @@ def _parse_postal_queries(line: str) -> list[PlaceQuery]:
 
 
 def _parse_department_queries(line: str) -> list[PlaceQuery]:
-    """`Saint-Denis (93)`, `Saint-Denis 93`, `Tulle, Corrèze`, `Saint-Denis (Réunion)`."""
+    """Parse a name with its department: `Saint-Denis (93)`, `Saint-Denis 93`, `Tulle, Corrèze`."""
     numbered, match = DEPARTMENT.search(line), HINT.match(line)
     candidates = [PlaceQuery(name=fold(line[: numbered.start()]), department=numbered[1].upper())] if numbered else []
     return [*candidates, PlaceQuery(name=fold(match[1]), department=fold(match[2]))] if match else candidates

@@ -17,7 +17,7 @@ def build_outline_paths(
 ) -> list[tuple[Territory, str]]:
     """Return `(territory, SVG path data)` in the given order, skipping those without a border.
 
-    The box is centred in `width` × `height` units, Mercator, north up; `max_length` bounds the total characters.
+    The box is centred in `width` × `height` units, Mercator, north up; `most` bounds the total characters.
     """
     drawn = Outline.objects.in_bulk([territory.pk for territory in territories])
     shown = [territory for territory in territories if territory.pk in drawn]

@@ -47,7 +47,7 @@ def find_by_slug(slug: str) -> Territory | None:
 
 
 def find_by_code(code: str) -> Territory | None:
-    """A pre-merger or district code gives the current commune."""
+    """Find a territory by its code. A pre-merger or district code gives the current commune."""
     return (
         Territory.objects.filter(code=codes.resolve_current_code(code)).first() if _is_printable_ascii(code) else None
     )

@@ -19,7 +19,7 @@ DEFAULT_RADIUS_METRES = 2000  # the median French commune
 
 
 def find_commune_at(lat: float, lon: float, *, inside: Territory | None = None) -> Territory | None:
-    """Find a point's commune by border, else by centre and area among those within 15 km that have none."""
+    """Find the commune whose border contains the point, else the closest one without a border, within 15 km."""
     return _find_by_border(lat, lon, inside) or _find_by_centre(lat, lon, inside)
 
 
@@ -43,7 +43,7 @@ def _find_by_border(lat: float, lon: float, inside: Territory | None) -> Territo
 
 
 def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territory | None:
-    """Skip communes that have a border, unless the point is just outside it."""
+    """Find a commune by distance to its centre. One with a border is skipped, unless the point is just outside it."""
     box = tiles.box_around(lat, lon, MAX_CENTRE_METRES)
     territories = Territory.objects.filter(
         level=Level.COMMUNE, lat__range=(box.south, box.north), lon__range=(box.west, box.east)
@@ -64,7 +64,7 @@ def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territo
 def _compute_weighted_distance(territory: Territory, lat: float, lon: float) -> float:
     """Divide the distance by the square root of the radius, to favour large communes.
 
-    Measured in France, nine points in ten then get the right commune, against eight or nine without.
+    In France this finds the right commune for nine points in ten, against eight or nine with the plain distance.
     """
     metres = tiles.distance_metres(lat, lon, territory.lat or 0.0, territory.lon or 0.0)
     return metres / math.sqrt(max(territory.radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES))

@@ -138,7 +138,7 @@ def match_word_prefix(query: names.PlaceQuery) -> Q:
 
 
 def _build_rank_expression(query: names.PlaceQuery) -> Case:
-    """Lower is better."""
+    """Build the SQL expression that ranks a match; lower is better."""
     steps = [When(Q(folded=query.name), then=EXACT), When(Q(folded__startswith=query.name), then=PREFIX)]
     if not query.name:
         exact = Q(territory__code=query.code) if query.code else Q(postal_code=query.postal_code)

@@ -46,7 +46,7 @@ class BallotBox:
 
     @property
     def has_money(self) -> bool:
-        """False if each option simply takes one of a fixed number of places."""
+        """Whether options have a cost in money, rather than each taking one of a fixed number of places."""
         return self.rule.get("allocation") != "most-votes" and any(item.cost for item in self.options)
 
     def costs(self) -> dict[str, int]:

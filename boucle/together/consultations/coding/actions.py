@@ -60,7 +60,7 @@ def update_code(*, code: Code, user: User, label: str, definition: str = "", fac
 
 @transaction.atomic
 def remove_code(*, code: Code, user: User) -> None:
-    """Raises if the code is applied to an answer or an item was derived from it."""
+    """Delete a code. Raises if it is applied to an answer, or if an item was derived from it."""
     rules.check_code_answers(code.consultation, user)
     if code.codings.exists() or code.items.exists():
         raise NotAllowedError(_("This code is in use: take it off the answers first, or change its words."))

@@ -71,7 +71,7 @@ def start_consent(*, consultation: Consultation, user: User) -> Round:
 def ask_question(*, participant: Participant, text: str, code: str = "") -> Remark:
     """Record a clarifying question. Idempotent per participant and text.
 
-    Here and below, `code` is an invitee's code: it records attendance, so that they get no reminder for this step.
+    Here and below, `code` is an invitee's access code. It is used to record attendance, which stops their reminders.
     """
     return _save_remark(participant, text, code, RemarkType.QUESTION, ConsentStep.CLARIFY, _("Write your question."))
 

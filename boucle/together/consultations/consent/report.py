@@ -20,7 +20,7 @@ from boucle.together.consultations.vote import results
 
 
 def build_consent_report(consultation: Consultation) -> Report:
-    """Vote counts are included only if enough people answered."""
+    """Build the report, with vote counts only if enough people answered."""
     history = process.load_proposal_history(consultation)
     result = process.compute_result(consultation) if consultation.is_over else None
     participation = public.get_public_turnout(consultation)
@@ -59,7 +59,7 @@ def _list_sections(
 
 
 def _build_outcome_section(consultation: Consultation, result: ConsentResult | None) -> Section:
-    """The three-rule comparison is omitted if it would reveal the votes of a few people."""
+    """Build the outcome section, without the three-rule comparison if it would reveal the votes of a few people."""
     title = _("What came out")
     if result is None:
         return Section(title, (_("The proposal is still on its way: nothing is decided yet."),))

@@ -94,7 +94,7 @@ def _serialize_quotes(answers: DelphiAnswers) -> list[dict[str, Any]]:
 
 
 def _get_published_answers(request: HttpRequest, reference: str) -> DelphiAnswers:
-    """Raise a permission error while results are hidden, or if so few answered that a row would identify someone."""
+    """Return the answers. Raise a permission error if results are hidden, or if a row would identify someone."""
     consultation = access.get_published_or_404(request, reference, Method.DELPHI)
     answers = queries.load_answers(consultation)
     access.check_min_respondents(consultation, 0 if answers.is_hidden else answers.participant_count)

@@ -155,7 +155,7 @@ def load_answers(consultation: Consultation) -> DelphiAnswers:
 def _drop_unanswered_rounds(
     rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
 ) -> dict[int, tuple[int, ...]]:
-    """Remove each item's rounds without answers, so that they hide no earlier result; keep all if none has any."""
+    """Drop each item's unanswered rounds, which would hide an earlier result. An item never answered keeps them all."""
     answered = {(line.item, line.round) for line in lines}
     return {
         item: tuple(number for number in numbers if (item, number) in answered) or numbers

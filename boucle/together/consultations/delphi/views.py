@@ -129,7 +129,7 @@ def item_quotes(request: HttpRequest, reference: str, number: int) -> HttpRespon
 def _load_item_results_or_404(
     request: HttpRequest, reference: str, number: int
 ) -> tuple[Consultation, DelphiAnswers, Item]:
-    """Raise Http404 while results are hidden, so that the URL reveals nothing."""
+    """Load an item's results. Raise Http404 while results are hidden, so that the URL reveals nothing."""
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     if consultation.method != Method.DELPHI or not access.can_read_results(consultation, request):
         raise Http404

@@ -64,7 +64,7 @@ class DrawResult:
 
 
 def parse_draw_files(pool_file: BinaryIO, quotas_file: BinaryIO, *, size: int | None) -> DrawFiles:
-    """Raise InvalidDrawFilesError for a malformed file or a size that the quotas exclude.
+    """Parse the pool and quotas. Raise InvalidDrawFilesError for a malformed file or a size that they exclude.
 
     Whether all quotas can be met together is only known when the draw runs.
     """

@@ -194,7 +194,7 @@ def _decide_project(asked: Problem, index: int, winners: set[int], left: int, co
 
 
 def build_allocation(asked: Problem, explained: dict[int, Reason]) -> Allocation:
-    """`explained` must hold the winners in funding order."""
+    """Build the result from `explained`, which must hold the winners in funding order."""
     winners = [index for index, why in explained.items() if why.reason in WINNING]
     return Allocation(
         winners=tuple(asked.ids[index] for index in winners),
@@ -204,7 +204,7 @@ def build_allocation(asked: Problem, explained: dict[int, Reason]) -> Allocation
 
 
 def tied(asked: Problem, found: Allocation) -> frozenset[str]:
-    """Return projects tied on points, voters and cost, of which only the id order decided which were funded."""
+    """Return the projects tied on points, voters and cost, among which only the id decided which were funded."""
     ties: dict[tuple[int, int, int], list[Reason]] = {}
     for reason in found.explained.values():
         if reason.supporters is None:  # under equal shares, equal points may come from voters with unequal balances

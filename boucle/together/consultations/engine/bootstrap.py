@@ -28,7 +28,7 @@ class Stability:
 def measure_stability(
     matrix: NDArray[np.int8], labels: NDArray[np.int64], sample: NDArray[np.int64], *, resamples: int, seed: int
 ) -> Stability:
-    """Resample from `sample`; `matrix` and `labels` cover everybody.
+    """Measure how stable the groups are, by resampling from `sample`. `matrix` and `labels` cover everybody.
 
     If the sample is a subset, resamples are smaller, which understates stability.
     """

@@ -68,7 +68,7 @@ def _parse_header(cells: list[str], section: str, line: int) -> list[str]:
 
 
 def _to_row_dict(columns: list[str], cells: list[str], section: str, line: int) -> dict[str, str]:
-    """Trailing empty cells may be omitted, and a META value may contain semicolons."""
+    """Map a row's cells to columns. Trailing empty cells may be omitted, and a META value may contain semicolons."""
     if section == "META":
         cells = [cells[0], ";".join(cells[1:]).rstrip("; ")]
     if any(cells[len(columns) :]):

@@ -220,7 +220,7 @@ def list_consultations_to_refresh() -> list[Consultation]:
 
 
 def _needs_refresh(consultation: Consultation) -> bool:
-    """Return whether the map is missing or stale. An hour after the close it can only be missing."""
+    """Return whether the map is missing or stale. From an hour after the close, only a missing map counts."""
 
     if consultation.closed_at is not None and clock.now() > consultation.closed_at + RECHECK_PERIOD:
         return not cache.has_key(build_cache_key(consultation.pk))

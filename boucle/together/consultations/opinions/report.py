@@ -24,7 +24,7 @@ class MapData:
 
 
 def build_opinions_report(consultation: Consultation) -> Report:
-    """Raise NotReadyError while the map is being computed in the background."""
+    """Build the report. Raise NotReadyError while the map is being computed in the background."""
     turnout = public.get_public_turnout(consultation)
     data = _load_map_data(consultation) if turnout.respondents >= consultation.minimum_cell else None
     opinion_map = data.opinion_map if data is not None else None

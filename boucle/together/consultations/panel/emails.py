@@ -29,7 +29,10 @@ def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
 def list_email_statuses(
     consultation: Consultation, people: list[Panellist]
 ) -> list[tuple[Panellist, OutgoingEmail | None]]:
-    """Pair each panellist with their latest email, or their first if anonymous: later ones reveal who answered."""
+    """Pair each panellist with their latest email.
+
+    If anonymous, use their first: reminders reveal who did not answer.
+    """
     emails = OutgoingEmail.objects.filter(contact__in=[panellist.contact_id for panellist in people]).defer(
         "context", "once"
     )

@@ -102,7 +102,7 @@ def _log_contact_access(people: list[Panellist], user: User) -> None:
 
 
 def _get_default_selection(consultation: Consultation, candidates: list[Panellist]) -> set[int]:
-    """Preselect those who have not used a letter; if anonymous, everybody before the first round and nobody after."""
+    """Preselect those who have not used a letter. If anonymous, select everybody before round one and nobody after."""
     if consultation.is_anonymous:
         return {panellist.pk for panellist in candidates} if consultation.opened_at is None else set()
     return {panellist.pk for panellist in candidates if panellist.came_on is None}

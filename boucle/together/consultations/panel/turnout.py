@@ -103,7 +103,7 @@ def list_panel(consultation: Consultation, round_: Round | None) -> QuerySet[Pan
 
 
 def list_letter_recipients(consultation: Consultation) -> QuerySet[Panellist]:
-    """Return active panellists without an email who have not answered; if anonymous, whether they answered or not."""
+    """Return active panellists without an email. Those who answered are left out, unless that would break anonymity."""
     panellists = list_panel(consultation, None).filter(Q(contact__email="") | Q(contact=None))
     if consultation.is_anonymous:
         return panellists.filter(is_struck=False)

@@ -239,7 +239,7 @@ def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _import_from_form(consultation: Consultation, user: Any, form: ImportPeopleForm) -> list[imports.InvitedRow]:
-    """Raise NotAllowedError if the list cannot be parsed."""
+    """Invite the people in the form's list. Raise NotAllowedError if the list cannot be parsed."""
     file = form.cleaned_data["file"]
     source = io.BytesIO(file.read()) if file else io.BytesIO(form.cleaned_data["text"].encode())
     try:

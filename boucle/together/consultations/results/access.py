@@ -51,7 +51,7 @@ def is_open_data(consultation: Consultation) -> bool:
 
 
 def get_published_or_404(request: HttpRequest, reference: str, *methods: Method) -> Consultation:
-    """Raise Http404 for another method, ForbiddenError while results are hidden or for an exercise."""
+    """Return the consultation. Raise Http404 for another method, ForbiddenError for hidden results or an exercise."""
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     if consultation.method not in methods:
         raise Http404

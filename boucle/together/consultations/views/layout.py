@@ -28,7 +28,7 @@ def get_or_404(reference: str) -> Consultation:
 
 
 def get_public_or_404(reference: str) -> Consultation:
-    """Raise Http404 for a draft or a consultation that is no longer public."""
+    """Return the consultation, or raise Http404 if it is a draft or no longer public."""
     consultation = get_or_404(reference)
     if not is_public(consultation):
         raise Http404

@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.directory.queries import listing
-from boucle.together.directory.queries.listing import SideSummary
+from boucle.together.directory.queries.listing import ProfileFacet
 
 
 @dataclass(frozen=True)
@@ -29,7 +29,7 @@ class LinkedContribution:
 
 @dataclass(frozen=True)
 class ActorDetail:
-    sides: list[SideSummary]
+    sides: list[ProfileFacet]
     partners: list[Partner]
     links: list[LinkedContribution]
 
@@ -42,8 +42,8 @@ def get_actor_detail(actor: Actor) -> ActorDetail:
     )
 
 
-def list_knows_seeks_offers(actor: Actor) -> list[SideSummary]:
-    return listing.list_side_summaries(actor, listing.get_theme_names([actor.pk]).get(actor.pk, {}))
+def list_knows_seeks_offers(actor: Actor) -> list[ProfileFacet]:
+    return listing.list_profile_facets(actor, listing.group_theme_names_by_actor([actor.pk]).get(actor.pk, {}))
 
 
 def _list_linked_contributions(contribution: Contribution) -> list[LinkedContribution]:

@@ -20,11 +20,11 @@ SIDE_BY_PARAM = {"sait": Side.KNOWS, "cherche": Side.SEEKS, "offre": Side.OFFERS
 class ActorRow:
     number: int
     row: projection.ListRow
-    sides: list["SideSummary"]
+    sides: list["ProfileFacet"]
 
 
 @dataclass(frozen=True)
-class SideSummary:
+class ProfileFacet:
     side: Side
     label: Any
     text: str
@@ -32,9 +32,9 @@ class SideSummary:
 
 
 def build_actor_rows(rows: Sequence[projection.ListRow], start: int = 1) -> list[ActorRow]:
-    themes = get_theme_names([row.id for row in rows])
+    themes = group_theme_names_by_actor([row.id for row in rows])
     return [
-        ActorRow(number, row, list_side_summaries(row.own, themes.get(row.id, {})))
+        ActorRow(number, row, list_profile_facets(row.own, themes.get(row.id, {})))
         for number, row in enumerate(rows, start)
     ]
 
@@ -50,7 +50,7 @@ def _format_cluster_label(count: int) -> str:
 MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 
-def get_theme_names(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
+def group_theme_names_by_actor(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
     names: dict[int, dict[str, list[str]]] = {}
     subjects = (
         Subject.objects.filter(actor__in=list(ids)).select_related("theme").order_by("theme__rank", "theme__slug")
@@ -60,10 +60,10 @@ def get_theme_names(ids: Iterable[int]) -> dict[int, dict[str, list[str]]]:
     return names
 
 
-def list_side_summaries(actor: Any, themes: dict[str, list[str]]) -> list[SideSummary]:
+def list_profile_facets(actor: Any, themes: dict[str, list[str]]) -> list[ProfileFacet]:
     labels = {Side.KNOWS: _("Knows"), Side.SEEKS: _("Seeks"), Side.OFFERS: _("Offers")}
-    summaries = [SideSummary(side, labels[side], getattr(actor, side.value), themes.get(side, [])) for side in Side]
-    return [summary for summary in summaries if summary.text or summary.themes]
+    facets = [ProfileFacet(side, labels[side], getattr(actor, side.value), themes.get(side, [])) for side in Side]
+    return [facet for facet in facets if facet.text or facet.themes]
 
 
 def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:

@@ -12,7 +12,7 @@ from boucle.foundation.actors.queries import lookups, requests, suggestions
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.queries import detail
-from boucle.together.directory.queries.listing import SideSummary
+from boucle.together.directory.queries.listing import ProfileFacet
 
 RESTORABLE_STATES = frozenset({State.WITHDRAWN, State.ARCHIVED})
 # Declined and expired requests look the same, so that nobody has to justify declining.
@@ -36,7 +36,7 @@ class RequestSummary:
 
 @dataclass(frozen=True)
 class PrivatePage:
-    sides: list[SideSummary]
+    sides: list[ProfileFacet]
     ties: list[RequestSummary]
     meetings: list[RequestSummary]
     suggestions: list[suggestions.Suggestion]

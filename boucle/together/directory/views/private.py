@@ -72,13 +72,15 @@ class ActorPages(ContributionPages):
     def leave(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Withdraw consent and unpublish the actor's page."""
         done = _("You have left the directory: nobody sees you there now.")
-        return self.dispatch_private(request, secret, self.ask, what="leave", act=consent.withdraw_consent, done=done)
+        return self.dispatch_private(
+            request, secret, self.handle_confirmation, what="leave", act=consent.withdraw_consent, done=done
+        )
 
     @require_form_methods
     def rejoin(self, request: HttpRequest, secret: str) -> HttpResponseBase:
         """Give consent again and restore the actor's page."""
         return self.dispatch_private(
-            request, secret, self.ask, what="return", act=consent.renew_consent, done=_("Welcome back.")
+            request, secret, self.handle_confirmation, what="return", act=consent.renew_consent, done=_("Welcome back.")
         )
 
 

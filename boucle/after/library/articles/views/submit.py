@@ -115,7 +115,7 @@ def _handle_proposal_form(
     original: Article | None = None,
     notebook: Notebook | None = None,
 ) -> HttpResponseBase:
-    """`original` is the article being reused, and `notebook` the one it is suggested for."""
+    """Handle the form. `original` is the article being reused, and `notebook` the one it is suggested for."""
     visitor = guard_rules.get_visitor(request)
     form = forms.ProposeForm(
         _get_form_data(request, original), request.FILES or None, territory=place, visitor=visitor, initial=initial

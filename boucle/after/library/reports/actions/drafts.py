@@ -76,7 +76,7 @@ def correct_draft(
 
 @transaction.atomic
 def discard_draft(*, draft: Draft, user: User) -> None:
-    """Raises while the draft is being published, which would leave half a report."""
+    """Delete a draft. Raises while it is being published, which would leave half a report."""
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).filter(pk=draft.pk).first()
     if locked is not None and locked.is_waiting:
@@ -96,7 +96,7 @@ def lock_draft(draft: Draft, user: User) -> Draft:
 
 
 def select_drafts() -> QuerySet[Draft]:
-    """Defer the original text, which is never read again."""
+    """Select drafts without their original text, which is never read again."""
     return Draft.objects.select_related("territory").defer("text")
 
 

@@ -103,7 +103,7 @@ def run(options: Mapping[str, Any]) -> dict[str, Any]:
     if options["why"]:
         found["why"] = {
             service_id: serializers.serialize_causes(
-                inputs.town, inputs.plan, losses, _get_service_row(inputs.town, service_id)
+                inputs.town, inputs.plan, losses, _get_service_index(inputs.town, service_id)
             )
             for service_id in options["why"]
         }
@@ -144,7 +144,7 @@ def _compute_default_horizon(plan: reading_plan.Plan) -> int:
     return int(ends.max(initial=0)) + DAY_MINUTES
 
 
-def _get_service_row(town: Model, service_id: str) -> int:
+def _get_service_index(town: Model, service_id: str) -> int:
     try:
         return town.services.ids.index(service_id)
     except ValueError:

@@ -212,5 +212,7 @@ def verify_directory(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Record that the plan's contacts were verified, which restarts the legal deadline."""
     section, user, _type = detail.get_editable_section(request, reference)
     done = _("The plan now says that its contacts were verified.")
-    form_actions.run_with_message(request, done, lambda: actions.record_contacts_verified(plan=section.plan, user=user))
+    form_actions.run_with_message(
+        request, done, lambda: actions.add_contacts_verified_milestone(plan=section.plan, user=user)
+    )
     return detail.redirect_to_entries(section)

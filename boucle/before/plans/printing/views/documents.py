@@ -111,7 +111,7 @@ def _build_pdf_response(document: Paper, plan: Plan, name: str) -> HttpResponse:
 
 
 def load_readable_plan(request: HttpRequest, plan: Plan, *, is_staff: bool) -> PlanContent:
-    """The staff version requires crisis staff; the public one is a 404 until the plan is public."""
+    """Load the plan's staff version, for crisis staff only, or its public version, which is a 404 until published."""
     if is_staff:
         rules.check_staff(plan, request.user)
     elif not plan.is_public:

@@ -152,7 +152,7 @@ def iter_published(ids: Collection[int], kinds: Collection[str]) -> Iterator[Con
 
 
 def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) -> list[Document]:
-    """The contributions must not be indexed already."""
+    """Index contributions that are not in the index yet."""
     lookup.load(contributions)
     index_rows = [index_row for contribution in contributions for index_row in _build_index_rows(contribution, lookup)]
     IndexRow.objects.bulk_create(index_rows, batch_size=BATCH_SIZE)
@@ -237,7 +237,7 @@ def _create_missing_terms(stems: Sequence[str]) -> None:
 
 
 def fill_term_tables(counts: Counter[str]) -> None:
-    """The term and neighbour tables must be empty."""
+    """Fill the term and neighbour tables, which must be empty."""
     terms = (Term(word=word, documents=number) for word, number in sorted(counts.items()))
     keys = (Neighbour(key=key, word=word) for word in sorted(counts) for key in sorted(engine.list_deletions(word)))
     for batch in _iter_batches(terms):

@@ -64,5 +64,5 @@ def send_note(
 
 
 def mark_notes_read(*, need: Need, last_id: int) -> None:
-    """`last_id` is the last message that the dispatcher's page showed."""
+    """Mark the need's messages as read up to `last_id`, the last one that the dispatcher's page showed."""
     Note.objects.filter(match__need=need, pk__lte=last_id).update(review_by=None)

@@ -27,7 +27,7 @@ FINAL_EVENTS = (Event.ENDED, Event.OVER, Event.PAUSED)
 
 
 def send_receipt(*, contribution: Contribution, path: str) -> None:
-    """Send a specific receipt: the shared one announces publication, and needs and offers are never published."""
+    """Send the receipt of a need or an offer. The shared receipt does not fit: it announces a publication."""
     is_helper = contribution.kind == "offer"
     words = (
         _("Your offer of help is recorded. We will contact you when a request matches it.")
@@ -154,10 +154,7 @@ def record_call(*, notification: Notification, user: User, is_reached: bool) -> 
 
 
 def flag_if_unreachable(need: Need) -> None:
-    """Flag the need, which outlives any match, after too many unanswered calls.
-
-    A closed need keeps its urgent callback instead.
-    """
+    """Make an open need urgent after too many unanswered calls. A closed one keeps its urgent callback instead."""
     if need.stage in OPEN_STAGES and _count_unanswered(need) >= MAX_UNANSWERED_CALLBACKS:
         flag_need_as_urgent(need=need, text=_("The requester does not answer our calls: a visit is needed."))
 
@@ -217,7 +214,7 @@ def _enqueue_email(recipient: Contribution, event: str, key: str, **once: str) -
 
 
 def _format_for_helper(match: Match, event: Event) -> str:
-    """Never include the requester's own text, only the dispatcher's summary."""
+    """Format a notification for the volunteer. It quotes the dispatcher's summary, never the requester's own text."""
     row = match.need.contribution
     template = {
         Event.ASKED: _("A neighbour needs help: %(subject)s. Deadline: %(due)s. Can you help? You may decline."),

@@ -54,7 +54,7 @@ def _remind_or_expire(match: Match) -> bool:
     silent = [side for side, answer in ((False, match.needy_agrees), (True, match.helper_agrees)) if answer is None]
     informed = [side for side in silent if not _has_pending_callback(match, is_helper=side)]
     if clock.now() >= match.answer_by:
-        # A requester whom nobody has called yet has not failed to answer, and keeps the volunteer who said yes.
+        # If nobody has called the requester yet, the proposal does not expire: the volunteer who agreed is kept.
         if match.helper_agrees and not informed:
             return False
         if match.helper_agrees and match.notifications.filter(called_at__gt=clock.now() - match.answer_delay).exists():
@@ -83,7 +83,7 @@ def _follow_up(match: Match) -> bool:
         if match.need.is_weekly and due_at <= now and match.need.next_weekly_visit <= now + REMINDER_BEFORE:
             notifications.remind_weekly_visit(match)
         return False
-    # A requester whom nobody has tried to call has not failed to reply.
+    # Do not treat the requester as unresponsive if nobody has tried to call them.
     untried = queries.select_callbacks().filter(match=match, is_for_helper=False, unanswered=0)
     if match.checked_at and now >= match.checked_at + FOLLOW_UP_TIMEOUT and not untried.exists():
         workflow.end_match(match, _("no answer"))

@@ -42,7 +42,7 @@ def _save_report(match: Match, is_helper: bool, description: str, *, author: str
     locked = workflow.lock_match(match)
     if locked.agreed_at is None:
         raise NotAllowedError(_("This person was never put in touch with you, so cannot be reported."))
-    # A counter-report never hides the requester's.
+    # A later report by the volunteer must not hide the requester's report.
     locked.reported_by_helper = is_helper and not (locked.is_reported and locked.reported_by_helper is False)
     if description:
         locked.report_text = f"{locked.report_text}\n{author} — {description}".strip()

@@ -162,7 +162,7 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
 
 
 def _schedule_next_visit(need: Need) -> None:
-    """Keep the same weekday and time, however late the last visit is confirmed."""
+    """Schedule the next visit on the same weekday and time, however late the last one was confirmed."""
     visit = timezone.localtime(need.next_visit_at) if need.next_visit_at else timezone.localtime(need.due_at) + WEEK
     while visit.date() <= clock.today():
         visit += WEEK

@@ -251,13 +251,13 @@ def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
 
 
 def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> None:
-    """An alert that was kept in force at closing can still be updated or ended."""
+    """Refuse alerts in a closed situation, except to update or end one that was kept in force at closing."""
     if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
         raise NotAllowedError(_("This situation is closed: reopen it to publish a new alert."))
 
 
 def _check_is_latest(followed: PublicAlert) -> None:
-    """Allow only one successor per alert, so that the chain leads to a single latest one."""
+    """Raise if the alert already has a successor, so that each chain of updates ends in a single latest alert."""
     if followed.sent_at is None or followed.type == CapMessageType.CANCEL:
         raise NotAllowedError(_("Only an alert that is sent can be updated or ended."))
     if followed.followed_by.filter(sent_at__isnull=False).exists():

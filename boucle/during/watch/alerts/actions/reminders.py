@@ -44,7 +44,7 @@ def _log_renewal_reminder(alert: PublicAlert) -> bool:
 
 
 def _log_expiry(alert: PublicAlert) -> bool:
-    """Refresh the pages that show it. The renewal question stays open until a person settles it."""
+    """Log the alert's expiry and refresh the pages that show it. The renewal question stays open until settled."""
     uid = uuid5(alert.uid, "end")
     if LogEntry.objects.filter(uid=uid).exists():
         return False

@@ -41,7 +41,7 @@ def compose_full(alert: AlertParts) -> Paste:
 
 
 def compose_sms(alert: AlertParts) -> Paste:
-    """Name the sender and keep every instruction, even if that takes several SMS."""
+    """Compose an SMS that names the sender and keeps every instruction, even if it takes several segments."""
     headline = alert.headline if alert.headline.startswith(alert.speaker) else f"{alert.speaker}: {alert.headline}"
     return _build_paste([alert.exercise, headline, alert.streets, *alert.steps, alert.address])
 

@@ -69,7 +69,7 @@ def get_phrase(name: str, language: str) -> str:
 
 
 def join_with_colon(label: str, detail: str, language: str) -> str:
-    """Such as "Inondation : Trooz"; French has a space before the colon."""
+    """Join a label and a detail, as in "Inondation : Trooz". French has a space before the colon."""
     return f"{label}{NBSP if language == 'fr' else ''}: {detail}"
 
 

@@ -33,8 +33,10 @@ def extract_coordinates(message: str) -> list[str]:
 
 
 def extract_streets(message: str) -> list[str]:
-    """Return candidates such as `12 rue du Port`, each also with trailing words dropped in case they are not in the
-    name."""
+    """Return the possible street addresses in a message, such as `12 rue du port`.
+
+    The end of a street name is unknown, so each address is also returned with its last words removed one by one.
+    """
     tokens = [text.fold(token) for token in TOKEN.findall(message[:MAX_CHARACTERS])]
     found: list[str] = []
     starts = [
@@ -75,7 +77,7 @@ def extract_commune_names(message: str) -> list[str]:
 def extract_landmarks(message: str) -> list[str]:
     """Return possible place names without a street type, longest first.
 
-    Capitals alone do not count: it may be a person.
+    A capitalised word alone is ignored, as it may name a person.
     """
     return sorted(_extract_names(message, with_capitals=False), key=len, reverse=True)
 

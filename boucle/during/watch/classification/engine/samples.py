@@ -43,7 +43,7 @@ class Sample:
 
 
 def parse_rows(rows: Iterable[Mapping[str, str]]) -> list[Sample]:
-    """Raises KeyError for a row in none of the known layouts."""
+    """Parse CSV rows into samples. Raises KeyError for a row in none of the known layouts."""
     return [sample for row in rows if (sample := _parse_row(row)).text]
 
 

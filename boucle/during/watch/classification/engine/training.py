@@ -17,7 +17,7 @@ QUANTISATION_STEPS = 127  # on each side of zero
 
 
 def train(samples: Sequence[Sample], classes: Sequence[str]) -> LinearModel:
-    """Deterministic for the same samples in the same order."""
+    """Train a model. The same samples in the same order give the same model."""
     features = _build_feature_matrix([sample.text for sample in samples])
     table = np.zeros((vectorizer.FEATURE_COUNT, len(classes)))
     intercepts = np.full(len(classes), -9.0)  # an untrained class is never predicted

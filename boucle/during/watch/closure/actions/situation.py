@@ -34,7 +34,7 @@ class ClosingChoices:
 
 @transaction.atomic
 def close_situation(*, situation: Situation, user: User, choices: ClosingChoices | None = None) -> Situation:
-    """Does nothing to a closed situation. The worker then archives its fiches, see `close.process_closing`."""
+    """Close the situation, unless it is closed. The worker then archives its fiches (`close.process_closing`)."""
     accounts_rules.check_coordinate(user, situation.territory_id)
     room, choices = actions.lock_room(actions.get_or_create_room(situation)), choices or ClosingChoices()
     if room.situation.is_closed:
@@ -51,7 +51,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
 
 @transaction.atomic
 def reopen_situation(*, situation: Situation, user: User) -> Situation:
-    """Does nothing to an open situation. The worker then restores its fiches, see `reopen.restore_fiches`."""
+    """Reopen the situation, unless it is open. The worker then restores its fiches (`reopen.restore_fiches`)."""
     accounts_rules.check_coordinate(user, situation.territory_id)
     room = actions.lock_room(actions.get_or_create_room(situation))
     if not room.situation.is_closed:

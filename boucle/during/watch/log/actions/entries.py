@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
 ONE_DAY = timedelta(days=1)
-MAX_CLOCK_SKEW = timedelta(hours=2)  # further ahead, the previous day was meant
+MAX_CLOCK_SKEW = timedelta(hours=2)  # a time further in the future is read as the previous day
 
 
 @dataclass(frozen=True)

@@ -13,7 +13,7 @@ from boucle.foundation.accounts.models import User
 
 @transaction.atomic
 def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str = "") -> LogEntry:
-    # A colleague may have closed the situation while it was being typed.
+    # Accept an urgent entry even if a colleague closed the situation while it was being typed.
     draft = replace(draft, is_follow_up=draft.priority == Priority.URGENT)
     entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
     # Other kinds stay open by themselves; a reply or an outgoing message needs no follow-up.

@@ -69,10 +69,11 @@ def _list_due(*, urgent_only: bool) -> list[DueItem]:
         previous = known.get(item.key)
         rounds = previous.rounds if previous and previous.covers(item) else 0
         delays = URGENT_DELAYS if item.is_urgent else DELAYS
-        # A time in the future was written by a wrong clock, and must not silence reminders.
+        # Ignore a time in the future: it was written by a wrong clock, and must not silence reminders.
         if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:
             continue
-        # Reminders leave with the full round only: sent apart, they would keep the batch window closed to the rest.
+        # Send reminders only with a full round. Each email restarts the batch window, so separate ones would delay the
+        # rest.
         if (item.is_urgent and not rounds) or not (urgent_only or item.territory_id in recently_notified):
             due.append((source.label, item, rounds + 1))
     return sorted(due, key=lambda each: not each[1].is_urgent)
@@ -103,7 +104,7 @@ def _notify_staff(due: list[DueItem]) -> None:
 
 
 def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
-    """Members who can open the item. Absent ones only when there is nobody else."""
+    """Return the members who can open the item. Absent members are included only if there is nobody else."""
     able = Scope.objects.filter(accounts_queries.match_right(Right.SEE), theme=None, user__is_active=True)
     able = able.filter(territory__inward__inside=territory_id).annotate(distance=F("territory__inward__distance"))
     scopes = list(able.filter(accounts_queries.match_present()).select_related("user") or able.select_related("user"))
@@ -131,7 +132,7 @@ def _send_urgent_sms(user: User, items: list[OpenItem]) -> None:
 
 def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:
     """Email a member their due items: kinds, statuses and links only, since titles may hold names and addresses."""
-    # Two workers that find the same items due send one email.
+    # This key ensures that two workers that find the same items due send only one email.
     rounds = " ".join(f"{item.key}/{item.unattended_since}/{item.is_urgent}/{round_}" for _label, item, round_ in due)
     return messages_actions.enqueue_email(
         template=Template.OPEN_ITEMS,

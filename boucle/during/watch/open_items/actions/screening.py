@@ -1,4 +1,4 @@
-"""The second opinion of the optional language model, on texts that the built-in detector did not flag."""
+"""Screen with the optional language model the texts that the built-in detector did not flag."""
 
 from datetime import timedelta
 
@@ -17,13 +17,13 @@ from boucle.foundation.danger import detector
 BATCH_SIZE = 100
 MAX_AGE = timedelta(days=1)
 MAX_MESSAGES = 2000
-# Kept in memory: after a restart, screening the same texts again changes nothing that a person has decided.
+# This set is lost on restart, which is harmless: screening a text again never overrides a person's decision.
 _screened: set[tuple[str, str]] = set()
 FAILED_KEY, RETRY_AFTER = "danger-model-failed", 5 * 60  # seconds
 
 
 def screen_recent_texts() -> int:
-    """Returns how many texts were screened. The model is loaded only when there are some."""
+    """Run the optional model on recent texts and return how many it read. It is loaded only if there are any."""
     if not detector.has_model() or cache.get(FAILED_KEY):
         return 0
     unread = Message.objects.filter(is_unread=True, is_urgent=False).order_by("-id").values_list("pk", "text")

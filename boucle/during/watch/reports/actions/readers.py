@@ -43,7 +43,7 @@ def select_recipients(room: Room, *, is_exercise: bool) -> QuerySet[Reader]:
 def add_reader(
     *, territory: Territory, user: User, function: str, email: str, is_for_exercises: bool, phone: str = ""
 ) -> Reader:
-    """Raises NotAllowedError if the email address is already listed or the list is full."""
+    """Add a reader. Raises NotAllowedError if the email address is already listed or the list is full."""
     check_manage_readers(territory, user)
     Territory.objects.select_for_update(of=("self",)).get(pk=territory.pk)  # serialises double submissions
     existing = select_readers(territory)

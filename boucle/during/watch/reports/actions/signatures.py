@@ -21,9 +21,10 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 def sign_report(
     *, report: SituationReport, user: User, version: int, role: str = "", override_reason: str = ""
 ) -> SituationReport:
-    """Sign the report as read at `version`; signing again is a no-op.
+    """Sign the report. `version` is the one that the user read. Signing again is a no-op.
 
-    Raises NotAllowedError if it changed since, if it is empty, or for its writer without an `override_reason`.
+    Raises NotAllowedError if the report has changed since that version, if it is empty, or if the user is its main
+    writer and gives no `override_reason`.
     """
     rules.check_publish(report.room, user)
     current = SituationReport.objects.select_related("room__situation").get(pk=report.pk)
@@ -55,7 +56,7 @@ def sign_report(
 
 
 def _check_sign(report: SituationReport, user: User) -> None:
-    """Raise NotAllowedError if the report is empty, or for its writer without an override reason."""
+    """Raise NotAllowedError if the report is empty, or if the user wrote it and gave no override reason."""
     if not report.sentences:
         raise NotAllowedError(_("Nothing is written in this report yet: write a sentence first."))
     if report.written_by_id == user.pk and not report.override_reason:

@@ -79,7 +79,7 @@ def mark_read(signal: Signal) -> None:
 
 
 def check_all_seen(signal: Signal) -> None:
-    """Raise NotAllowedError rather than dismiss a signal on the strength of a stale page."""
+    """Raise NotAllowedError if the signal has unread messages that the user's page did not show."""
     if signal.messages.filter(is_unread=True).count() > _select_shown(signal).count():
         raise NotAllowedError(_("This signal has messages that your page did not show. Read them first."))
 

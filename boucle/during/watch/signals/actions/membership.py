@@ -63,7 +63,8 @@ def _merge_unread_and_urgency(target: Signal, absorbed: Signal) -> None:
     if not absorbed.is_open:
         return
     target.attention_at = min(filter(None, [target.attention_at, absorbed.attention_at]), default=None)
-    if Urgency.HIGH in (target.urgency, absorbed.urgency):  # what is merged has not been announced as this emergency
+    # Staff have not yet been notified of the merged signal as one emergency.
+    if Urgency.HIGH in (target.urgency, absorbed.urgency):
         target.attention_at = clock.now()
     if absorbed.unread_since or absorbed.urgency == Urgency.HIGH:
         if target.reading == MessageCategory.NOISE:

@@ -1,4 +1,4 @@
-"""An SMS that answers nothing becomes a signal or, where no room is open, a request for staff to review."""
+"""Turn an unsolicited SMS into a signal or, if no room is open, into a request for staff to review."""
 
 from typing import Any
 
@@ -19,7 +19,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """It goes to the territory that last wrote to the sender; from a stranger, to the newest crisis of the site."""
+    """Route an SMS to the territory that last wrote to its sender, or else to the site's newest crisis."""
     text = message.text or _("An SMS without text.")
     territory = sms_queries.find_last_territory(message)
     situation = situations_queries.get_current_situation(territory) if territory else list_open_situations().first()

@@ -29,7 +29,7 @@ TEXT_FIELD_LIMITS = {"title": 160, "place": 200}
 
 @transaction.atomic
 def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> Signal:
-    """`changes` may hold reading, topic, urgency, title, place and point."""
+    """Apply a person's corrections. `changes` may hold reading, topic, urgency, title, place and point."""
     locked = lock_signal(signal, user)
     former_urgency, was_open, former_place = locked.urgency, locked.is_open, locked.place
     for name, values in CHOICE_FIELDS.items():

@@ -56,7 +56,10 @@ class SignalIndex:
         return sorted(shared, key=lambda signal: (-shared[signal], signal))[:MAX_CANDIDATES]
 
     def find_match(self, features: TextFeatures) -> SignalMatch | None:
-        """A denied signal needs less resemblance: missing the witness who contradicts it costs more than a recheck."""
+        """Find the most similar signal.
+
+        A denied one needs a lower score, so as to catch messages that contradict it.
+        """
         found = self.rank_matches(features, SUGGEST_THRESHOLD)
         return next((each for each in found if each.score >= MERGE_THRESHOLD or each.signal in self.denied), None)
 
@@ -73,7 +76,7 @@ class SignalIndex:
         return sorted(ranked, key=lambda found: (-found.score, found.signal))
 
     def _compare(self, features: TextFeatures, other: TextFeatures, signal: int) -> float:
-        if signal in self.denied:  # nobody is being rescued there, and whatever contradicts a denial must reach it
+        if signal in self.denied:  # skip the household check: a message that contradicts a denial must reach it
             features, other = replace(features, is_urgent=False), replace(other, is_urgent=False)
         return compute_similarity(features, other, self.idf)
 

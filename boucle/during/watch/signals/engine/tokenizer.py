@@ -47,7 +47,7 @@ class TextFeatures:
 def extract_features(
     text: str, point: tuple[float, float] | None = None, *, place: str = "", is_request: bool = False
 ) -> TextFeatures:
-    """`place` is the content of a separate place field."""
+    """Extract a message's features. `place` is the content of a separate place field."""
     cleaned = MENTIONS_AND_LINKS.sub(" ", text)
     text_words, place_words = WORD.findall(core_text.fold(cleaned)), WORD.findall(core_text.fold(place))
     content_words = [word for word in (*text_words, *place_words) if word not in STOP_WORDS]

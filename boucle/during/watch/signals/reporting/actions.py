@@ -102,7 +102,7 @@ def _find_matching_situation(territory: Territory, content: dict[str, Any]) -> S
 
 
 def has_only_foreign_room(territory: Territory, home: Territory) -> bool:
-    """Whether the only room is that of another commune, while this one has members of its own to notify."""
+    """Return whether the only open room is another commune's, although this commune has members to notify."""
     situation = find_receiving_situation(territory, home)
     if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
         return False

@@ -25,7 +25,10 @@ MAX_TEXT_LENGTH = 4000  # of a message in the room
 
 
 class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
-    """Errors are shown only to somebody who said that nobody is in danger; anybody else may not stay to read them."""
+    """Errors are shown only if the user answered that nobody is in danger.
+
+    Anybody else may leave without reading them.
+    """
 
     text = TextField(
         label=gettext_lazy("What do you see?"),
@@ -70,7 +73,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
         return core_text.clean(str(self.data.get(name) or ""))
 
     def _accept_despite_errors(self) -> None:
-        """What could not be validated goes into the text, where a person can make sense of it."""
+        """Accept the report, and append the invalid input to its text for staff to read."""
         cleaned, remarks = self.cleaned_data, []
         for name in [name for name in self.errors if name != NON_FIELD_ERRORS]:
             del self.errors[name]

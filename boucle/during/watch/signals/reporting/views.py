@@ -84,12 +84,12 @@ class ReportPages(ContributionPages):
             is_urgent=form.may_be_in_danger,
         )
 
-    def ask(
+    def handle_confirmation(
         self, request: HttpRequest, own: Observation, by: rules.Principal, secret: str, **options: Any
     ) -> HttpResponseBase:
         what = options["what"]
         if what == "restore" or not actions.is_open_emergency(own.contribution):
-            return super().ask(request, own, by, secret, **options)
+            return super().handle_confirmation(request, own, by, secret, **options)
         if request.method != "POST":
             return self.render_with_row(request, "ask", own, secret, {"what": what, "is_emergency": True})
         act = actions.defer_erasure if what == "erase" else options["act"]

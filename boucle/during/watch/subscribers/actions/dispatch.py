@@ -25,7 +25,7 @@ from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
 
 
 def start_dispatch(alert: PublicAlert) -> None:
-    """Runs in the approval's transaction. An exercise reaches nobody."""
+    """Start sending an alert, in the transaction that approves it. An exercise's alert is sent to nobody."""
     if not alert.is_silent or alert.type == CapMessageType.CANCEL:  # a silent renewal lets the sending go on
         for previous in alerts_queries.list_predecessors(alert):
             _cancel_unsent(previous.pk)
@@ -36,7 +36,7 @@ def start_dispatch(alert: PublicAlert) -> None:
 
 @transaction.atomic
 def _cancel_unsent(alert_id: int) -> None:
-    """An order to evacuate must not arrive after "it is over"."""
+    """Cancel an alert's unsent messages, so that an order to evacuate never arrives after "it is over"."""
     if not AlertDispatch.objects.filter(alert=alert_id, is_stopped=False).update(
         finished_at=clock.now(), is_stopped=True
     ):
@@ -47,7 +47,7 @@ def _cancel_unsent(alert_id: int) -> None:
 
 
 def queue_next_chunks() -> int:
-    """Queue one chunk of each unfinished alert; returns how many. SMS leave between two chunks."""
+    """Queue one chunk of subscribers per unfinished alert, so that sending starts early; return how many chunks."""
     dispatches = list(
         AlertDispatch.objects.filter(finished_at=None).select_related("alert__room__situation__territory")
     )
@@ -120,7 +120,7 @@ def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> O
 
 
 def update_call_lists() -> int:
-    """Add those whom the SMS has not reached, and remove those whom it reached after all; returns the changes."""
+    """Add people whose SMS failed to the call lists, remove those it reached, and return the number of changes."""
     return sum(map(_update_call_list, queries.select_dispatched().select_related("room__situation__territory")))
 
 
@@ -142,7 +142,7 @@ def _update_call_list(alert: PublicAlert) -> int:
 
 
 def stop_expired() -> int:
-    """After an outage, an alert that has expired is no longer sent."""
+    """Stop sending the alerts that have expired, for instance during an outage."""
     expired = list(AlertDispatch.objects.filter(is_stopped=False, alert__expires_at__lte=clock.now()))
     for dispatch in expired:
         _cancel_unsent(dispatch.pk)

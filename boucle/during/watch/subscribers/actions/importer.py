@@ -29,7 +29,7 @@ class ImportReport:
 
 
 def import_subscribers(*, territory: Territory, user: User, file: BinaryIO, name: str) -> ImportReport:
-    """Nobody is removed, so a file can be imported again. Raise NotAllowedError if it cannot be read."""
+    """Enrol the people in a file; nobody is removed. Raise NotAllowedError if the file cannot be read."""
     parsed = parser.parse_register(file, name, territory.country)
     report = ImportReport(warnings=list(parsed.warnings))
     problems = [(person, _("on a sheet of former entries")) for person in parsed.skipped]
@@ -61,7 +61,7 @@ def import_subscribers(*, territory: Territory, user: User, file: BinaryIO, name
 
 
 def _list_destinations(person: parser.ListedPerson, country: str) -> dict[str, AlertChannel]:
-    """Every mobile or, without one, the first landline; and the address in their own email column."""
+    """List a person's mobile numbers (or their first landline if they have none) and their own email address."""
     numbers = [number for each in person.phones if (number := phones.to_e164(each, country))]
     found = dict.fromkeys(filter(phones.is_mobile, numbers), AlertChannel.SMS) or dict.fromkeys(
         numbers[:1], AlertChannel.CALL

@@ -45,7 +45,10 @@ class Details:
 
 @transaction.atomic
 def sign_up(details: Details) -> AlertSubscriber:
-    """Send a confirmation code; a device needs none. Until it is entered, an earlier subscription stays as it is."""
+    """Send a confirmation code, except for push notifications.
+
+    An earlier subscription stays until the code is entered.
+    """
     pending = AlertSubscriber.objects.filter(confirmed_at=None, created_at__gt=clock.now() - queries.CODE_VALIDITY)
     if pending.filter(destination=details.destination).count() >= MAX_CODES_A_DAY:
         raise NotAllowedError(_("Too many codes were sent there today. Try again tomorrow, or ask the town hall."))
@@ -110,7 +113,7 @@ def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
 
 
 def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
-    """Replace the earlier subscription of that number or address. Its calls that are still to make are kept."""
+    """Confirm a subscription. It replaces any earlier one for that number or address, and keeps its pending calls."""
     Territory.objects.select_for_update(no_key=True).get(pk=subscriber.territory_id)  # against a form sent twice
     earlier = AlertSubscriber.objects.filter(
         territory=subscriber.territory_id, destination=subscriber.destination, confirmed_at__isnull=False
@@ -134,7 +137,8 @@ def enrol(details: Details, *, user: User) -> bool:
         _confirm(_create(details, user))
         return True
     known.name = known.name or details.name
-    if details.address and (known.enrolled_by_id or not known.address):  # never over what they entered themselves
+    # Never overwrite an address that the subscriber entered.
+    if details.address and (known.enrolled_by_id or not known.address):
         known.address, known.lat, known.lon = details.address, details.lat, details.lon
     known.save(update_fields=["name", "address", "lat", "lon"])
     return False

@@ -103,7 +103,7 @@ def _create_notice(signal: Signal, content: dict[str, Any], user: User) -> Contr
 
 
 def _correct_notice(notice: Notice, content: dict[str, Any], user: User) -> None:
-    """Anybody who may publish corrects a colleague's notice as if they were its author."""
+    """Revise a notice as its author, so that anybody who may publish can correct a colleague's notice."""
     row = notice.contribution
     if row.state == State.ARCHIVED:
         row = lifecycle_actions.restore(contribution=row, by=Principal(user=user))

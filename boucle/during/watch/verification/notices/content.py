@@ -44,7 +44,7 @@ def serialize_notice(contribution: Contribution) -> dict[str, Any]:
 
 
 def get_search_text(contribution: Contribution) -> str:
-    """Index the rumour too, so that searching for it finds the denial."""
+    """Return the text to index. It includes the rumour, so that searching for the rumour finds its denial."""
     notice = Notice.objects.filter(pk=contribution.pk).first()
     return f"{notice.said} {notice.get_topic_display()}" if notice else ""
 
@@ -64,7 +64,7 @@ def format_field(name: str, value: Any) -> str | None:
 
 
 def check_verb(contribution: Contribution, verb: str) -> None:
-    """Raise NotAllowedError on publishing or restoring, from any page, unless the signal's level matches the notice."""
+    """Forbid publishing or restoring a notice unless its signal is confirmed, or denied if the notice is a denial."""
     if verb not in (Verb.PUBLISH, Verb.RESTORE):
         return
     notice = Notice.objects.select_related("signal").filter(pk=contribution.pk).first()

@@ -14,9 +14,9 @@ MIN_SHARED_TOKENS = 2
 
 
 def list_opposite_notices(signal: Signal, user: User) -> dict[Notice, bool]:
-    """Map those that the user may withdraw to whether they resemble the signal.
+    """Map each opposite notice that the user may withdraw to whether it resembles the signal.
 
-    Every denial is listed, since no comparison of words is sure to find the one that has come true.
+    Every denial is listed, because comparing words could miss the one that has come true.
     """
     is_denied = signal.rung == VerificationLevel.DENIED
     notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)
@@ -31,11 +31,11 @@ def list_opposite_notices(signal: Signal, user: User) -> dict[Notice, bool]:
 
 
 def list_denials(alert: PublicAlert) -> dict[Notice, bool]:
-    """Map the public denials of an alert's area to whether they use its words. None matter to the end of an alert."""
+    """Map each public denial in the alert's area to whether it shares the alert's words. Empty for a cancellation."""
     if alert.type == CapMessageType.CANCEL:
         return {}
     denials = _select_overlapping(alert.room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
-    # A renewal does not question again what was checked since the earlier alert.
+    # A denial that already resembled the earlier alert was reopened then, so a renewal does not reopen it.
     return {
         each: _resembles(each, alert) and not (alert.follows and _resembles(each, alert.follows)) for each in denials
     }

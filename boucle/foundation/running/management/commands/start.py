@@ -123,7 +123,7 @@ class Command(BaseCommand):
 
 
 def _initialize_in_subprocess() -> None:
-    """Use a child process, or the server would retain 100 MB of migrations and communes."""
+    """Set up the site in a child process, or the server would keep 100 MB of migrations and communes in memory."""
     connections.close_all()
     process = multiprocessing.get_context("fork").Process(target=bootstrap.initialize_database)
     process.start()
@@ -141,7 +141,7 @@ def _clean_email(email: str) -> str:
 
 
 def _is_listening(host: str, port: int) -> bool:
-    """Web processes listen only once fully loaded."""
+    """Return whether the port accepts connections, which means that the web processes are fully loaded."""
     try:
         socket.create_connection((host, port), timeout=1).close()
     except OSError:

@@ -38,7 +38,7 @@ def _mark_has_answered(panellist: Panellist) -> None:
 
 
 def get_privacy_safe_date(panellist: Panellist) -> date:
-    """Return today, or the invitation date in an anonymous consultation, where today would reveal the round."""
+    """Return today's date. If anonymous, return the invitation date instead, since today would reveal the round."""
     today = clock.today()
     return (panellist.invited_on or today) if panellist.consultation.is_anonymous else today
 

@@ -76,7 +76,7 @@ def _save_initial_settings(consultation: Consultation, facilitator: User, settin
 
 @transaction.atomic
 def update_rule(*, consultation: Consultation, user: User, rule: Any) -> Consultation:
-    """Raise NotAllowedError if the rule is locked or invalid."""
+    """Save the decision rule. Raise NotAllowedError if it is locked or invalid."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_rule_unlocked(locked)
@@ -132,7 +132,7 @@ def create_item(consultation: Consultation, type: ItemType, text: str, **fields:
 
 @transaction.atomic
 def update_item(*, item: Item, user: User, **fields: Any) -> Item:
-    """Raise NotAllowedError if the item has been asked."""
+    """Update an item. Raise NotAllowedError if it has already been asked."""
     rules.check_facilitate(item.consultation, user)
     check_never_asked(item)
     for name, value in fields.items():

@@ -12,7 +12,7 @@ from boucle.together.workshops.steps.actions.workshop import lock_workshop
 
 @transaction.atomic
 def reveal_next_event(*, step: Step, user: User) -> str:
-    """Raise NotAllowedError if the step has not begun or no event is left."""
+    """Reveal the scenario's next event. Raise NotAllowedError if the step has not begun or no event is left."""
     workshop = lock_workshop(step.workshop, user)
     locked = workshop.steps.get(pk=step.pk)
     if locked.began_at is None:

@@ -132,7 +132,7 @@ def update_step(*, step: Step, user: User, **fields: Any) -> Step:
 
 @transaction.atomic
 def delete_step(*, step: Step, user: User) -> None:
-    """Raise NotAllowedError if the step has begun, so that nothing written is lost."""
+    """Delete a step. Raise NotAllowedError if it has begun, so that nothing written is lost."""
     workshop = lock_workshop(step.workshop, user)
     if step.began_at is not None:
         raise NotAllowedError(_("This step has begun: what was written there stays. You can pass over it."))

@@ -1,4 +1,4 @@
-"""Seed the demo's Liège basin: its plan, dominoes, consultation, lessons and exercise.
+"""Seed the demo's Liège basin: its plan, dominoes, consultation, lessons, directory, library and exercise.
 
 The links between packages (a run and a consultation attached to plan sections) are made here. Atomic and idempotent; an
 older demo gets the parts that it lacks.
@@ -43,8 +43,8 @@ OPENED_AGO, ROUND_DURATION = timedelta(days=3), timedelta(days=21)
 
 
 @transaction.atomic
-def seed_plan(progress: Callable[[str], object] = lambda sentence: None) -> Plan:
-    """Needs the Belgian communes and the templates to be loaded. Returns the existing plan if already seeded."""
+def seed_all(progress: Callable[[str], object] = lambda sentence: None) -> Plan:
+    """Seed everything in the basin and return its plan. The Belgian communes and the templates must be loaded."""
     trooz = territories_queries.find_by_code(TROOZ)
     if trooz is None:
         raise LookupError(TROOZ)
