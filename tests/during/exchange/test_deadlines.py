@@ -11,10 +11,9 @@ from django.utils import timezone
 from boucle.commons.moderation.actions import close
 from boucle.during.exchange.board import queries as board_queries
 from boucle.during.exchange.enums import Event, MatchStatus, Stage
-from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import periodic, workflow
 from boucle.during.exchange.models import Need, Notification
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle.actions.contact import purge_contacts
 from boucle.foundation.messages import jobs as messages_jobs
@@ -163,7 +162,7 @@ def test_an_undelivered_email_becomes_a_callback(place: Territory, staff: Client
     ],
 )
 def test_mobiles_are_distinguished_from_landlines(phone: str, country: str, is_mobile: bool) -> None:
-    assert identity.is_mobile(phone, country) == is_mobile
+    assert phones.is_mobile(phone, country) == is_mobile
 
 
 def test_the_board_puts_emergencies_first_and_pages_the_rest(

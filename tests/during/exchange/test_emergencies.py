@@ -11,9 +11,10 @@ from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import Stage
 from boucle.during.exchange.matching.actions import notes, periodic, workflow
 from boucle.during.exchange.models import HelpRules, Match, Need, Note
+from boucle.during.exchange.needs import actions as needs_actions
 from boucle.foundation.core.text import fold
 from boucle.foundation.guard.forms import sign_timestamp
-from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -165,3 +166,16 @@ def test_the_shared_samples_of_emergencies_and_paid_offers_are_classified(place:
                 assert text_rules.asks_for_payment(fold(words)) == (expected != "accepted"), words
             else:
                 assert (CALL_NOW in ask(place, **{**CALM, "text": words})) == (expected != "sent at once"), words
+
+
+@pytest.mark.parametrize("is_handed_over", [True, False])
+def test_a_corrected_emergency_is_urgent_again_and_shows_what_changed(place: Territory, is_handed_over: bool) -> None:
+    ask(place, text=GRAVE, address="4 rue Nord")
+    need, agent = Need.objects.get(), accounts.coordinator(place)
+    if is_handed_over:
+        workflow.close_need(need, Stage.REFERRED, service="SAMU 15", user=agent)
+    author = Principal(author_of=need.contribution.uid)
+    needs_actions.revise_need(need=need, content={"text": GRAVE}, by=author, contact={"street": "44 rue Nord"})
+    need.refresh_from_db()
+    assert need.is_urgent and need.danger_text.endswith(" 4 rue Nord")
+    assert ("SAMU 15" in need.danger_text) == is_handed_over

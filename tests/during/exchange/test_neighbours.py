@@ -287,7 +287,7 @@ def test_a_territory_sets_trust_levels_and_automatically_matched_themes(place: T
     second, _secret = exchange_factories.offer(place, lat=45.737)
     careful, _secret = exchange_factories.need(place, "Garder mon fils une heure", cares=["children"])
     assert not candidates.list_candidates(careful) and len(candidates.list_unverified_candidates(careful)) == 2
-    typed = {"home": 0, "children": 0, "money": 2, "medicine": 2}
+    typed = {"home": 0, "children": 0, "money": 0, "medicine": 0}
     assert client.post(page, {**typed, "children": 9}).status_code == 422
     assert "C’est enregistré" in read(client, page, **typed, themes=["manger"])
     assert len(candidates.list_candidates(careful)) == 2
@@ -302,7 +302,7 @@ def test_a_territory_sets_trust_levels_and_automatically_matched_themes(place: T
 
 def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
-    typed = {"home": 0, "children": 0, "money": 2, "medicine": 2, "themes": ["manger"]}
+    typed = {"home": 0, "children": 0, "money": 0, "medicine": 0, "themes": ["manger"]}
     read(client, f"/t/{place.slug}/neighbours/board/rules/", **typed)
     exchange_factories.offer(place)
     need, _secret = exchange_factories.need(place)

@@ -1,11 +1,14 @@
-"""A dispatcher reads every message between neighbours, since no detector catches everything."""
+"""No word list catches everything, so a dispatcher reads messages, and requests before a stranger is asked."""
 
 from datetime import timedelta
 
 import pytest
 
 from boucle.during.exchange.engine import scams, text_rules
-from boucle.during.exchange.matching.actions import notes
+from boucle.during.exchange.enums import TrustLevel
+from boucle.during.exchange.matching.actions import notes, workflow
+from boucle.during.exchange.models import Offer
+from boucle.during.exchange.needs import actions as needs_actions
 from boucle.foundation.core import clock
 from tests.factories import accounts, exchange
 
@@ -48,3 +51,13 @@ def test_harassment_and_advance_payment_are_withheld(text):
 @pytest.mark.parametrize("text", ["conduire lea a son cours de judo", "elle a son rehausseur"])
 def test_a_lift_for_a_child_is_recognised(text):
     assert "children" in text_rules.infer_sensitivities(text)
+
+
+def test_an_unverified_stranger_is_matched_automatically_only_after_a_dispatcher_has_read_the_request():
+    place = exchange.place()
+    need, _secret = exchange.need(place, "Aller chercher Inès à l'étude et la ramener")
+    exchange.offer(place)
+    Offer.objects.update(trust=TrustLevel.NEW)
+    assert workflow.auto_match(need) is None
+    needs_actions.review_sensitivities(need=need, cares=[], user=accounts.coordinator(place))
+    assert workflow.auto_match(need) is not None

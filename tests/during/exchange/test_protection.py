@@ -177,8 +177,7 @@ def test_no_answer_is_sensitive_until_somebody_answers(place: Territory, staff: 
     assert get_required_trust(need) == TrustLevel.CHECKED and not Match.objects.exists()
     assert "question est sans réponse" in read(staff, staff_path(need))
     read(Client(), f"/neighbours/need/{secret}/revise/", text="Du pain", theme="manger", cares="none")
-    periodic.process_matches()
-    assert Match.objects.exists()
+    assert get_required_trust(Need.objects.get()) == TrustLevel.NEW
 
 
 def test_a_dispatcher_sets_the_categories_of_the_text_that_they_read(place: Territory, staff: Client) -> None:

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_need, flag_need_as_urgent, lock_need, save_need_fields
 from boucle.during.exchange.engine import text_rules
+from boucle.during.exchange.enums import Stage
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Need
@@ -81,7 +82,7 @@ def revise_need(
 
     `contact` holds the fields of `ContactDetails` that change."""
     previous = lock_need(need)
-    street = _get_street(previous)
+    former_contact = identity.find_author_contact(previous.contribution)
     lifecycle_actions.revise(contribution=need.contribution, content=content, by=by, seen=None if alarm else seen)
     need = lock_need(need)
     if not need.is_open:
@@ -96,11 +97,26 @@ def revise_need(
         flag_need_as_urgent(need=need, text=alarm)
     if contact:
         _change_contact(lock_need(need), contact)
-    has_moved = _get_street(need) != street
+    former_street = former_contact.street if former_contact else ""
+    has_moved = _get_street(need) != text.fold(former_street)
+    _renew_emergency(need, previous, former_street if has_moved else "")
     if has_moved:
         save_need_fields(need, are_cares_reviewed=False)
     is_rescheduled = need.next_due_at != previous.next_due_at or (need.is_weekly and not previous.is_weekly)
     workflow.handle_need_change(need=need, has_new_terms=has_moved or is_rescheduled)
+
+
+def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
+    """Help may be on its way to the wrong place, or may never have come. Handing over does not mean "no danger"."""
+    was_handed_over = previous.stage == Stage.REFERRED and bool(previous.danger_text)
+    remarks = []
+    if was_handed_over:
+        remark = _("Corrected by its author after it was passed on to: %(service)s. Inform that service.")
+        remarks += [remark % {"service": previous.service}, need.contribution.text]
+    if former_street and (was_handed_over or previous.is_urgent):
+        remarks.append(_("The address has changed. It was: %(address)s") % {"address": former_street})
+    if remarks:
+        flag_need_as_urgent(need=need, text="\n".join(remarks))
 
 
 @transaction.atomic

@@ -26,7 +26,10 @@ class RulesForm(forms.Form):
     )
     themes = forms.MultipleChoiceField(
         label=gettext_lazy("Match automatically for"),
-        help_text=gettext_lazy("The nearest suitable volunteer is asked at once, except for a possible emergency."),
+        help_text=gettext_lazy(
+            "The nearest suitable volunteer is asked at once, except for a possible emergency. Until a dispatcher has "
+            "checked the request’s categories, only those verified enough for every category are asked."
+        ),
         widget=forms.CheckboxSelectMultiple,
         required=False,
     )

@@ -56,6 +56,13 @@ def get_required_trust(need: Need) -> TrustLevel:
     return _get_trust_for_sensitivities(need, list(Sensitivity) if need.are_cares_unknown else list_sensitivities(need))
 
 
+def get_auto_match_trust(need: Need) -> TrustLevel:
+    """Until a dispatcher has checked what a need involves, assume everything: no word list recognises every child."""
+    return (
+        get_required_trust(need) if need.are_cares_reviewed else _get_trust_for_sensitivities(need, list(Sensitivity))
+    )
+
+
 def get_required_trust_for_text(need: Need, text: str) -> TrustLevel:
     """Return the verification level that a volunteer needs to read this message or summary."""
     return _get_trust_for_sensitivities(

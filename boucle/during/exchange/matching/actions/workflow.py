@@ -90,7 +90,7 @@ def _check_summary(need: Need, offer: Offer, summary: str) -> None:
 
 def auto_match(need: Need) -> Match | None:
     asked = set(need.matches.values_list("offer", flat=True))
-    for candidate in candidates.list_candidates(need):
+    for candidate in candidates.list_candidates(need, is_automatic=True):
         if candidate.offer.pk in asked:
             continue
         try:
