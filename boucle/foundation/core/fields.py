@@ -1,12 +1,14 @@
 """Shared form fields and widgets. Text fields strip NUL, bidi control characters and surrounding whitespace."""
 
+from datetime import UTC, datetime
 from typing import Any
 
 from django import forms
 from django.core.files import File
+from django.utils import dateparse, timezone
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import images, text
+from boucle.foundation.core import clock, images, text
 
 
 def textarea(rows: int) -> forms.Textarea:
@@ -18,7 +20,29 @@ class DateField(forms.DateField):
 
 
 class DateTimeField(forms.DateTimeField):
+    """Accepts the hour that occurs twice when summer time ends, which Django rejects and a browser cannot qualify.
+
+    It means its next occurrence or, with `is_past`, its latest one.
+    """
+
     widget = forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
+
+    def __init__(self, *, is_past: bool = False, **options: Any) -> None:
+        super().__init__(**options)
+        self.is_past = is_past
+
+    def to_python(self, value: Any) -> datetime | None:
+        try:
+            return super().to_python(value)
+        except forms.ValidationError as error:
+            naive = dateparse.parse_datetime(str(value).strip()) if error.code == "ambiguous_timezone" else None
+            if naive is None:
+                raise
+            zone = timezone.get_current_timezone()
+            first, second = (naive.replace(tzinfo=zone, fold=fold).astimezone(UTC) for fold in (0, 1))
+            if first > second:  # the hour that is skipped in spring
+                raise
+            return second if (second if self.is_past else first) <= clock.now() else first
 
 
 class LineField(forms.CharField):

@@ -46,7 +46,7 @@ class EntryForm(forms.Form):
     channel = forms.ChoiceField(choices=[("", ""), *Channel.choices], required=False)
     sender = LineField(max_length=120, required=False)
     recipient = LineField(max_length=120, required=False)
-    happened_at = DateTimeField(required=False, error_messages={"invalid": INVALID_DATETIME_ERROR})
+    happened_at = DateTimeField(required=False, is_past=True, error_messages={"invalid": INVALID_DATETIME_ERROR})
     priority = forms.TypedChoiceField(choices=Priority.choices, coerce=int, empty_value="0", required=False)
     reason = LineField(max_length=1000, required=False)
     rests_on = LineField(max_length=500, required=False)
