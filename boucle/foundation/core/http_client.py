@@ -131,7 +131,9 @@ class _Fetcher:
             if response.status not in REDIRECT_STATUSES or "location" not in response.headers or self.body:
                 return replace(response, is_moved=bool(codes) and PERMANENT_REDIRECT_STATUSES.issuperset(codes))
             codes.append(response.status)
-            url = normalize_url(urljoin(url, response.headers["location"]))
+            previous, url = url, normalize_url(urljoin(url, response.headers["location"]))
+            if urlsplit(url)[:2] != urlsplit(previous)[:2]:  # credentials are for one origin
+                self.headers = {name: value for name, value in self.headers.items() if name.lower() != "authorization"}
         raise FetchError("redirections")
 
     def request(self, url: str) -> Response:

@@ -58,6 +58,19 @@ def test_a_redirect_cannot_lead_to_localhost(server: Web) -> None:
         assert other.asked == []
 
 
+def test_credentials_do_not_follow_a_redirect_to_another_origin(server: Web) -> None:
+    with web.serve() as other:
+        server.pages["/a"] = Reply(status=302, headers={"Location": "/b"})
+        server.pages["/b"] = Reply(status=302, headers={"Location": other.address("/c")})
+        fetch(
+            server,
+            "/a",
+            headers={"Authorization": "Bearer x"},
+            allows=lambda *to: server.allows(*to) or other.allows(*to),
+        )
+    assert ["authorization" in each.headers for each in (*server.asked, *other.asked)] == [True, True, False]
+
+
 def test_redirects_are_followed_and_permanent_ones_reported(server: Web) -> None:
     server.pages["/a"] = Reply(status=301, headers={"Location": "/b"})
     server.pages["/b"] = Reply(status=308, headers={"Location": "/été"})
