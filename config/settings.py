@@ -277,6 +277,8 @@ BOUCLE = {
     "SMS_SIGNING_KEY": environment.get_str("BOUCLE_SMS_SIGNING_KEY"),
     "SMS_RATE": max(0, environment.get_int("BOUCLE_SMS_RATE", 0)),  # a minute; 0: the backend's default
     "SMS_DAILY_LIMIT": max(0, environment.get_int("BOUCLE_SMS_DAILY_LIMIT", 0)),
+    "ECOWATT_CLIENT_ID": environment.get_str("BOUCLE_ECOWATT_CLIENT_ID"),
+    "ECOWATT_CLIENT_SECRET": environment.get_str("BOUCLE_ECOWATT_CLIENT_SECRET"),
     "EMBEDDINGS": environment.get_str("BOUCLE_EMBEDDINGS"),  # the folder of a local model
     "SOURCE": environment.get_str("BOUCLE_SOURCE"),
 }

@@ -3,7 +3,7 @@
 Lyon's neighbours with their true codes and places, so that a test may paste true coordinates.
 """
 
-from boucle.foundation.territories import actions
+from boucle.foundation.territories import actions, data
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
 
@@ -66,3 +66,10 @@ def load() -> dict[str, Territory]:
 def metropole() -> Territory:
     """The small country's métropole, open: where most tests happen."""
     return actions.open_territory(territory=load()["200046977"])
+
+
+def open_belgian(code: str) -> Territory:
+    """A commune of the bundled list, open, with its province, region and country."""
+    places = {place.code: place for place in data.list_places(countries=["BE"])}
+    actions.load_territories(places=[places[each] for each in (*reversed(places[code].within), code)])
+    return actions.open_territory(territory=Territory.objects.get(code=code))

@@ -79,7 +79,7 @@ def serve(tls: ssl.SSLContext | None = None) -> Iterator[Web]:
             except OSError:
                 return  # the client has disconnected
 
-        do_GET = do_HEAD = answer  # noqa: N815  # names of the standard library
+        do_GET = do_HEAD = do_POST = answer  # noqa: N815  # names of the standard library
 
         def log_message(self, *_arguments: Any) -> None:
             """Says nothing."""

@@ -148,3 +148,26 @@ class CallOutAnswer(models.TextChoices):
     COMING = "coming", _("on their way")
     UNAVAILABLE = "unavailable", _("unavailable")
     OFF_DUTY = "off_duty", _("not on call")
+
+
+class Phenomenon(models.TextChoices):
+    """What an official warning is about."""
+
+    RAIN = "rain", pgettext_lazy("phenomenon", "rain")
+    FLOOD = "flood", pgettext_lazy("phenomenon", "floods")
+    WIND = "wind", pgettext_lazy("phenomenon", "wind")
+    THUNDER = "thunder", pgettext_lazy("phenomenon", "thunderstorms")
+    SNOW = "snow", pgettext_lazy("phenomenon", "snow and ice")
+    HEAT = "heat", pgettext_lazy("phenomenon", "heatwave")
+    COLD = "cold", pgettext_lazy("phenomenon", "extreme cold")
+    COAST = "coast", pgettext_lazy("phenomenon", "coastal flooding")
+    FIRE = "fire", pgettext_lazy("phenomenon", "forest fire")
+    AVALANCHE = "avalanche", pgettext_lazy("phenomenon", "avalanches")
+    FOG = "fog", pgettext_lazy("phenomenon", "fog")
+    POWER = "power", pgettext_lazy("phenomenon", "power grid (Ecowatt)")
+
+
+class WarningLevel(models.IntegerChoices):
+    YELLOW = 2, pgettext_lazy("warning level", "yellow")
+    ORANGE = 3, pgettext_lazy("warning level", "orange")
+    RED = 4, pgettext_lazy("warning level", "red")

@@ -34,6 +34,7 @@ class WatchConfig(AppConfig):
         unsolicited_received.connect(sms.ingest_sms)
         task_ended.connect(receivers.log_task_end)
         _register_background_tasks()
+        _register_source_tasks()
         _register_escalation_tasks()
         _register_alert_sending()
 
@@ -42,7 +43,6 @@ def _register_background_tasks() -> None:
     from boucle.during.watch.alerts.actions import reminders
     from boucle.during.watch.closure.actions import retention
     from boucle.during.watch.signals.reporting import actions
-    from boucle.during.watch.sources.actions import external_alerts, poller
     from boucle.during.watch.verification import actions as verification_actions
     from boucle.during.watch.verification.notices import actions as notices_actions
     from boucle.foundation.lifecycle.enums import Verb
@@ -60,6 +60,14 @@ def _register_background_tasks() -> None:
         PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)
     )
     register_periodic(PeriodicTask("ends of alerts", MINUTE_SECONDS, reminders.process_expiring_alerts))
+
+
+def _register_source_tasks() -> None:
+    from boucle.during.watch.sources.actions import external_alerts, poller
+    from boucle.during.watch.sources.gauges import actions as gauges_actions
+    from boucle.during.watch.sources.proposals import actions as proposals_actions
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
     next_in = poller.seconds_until_next_poll
     register_periodic(
         PeriodicTask("watched sources", 3, poller.poll_due_sources, threads=SOURCE_POLL_THREADS, next_in=next_in)
@@ -68,6 +76,10 @@ def _register_background_tasks() -> None:
     register_periodic(
         PeriodicTask("old alerts of others", DAY_SECONDS, external_alerts.purge_alerts, is_irreversible=True)
     )
+    register_periodic(
+        PeriodicTask("old water heights", DAY_SECONDS, gauges_actions.purge_readings, is_irreversible=True)
+    )
+    register_periodic(PeriodicTask("triggers of plans", MINUTE_SECONDS, proposals_actions.evaluate_triggers))
 
 
 def _register_escalation_tasks() -> None:

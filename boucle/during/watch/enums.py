@@ -107,6 +107,13 @@ class SourceType(models.TextChoices):
     FEED = "feed", _("Atom or RSS feed")
     MASTODON = "mastodon", _("Mastodon: a word or an account")
     ALERTS = "alerts", _("official alerts (CAP)")
+    FLOODS = "floods", _("flood warnings")
+    GAUGE = "gauge", _("river gauge")
+    ECOWATT = "ecowatt", _("power grid warnings")
+
+
+WARNING_SOURCE_TYPES = (SourceType.ALERTS, SourceType.FLOODS, SourceType.ECOWATT)
+OFFICIAL_SOURCE_TYPES = (*WARNING_SOURCE_TYPES, SourceType.GAUGE)  # polled outside situations too
 
 
 # Common Alerting Protocol 1.2 (OASIS, 2010): values are spelt as in the standard.

@@ -1,6 +1,6 @@
 """Types in which a package lists its unfinished work for `watch.open_items` to show and escalate."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -27,6 +27,8 @@ class OpenItem:
     # None while somebody is handling it on time. Escalation starts at this time and a later value restarts it, so it
     # must come from stored data, never from the clock.
     unattended_since: datetime | None = None
+    # The members to notify first, in place of the closest ones. Called only when a notification is due.
+    list_on_call: Callable[[], Sequence[Any]] = list
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -21,6 +21,7 @@ from boucle.before.plans.models.plan import Milestone, Plan, Regime, Reminder
 from boucle.before.plans.models.recipient import Recipient
 from boucle.before.plans.models.scenario import Activation, Debrief, Inject, Played, Scenario
 from boucle.before.plans.models.section import Measure, Point, Section, StaffText
+from boucle.before.plans.models.trigger import Trigger
 
 __all__ = [
     "PUBLIC_MODELS",
@@ -52,4 +53,5 @@ __all__ = [
     "Section",
     "StaffText",
     "Stake",
+    "Trigger",
 ]

@@ -16,6 +16,9 @@ from boucle.during.watch.models import Room
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.open_items.views import build_real_crisis_warning
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.sources import coverage
+from boucle.during.watch.sources import queries as sources_queries
+from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.core import clock
 
@@ -48,6 +51,9 @@ def _build_context(room: Room, needs: list[Shortage]) -> dict[str, Any]:
     shown = places.list_places(room, needs)
     return {
         "room": room,
+        "warnings": sources_queries.list_alerts_in_force(territory),
+        "gauges": gauges_queries.list_gauges(territory),
+        "coverage": coverage.get_coverage(territory),
         "seats": queries.list_seats(room),
         "changes": overview.list_changes(room),
         "groups": list_open_items(situation=room.situation),

@@ -2,9 +2,10 @@
 
 from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
-from boucle.during.watch.models.publications import ExternalAlert, PublicAlert, Reader, SituationReport
+from boucle.during.watch.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.watch.models.room import Room, Seat
-from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey, Source
+from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
+from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source
 from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber
 
 __all__ = [
@@ -15,15 +16,18 @@ __all__ = [
     "Check",
     "Escalation",
     "ExternalAlert",
+    "GaugeReading",
     "LogEntry",
     "LogFile",
     "Message",
     "Notice",
     "Observation",
+    "Proposal",
     "PublicAlert",
     "Reader",
     "Room",
     "Seat",
+    "ServiceQuota",
     "Signal",
     "SimilarityKey",
     "SituationReport",

@@ -1,4 +1,4 @@
-"""Situation reports and their readers; the room's public alerts and external alerts."""
+"""Situation reports and their readers; the room's public alerts."""
 
 from django.conf import settings
 from django.db import models
@@ -13,7 +13,6 @@ from boucle.during.watch.enums import (
     CapUrgency,
 )
 from boucle.during.watch.models.room import Room
-from boucle.during.watch.models.signals import Source
 from boucle.foundation.core import ids
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
@@ -130,30 +129,3 @@ class PublicAlert(models.Model):
 
     def __str__(self) -> str:
         return self.event
-
-
-class ExternalAlert(models.Model):
-    """An alert issued by another authority, as received."""
-
-    source = models.ForeignKey(Source, models.CASCADE, related_name="alerts")
-    identifier = models.CharField(max_length=300)
-    sender = models.CharField(max_length=200)
-    status = models.CharField(max_length=8)
-    type = models.CharField(max_length=8)
-    sent_at = models.DateTimeField()
-    expires_at = models.DateTimeField(null=True, blank=True)
-    severity = models.CharField(max_length=8, choices=CapSeverity.choices, default=CapSeverity.UNKNOWN)
-    texts = models.JSONField(default=list)  # by language: event, headline, description, instruction, sender's name
-    area = models.CharField(max_length=500, blank=True)  # text description
-    shape = models.JSONField(null=True, blank=True)  # GeoJSON
-    is_here = models.BooleanField(default=True)  # intersects its source's territory
-    address = models.URLField(max_length=500, blank=True)
-    is_over = models.BooleanField(default=False)  # cancelled, replaced or expired
-
-    class Meta:
-        db_table = "watch_outsidealert"
-        ordering = ["-sent_at", "-id"]
-        constraints = [models.UniqueConstraint(fields=["source", "identifier"], name="outside_alert_once")]
-
-    def __str__(self) -> str:
-        return self.identifier

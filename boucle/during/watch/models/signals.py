@@ -1,4 +1,4 @@
-"""Sources, messages, the signals that group them, verification history and public notices."""
+"""Messages, the signals that group them, verification history and public notices."""
 
 from functools import cached_property
 
@@ -7,45 +7,13 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.watch.enums import MessageCategory, Origin, SourceType, Topic, Urgency, VerificationLevel
+from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models.room import Room
+from boucle.during.watch.models.sources import Source
 from boucle.foundation.lifecycle.models import Contact, Contribution, KindQuerySet
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
-
-
-class Source(models.Model):
-    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    variety = models.CharField(max_length=8, choices=SourceType.choices)
-    name = models.CharField(max_length=120)
-    address = models.URLField(max_length=500)
-    query = models.CharField(max_length=120, blank=True)  # Mastodon: hashtag without #, or account
-    is_on = models.BooleanField(default=True)
-    next_at = models.DateTimeField()
-    read_at = models.DateTimeField(null=True, blank=True)
-    news_at = models.DateTimeField(null=True, blank=True)
-    etag = models.CharField(max_length=200, blank=True)
-    modified = models.CharField(max_length=60, blank=True)  # Last-Modified header
-    cursor = models.CharField(max_length=200, blank=True)  # latest item fetched
-    failures = models.PositiveSmallIntegerField(default=0)  # consecutive
-    trouble = models.CharField(max_length=300, blank=True)  # code of the last fetch error
-    added_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
-
-    class Meta:
-        ordering = ["name", "id"]
-        constraints = [
-            models.UniqueConstraint(
-                fields=["territory", "address", "query"],
-                name="source_once",
-                violation_error_message=_("This source is watched already."),
-            )
-        ]
-        indexes = [models.Index(fields=["next_at"], condition=Q(is_on=True), name="source_next")]
-
-    def __str__(self) -> str:
-        return self.name
 
 
 class Signal(models.Model):

@@ -14,6 +14,7 @@ from boucle.during.initiatives.queries import open_items as initiatives_open_ite
 from boucle.during.watch.alerts import open_items as alerts_open_items
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import sources
+from boucle.during.watch.sources.proposals import queries as proposals_queries
 from boucle.during.watch.subscribers import open_items as subscribers_open_items
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
@@ -68,6 +69,7 @@ def _list_sources() -> list[ItemSource]:
     signals, *rest = sources.list_item_sources()
     return [
         signals,
+        *proposals_queries.list_item_sources(),
         *exchange_queries.list_item_sources(),
         *initiatives_open_items.list_report_sources(),
         *alerts_open_items.list_item_sources(),

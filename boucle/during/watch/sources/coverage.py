@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from django.db.models import Q
 
-from boucle.during.watch.enums import SourceType
+from boucle.during.watch.enums import WARNING_SOURCE_TYPES, SourceType
 from boucle.during.watch.models import Source
 from boucle.during.watch.sources.engine import backoff
 from boucle.foundation.core import clock
@@ -20,7 +20,7 @@ STALE_AFTER = backoff.MAX_POLL_INTERVAL + timedelta(minutes=10)
 class Coverage:
     current: list[Source]
     failing: list[Source]  # unreadable, stale or never read
-    is_whole: bool  # some source is watched for the whole territory, not only for a commune in it
+    is_whole: bool  # a CAP source is watched for the whole territory, not only for a commune in it
 
     @property
     def is_reliable(self) -> bool:
@@ -29,13 +29,13 @@ class Coverage:
 
 def get_coverage(territory: Territory) -> Coverage:
     # A source that answered 410 was switched off by the worker, not by a person: it still counts as failing.
-    watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety=SourceType.ALERTS)
+    watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety__in=WARNING_SOURCE_TYPES)
     around = territories_queries.match_containing(territory.pk)
     sources = list(watched.filter(around | territories_queries.match_within([territory.pk])).annotate(is_around=around))
     return Coverage(
         current=[source for source in sources if is_current(source)],
         failing=[source for source in sources if not is_current(source)],
-        is_whole=any(source.is_around for source in sources),
+        is_whole=any(source.is_around and source.variety == SourceType.ALERTS for source in sources),
     )
 
 

@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 from boucle.during.watch.enums import SourceType
 from boucle.during.watch.sources.engine import cap, feeds, mastodon
 from boucle.during.watch.sources.engine.feeds import Entry
-from boucle.during.watch.sources.fetchers import FetchError, fetch_url
+from boucle.during.watch.sources.fetchers import FetchError, fetch_url, parse_alerts, parse_feed
 from boucle.foundation.core import http_client
 
 TIMEOUT_SECONDS = 8.0  # per response: a user is waiting
@@ -74,17 +74,17 @@ def _probe_mastodon(timeline: mastodon.Timeline) -> DiscoveredSource | None:
 
 
 def _detect_source(response: http_client.Response) -> DiscoveredSource | None:
-    content_type, host = response.headers.get("content-type", ""), urlsplit(response.url).netloc
-    alerts = cap.parse_alerts(response.content, content_type)
+    host = urlsplit(response.url).netloc
+    alerts = parse_alerts(response)
     if alerts:
         sender = next((info.sender_name for alert in alerts for info in alert.infos if info.sender_name), host)
         return DiscoveredSource(
             SourceType.ALERTS, sender[:120], response.url, samples=list(map(_build_alert_sample, alerts[:MAX_SAMPLES]))
         )
-    feed = feeds.parse_feed(response.content, response.url, content_type)
+    feed = parse_feed(response)
     if feed is None:
         return None
-    is_alerts = any(entry.alert_url for entry in feed.entries) or _links_to_alerts(feed.entries)
+    is_alerts = feed.is_alerts or _links_to_alerts(feed.entries)
     variety = SourceType.ALERTS if is_alerts else SourceType.FEED
     return DiscoveredSource(variety, feed.title[:120] or host, response.url, samples=_build_samples(feed.entries))
 
@@ -95,7 +95,7 @@ def _links_to_alerts(entries: Sequence[Entry]) -> bool:
     if not urlsplit(url).path.lower().endswith(feeds.CAP_SUFFIXES):
         return False
     try:
-        return bool(cap.parse_alerts(fetch_url(url, timeout=TIMEOUT_SECONDS).content))
+        return bool(parse_alerts(fetch_url(url, timeout=TIMEOUT_SECONDS)))
     except FetchError:
         return False
 
@@ -115,7 +115,7 @@ def _discover_from_page(response: http_client.Response) -> DiscoveredSource:
 
 def _build_samples(entries: Sequence[Entry]) -> list[Sample]:
     unique = {
-        entry.full_text: Sample(entry.full_text, entry.said_at, entry.zone.description)
+        entry.full_text: Sample(entry.full_text, entry.said_at, entry.area.description)
         for entry in entries
         if entry.full_text
     }

@@ -30,6 +30,16 @@ ERROR_MESSAGES = {
     "no alerts": gettext_lazy("What is at this address no longer holds alerts."),
     "partial": gettext_lazy("Some of the alerts that it lists could not be read yet."),
     "no posts": gettext_lazy("This server has no such account or hashtag, or shows it only to people who sign in."),
+    "no data": gettext_lazy("The service did not send the expected data."),
+    "outdated": gettext_lazy("The service only sends data that is out of date."),
+    "no position": gettext_lazy("The position of this territory is not known: load its border."),
+    "no credentials": gettext_lazy(
+        "The site’s administrator must first set BOUCLE_ECOWATT_CLIENT_ID and BOUCLE_ECOWATT_CLIENT_SECRET,"
+        " from a free account at data.rte-france.com."
+    ),
+    "credentials": gettext_lazy(
+        "RTE refuses this site’s credentials. Check them, and that their application subscribes to Ecowatt."
+    ),
     "unexpected": gettext_lazy("Something unexpected is in what it sends. It is tried again later."),
 }
 

@@ -1,14 +1,16 @@
 """Fetch new items from a source with conditional requests. Writes nothing."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections import defaultdict
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 
 from django.conf import settings
+from django.utils import timezone
 
 from boucle.during.watch.models import Source
 from boucle.during.watch.sources.engine import cap, feeds, mastodon
 from boucle.during.watch.sources.engine.feeds import Entry
-from boucle.foundation.core import http_client
+from boucle.foundation.core import http_client, ids
 
 is_allowed_address: http_client.AddressFilter = http_client.is_public_ip  # tests replace it to allow their own server
 TIMEOUT_SECONDS = 20.0  # per response
@@ -44,6 +46,10 @@ class FetchResult:
     ttl_minutes: int = 0  # the feed's requested polling interval
     is_complete: bool = True  # False: more remains, so poll again soon
     is_partial: bool = False  # the feed lists alerts that could not be fetched yet
+    is_alerts: bool = False  # a news feed has turned out to list alerts
+    is_unchanged: bool = False  # a 304 response
+    versions: Mapping[str, str] = field(default_factory=dict)  # of the alerts fetched, by URL
+    listed: frozenset[str] | None = None  # URLs and identifiers of all the feed's alerts; None: not known
     headers: Mapping[str, str] = field(default_factory=dict)
 
 
@@ -53,13 +59,14 @@ def _build_user_agent() -> str:
 
 
 def fetch_url(
-    url: str, headers: Mapping[str, str] | None = None, *, timeout: float = TIMEOUT_SECONDS
+    url: str, headers: Mapping[str, str] | None = None, *, timeout: float = TIMEOUT_SECONDS, method: str = "GET"
 ) -> http_client.Response:
-    """Return a 200 or 304 response; raise FetchError for anything else."""
+    """Return a 200, 206 (Hub'Eau: more pages follow) or 304 response; raise FetchError for anything else."""
     try:
         response = http_client.fetch(
             url,
             user_agent=_build_user_agent(),
+            method=method,
             headers=headers,
             allows=is_allowed_address,
             timeout=timeout,
@@ -67,7 +74,7 @@ def fetch_url(
         )
     except http_client.FetchError as error:
         raise FetchError(error.reason) from error
-    if response.status in (200, 304):
+    if response.status in (200, 206, 304):
         return response
     raise FetchError(str(response.status), response.headers)
 
@@ -86,13 +93,24 @@ def _extract_validators(response: http_client.Response) -> CacheValidators:
     )
 
 
+def parse_feed(response: http_client.Response) -> feeds.Feed | None:
+    content_type = response.headers.get("content-type", "")
+    return feeds.parse_feed(response.content, response.url, content_type, timezone.get_default_timezone())
+
+
+def parse_alerts(response: http_client.Response) -> list[cap.Alert]:
+    return cap.parse_alerts(response.content, response.headers.get("content-type", ""), timezone.get_default_timezone())
+
+
 def fetch_feed(source: Source) -> FetchResult:
     response = _fetch_if_changed(source)
     if response.status == 304:
         return FetchResult(validators=CacheValidators(source.etag, source.modified), headers=response.headers)
-    feed = feeds.parse_feed(response.content, response.url, response.headers.get("content-type", ""))
+    feed = parse_feed(response)
     if feed is None:
         raise FetchError("no feed", response.headers)
+    if feed.is_alerts:
+        return FetchResult(is_alerts=True)
     return FetchResult(
         title=feed.title,
         entries=feed.entries,
@@ -132,33 +150,44 @@ def post_id_sort_key(number: str) -> tuple[int, str]:
     return len(number), number
 
 
-def fetch_alerts(source: Source, known: Collection[str], is_wanted: Callable[[Entry], bool]) -> FetchResult:
-    """Fetch CAP alerts, skipping the URLs in `known` and the feed entries that `is_wanted` rejects."""
+def fetch_alerts(source: Source, known: Mapping[str, str], is_wanted: Callable[[Entry], bool]) -> FetchResult:
+    """Fetch CAP alerts, skipping entries that `is_wanted` rejects and URLs whose version is the one in `known`."""
     response = _fetch_if_changed(source)
     if response.status == 304:
-        return FetchResult(validators=CacheValidators(source.etag, source.modified), headers=response.headers)
-    content_type = response.headers.get("content-type", "")
-    alerts: list[tuple[str, cap.Alert | None]] = [
-        ("", each) for each in cap.parse_alerts(response.content, content_type)
-    ]
-    if alerts:
-        return FetchResult(alerts=alerts, headers=response.headers, validators=_extract_validators(response))
-    feed = feeds.parse_feed(response.content, response.url, content_type)
-    if feed is None:
+        validators = CacheValidators(source.etag, source.modified)
+        return FetchResult(validators=validators, headers=response.headers, is_unchanged=True)
+    embedded, feed = parse_alerts(response), parse_feed(response)
+    if embedded:
+        result = FetchResult(alerts=[("", each) for each in embedded])
+    elif feed is None:
         raise FetchError("no alerts", response.headers)
-    wanted = dict.fromkeys(entry.alert_url or entry.address for entry in feed.entries if is_wanted(entry))
-    missing = [url for url in wanted if url and url not in known]
-    for url in missing[:MAX_ALERTS]:
-        alerts += _fetch_linked_alerts(url)
-    has_all = len({url for url, _alert in alerts}) == len(missing)
+    else:
+        result = _fetch_listed_alerts(feed, known, is_wanted)
+    if result.is_partial:
+        return replace(result, headers=response.headers)
+    listed = None
+    if feed is not None and feed.is_whole and len(embedded) < cap.MAX_ALERTS:
+        names = {name for entry in feed.entries for name in (entry.alert_url or entry.address, entry.key)}
+        listed = frozenset(names | {alert.identifier for _url, alert in result.alerts if alert}) - {""}
+    return replace(result, headers=response.headers, validators=_extract_validators(response), listed=listed)
+
+
+def _fetch_listed_alerts(feed: feeds.Feed, known: Mapping[str, str], is_wanted: Callable[[Entry], bool]) -> FetchResult:
+    summaries: dict[str, set[str]] = defaultdict(set)
+    for entry in feed.entries:
+        if (url := entry.alert_url or entry.address) and is_wanted(entry):
+            summaries[url].add(f"{entry.said_at} {entry.full_text}")
+    versions = {url: ids.hash_secret("\n".join(sorted(texts)))[:64] for url, texts in summaries.items()}
+    missing = sorted((url for url in versions if known.get(url) != versions[url]), key=lambda url: url in known)
+    alerts = [each for url in missing[:MAX_ALERTS] for each in _fetch_linked_alerts(url)]
+    fetched = {url: versions[url] for url, _alert in alerts}
     return FetchResult(
         title=feed.title,
         alerts=alerts,
+        versions=fetched,
         ttl_minutes=feed.ttl_minutes,
-        validators=_extract_validators(response) if has_all else CacheValidators(),
         is_complete=len(missing) <= MAX_ALERTS,
-        is_partial=not has_all,
-        headers=response.headers,
+        is_partial=len(fetched) < len(missing),
     )
 
 
@@ -168,5 +197,4 @@ def _fetch_linked_alerts(url: str) -> list[tuple[str, cap.Alert | None]]:
         response = fetch_url(url)
     except FetchError as error:
         return [(url, None)] if error.code == "410" else []
-    found = cap.parse_alerts(response.content, response.headers.get("content-type", ""))
-    return [(url, each) for each in found]
+    return [(url, each) for each in parse_alerts(response)]

@@ -12,6 +12,8 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
+PASTED_TYPES = (SourceType.FEED, SourceType.MASTODON, SourceType.ALERTS)  # the others have fixed URLs
+
 
 class SourceUrlForm(forms.Form):
     address = LineField(
@@ -31,7 +33,7 @@ class SourceForm(forms.Form):
         label=pgettext_lazy("source", "Name"), max_length=120, error_messages={"required": _("Give it a name.")}
     )
     address = forms.URLField(max_length=500, assume_scheme="https", widget=forms.HiddenInput)
-    variety = forms.ChoiceField(choices=SourceType.choices, widget=forms.HiddenInput)
+    variety = forms.ChoiceField(choices=[(each.value, each.label) for each in PASTED_TYPES], widget=forms.HiddenInput)
     query = LineField(max_length=120, required=False, widget=forms.HiddenInput)
 
 

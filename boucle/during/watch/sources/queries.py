@@ -5,13 +5,15 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import translation
 
-from boucle.during.watch.enums import CapSeverity, CapStatus, SourceType
+from boucle.during.watch.enums import OFFICIAL_SOURCE_TYPES, CapSeverity, CapStatus, SourceType
 from boucle.during.watch.models import ExternalAlert, Source
-from boucle.during.watch.sources import footprints
+from boucle.during.watch.sources import footprints, presets
 from boucle.during.watch.sources.engine import areas, mastodon
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -33,6 +35,10 @@ class LocalizedAlert:
     area: str
     begins_at: datetime
     address: str  # link to more information
+
+    @property
+    def ends_at(self) -> datetime | None:
+        return None if self.alert.is_open_ended else self.alert.expires_at
 
     @property
     def severity(self) -> Any:
@@ -72,12 +78,15 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
 
     An alert that was received for a wider territory is shown where its own area touches."""
     found = select_warnings(territory)
-    alerts = {(each.sender, each.identifier): each for each in found.order_by("is_inside", "pk")}.values()
+    alerts = {
+        (each.sender, each.subject or each.identifier): each for each in found.order_by("is_inside", "pk")
+    }.values()
     footprint = None if all(each.is_inside for each in alerts) else footprints.load_footprint(territory)
     near = [
         each
         for each in alerts
-        if each.is_inside or (footprint is not None and areas.is_shape_relevant(each.shape, footprint))
+        if each.is_inside
+        or (footprint is not None and areas.is_stored_area_relevant(each.shape, each.codes, footprint))
     ]
     near.sort(
         key=lambda each: (SEVERITY_RANKS.get(each.severity, len(SEVERITY_RANKS)), -each.sent_at.timestamp(), each.pk)
@@ -100,7 +109,7 @@ def select_warnings(territory: Territory) -> QuerySet[Any]:
 
 def get_public_url(source: Source) -> str:
     if source.variety != SourceType.MASTODON:
-        return source.address
+        return presets.PUBLIC_URLS.get(SourceType(source.variety), source.address)
     return mastodon.build_public_url(mastodon.Timeline(source.address, source.query))
 
 
@@ -111,3 +120,11 @@ def list_sources(territory: Territory) -> list[Source]:
         brought=Count("messages", distinct=True), warnings=Count("alerts", filter=in_force, distinct=True)
     )
     return list(counted.order_by("-is_on", "name", "id"))
+
+
+def list_unwatched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
+    """The territories where the member could switch on official sources, and nobody has chosen any."""
+    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.DECIDE), theme=None)
+    official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES, territory__inward__inside=OuterRef("pk"))
+    unwatched = Territory.objects.filter(~Exists(official), pk__in=scopes.values("territory"))
+    return [each for each in unwatched if presets.list_presets(each)]

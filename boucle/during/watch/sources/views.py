@@ -22,6 +22,7 @@ from boucle.during.watch.views import room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -31,7 +32,7 @@ from boucle.foundation.territories.models import Territory
 MAX_UPLOAD_BYTES = 10 * 1024 * 1024
 
 
-def _get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, User]:
+def get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, User]:
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404
@@ -45,7 +46,7 @@ def _get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory,
 @room_view
 def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's watched sources and the external alerts in force."""
-    territory, user = _get_territory_and_user(request, slug)
+    territory, user = get_territory_and_user(request, slug)
     sources = queries.list_sources(territory)
     context = {
         "place": territory,
@@ -57,6 +58,8 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "form": SourceUrlForm(),
         "can_change": accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
         "ready": presets.list_unused_presets(territory, sources),
+        "has_gauges": presets.has_gauges(territory),
+        "credentials_help": error_messages.format_error("no credentials"),
         "is_lived": list_open_situations().filter(territory=territory).exists(),
     }
     return render(request, "watch/sources/sources.html", context)
@@ -66,7 +69,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @room_view
 def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Detect what a URL is and preview its items, without saving anything."""
-    territory, user = _get_territory_and_user(request, slug)
+    territory, user = get_territory_and_user(request, slug)
     sources_actions.check_manage_sources(territory, user)
     form = SourceUrlForm(request.POST)
     found = None
@@ -79,6 +82,7 @@ def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     if found is not None:
         initial = {name: getattr(found, name) for name in ("name", "address", "variety", "query")}
         context |= {"kept": SourceForm(initial=initial), "variety": found.variety.label}
+        context["is_unclear"] = found.variety == SourceType.FEED and not found.samples
     return render(
         request, "watch/sources/found.html", context, status=200 if found else form_actions.get_form_status(form)
     )
@@ -87,8 +91,8 @@ def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_POST
 @room_view
 def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Add a previewed or preset source."""
-    territory, user = _get_territory_and_user(request, slug)
+    """Add a previewed source."""
+    territory, user = get_territory_and_user(request, slug)
     form = SourceForm(request.POST)
 
     def add() -> None:
@@ -105,12 +109,28 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 @require_POST
 @room_view
+def enable_preset(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Switch on one of the official sources offered to the territory, named by `preset`."""
+    territory, user = get_territory_and_user(request, slug)
+    preset = or_404(
+        next((each for each in presets.list_presets(territory) if each.key == request.POST.get("preset")), None)
+    )
+    form_actions.run_with_message(
+        request,
+        _("It is watched from now on."),
+        lambda: sources_actions.add_preset(territory=territory, user=user, preset=preset),
+    )
+    return redirect("watch:sources", territory.slug)
+
+
+@require_POST
+@room_view
 def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
     """Enable, disable or remove a source (`do` is on, off or remove). An enabled source is polled at once."""
     source = Source.objects.select_related("territory").filter(pk=number).first()
     if source is None:
         raise Http404
-    territory, user = _get_territory_and_user(request, source.territory.slug)
+    territory, user = get_territory_and_user(request, source.territory.slug)
     action = request.POST.get("do", "")
     if action == "remove":
         sources_actions.delete_source(source=source, user=user)
@@ -125,7 +145,7 @@ def update_source(request: HttpRequest, number: int) -> HttpResponseBase:
 @room_view
 def import_messages(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Import messages from a file, and report what was imported and skipped."""
-    territory, user = _get_territory_and_user(request, slug)
+    territory, user = get_territory_and_user(request, slug)
     form = MessageImportForm(territory, form_actions.get_post_data(request), request.FILES or None)
     result: dict[str, Any] = {}
     if form_actions.run_form_action(form, lambda: result.update(_import_upload(form, user))):

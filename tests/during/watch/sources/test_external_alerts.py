@@ -92,7 +92,7 @@ def test_every_real_alert_is_imported_with_its_text(crew: Crew, server: Web, nam
 def test_real_feeds_of_alerts_lead_to_their_alerts(name: str, count: int) -> None:
     feed = feeds.parse_feed((FILES / name).read_bytes(), "https://example.org/")
     assert feed is not None
-    assert len([entry.alert_url for entry in feed.entries if entry.alert_url and entry.zone.description]) == count
+    assert len([entry.alert_url for entry in feed.entries if entry.alert_url and entry.area.description]) == count
 
 
 # What applies here

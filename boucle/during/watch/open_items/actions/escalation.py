@@ -83,8 +83,12 @@ def _list_due(*, urgent_only: bool) -> list[DueItem]:
 def _notify_staff(due: list[DueItem]) -> None:
     list_recipients = cache(_list_recipients)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
+    recipients = {}
     for label, item, round_ in due:
-        for user in list_recipients(item.territory_id, round_ > 1):
+        on_call = item.list_on_call()
+        others = list_recipients(item.territory_id, round_ > 1) if round_ > 1 or not on_call else []
+        recipients[item.key] = list(dict.fromkeys([*on_call, *others]))
+        for user in recipients[item.key]:
             by_user[user].append((label, item, round_))
     emails = {user: _send_digest(user, items) for user, items in by_user.items()}
     for user, items in by_user.items():
@@ -100,7 +104,7 @@ def _notify_staff(due: list[DueItem]) -> None:
                 "notified_at": clock.now(),
             },
         )
-        escalation.emails.set(emails[user] for user in list_recipients(item.territory_id, round_ > 1))
+        escalation.emails.set(emails[user] for user in recipients[item.key])
 
 
 def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:

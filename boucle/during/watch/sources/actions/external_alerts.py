@@ -1,15 +1,17 @@
-"""Store, expire and purge external CAP alerts."""
+"""Store, withdraw, expire and purge external CAP alerts."""
 
 import uuid
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
 from django.conf import settings
 from django.db import transaction
+from django.db.models import Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from boucle.during.watch import actions
 from boucle.during.watch.enums import CapSeverity, CapStatus, Channel, Direction, Priority
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import ExternalAlert, Source
@@ -17,20 +19,23 @@ from boucle.during.watch.sources import footprints, queries, rooms
 from boucle.during.watch.sources.engine import areas, cap
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 DEFAULT_DURATION = timedelta(days=1)  # for an alert without expiry: CAP leaves it to the recipient
 RETENTION = timedelta(days=30)  # for ended alerts that concern another place
+MAX_ABSENCES = 2  # a feed that is being rebuilt may be empty once
 LOGGED_SEVERITIES = (CapSeverity.EXTREME, CapSeverity.SEVERE, CapSeverity.MODERATE)
 SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(reversed(CapSeverity.values))}
 
 
-def list_known_urls(sources: Sequence[Source]) -> set[str]:
-    known = [set(source.alerts.exclude(address="").values_list("address", flat=True)) for source in sources]
-    return set.intersection(*known) if known else set()
+def list_known_versions(sources: Sequence[Source]) -> dict[str, str]:
+    """Return the version of each alert URL that all these sources have fetched."""
+    known = [set(source.alerts.exclude(address="").values_list("address", "version")) for source in sources]
+    return dict(set.intersection(*known)) if known else {}
 
 
-def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]]) -> int:
+def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]], versions: Mapping[str, str]) -> int:
     """Save (URL, alert) pairs and return how many are new. Oldest first, so that an update finds what it replaces."""
     footprint = footprints.load_footprint(source.territory)
     count = 0
@@ -39,6 +44,8 @@ def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]
             count += bool(address) and _save_placeholder(source, address)
         else:
             count += _save_alert(source=source, alert=alert, address=address, footprint=footprint)
+    for address, version in versions.items():
+        source.alerts.filter(address=address).update(version=version)
     return count
 
 
@@ -54,13 +61,15 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
     """Return whether it is new. Some services reuse an alert's identifier for its update; the later one wins."""
     identifier = alert.identifier[:300]
     existing = ExternalAlert.objects.select_for_update().filter(source=source, identifier=identifier).first()
-    if existing is not None and existing.texts and existing.sent_at >= alert.sent_at:
+    fields = _build_alert_fields(alert, footprint)
+    if existing is not None and not _supersedes(fields, existing):
         return False
     was_replaced = existing is not None and not existing.texts and existing.is_over
+    was_here = existing is not None and existing.is_here
     record = existing or ExternalAlert(source=source, identifier=identifier)
-    for name, value in _build_alert_fields(alert, footprint).items():
+    for name, value in fields.items():
         setattr(record, name, value)
-    record.address = address or record.address
+    record.address, record.absences = address or record.address, 0
     record.is_over = record.is_over or was_replaced
     ended = _end_referenced_alerts(source, alert)
     if not alert.infos:  # a cancellation may hold only references
@@ -69,14 +78,27 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
             ((each.texts, each.severity, each.area) for each in ended if each.texts), ([], record.severity, "")
         )
     record.save()
-    if record.status == CapStatus.ACTUAL and (record.is_here or any(each.is_here for each in ended)):
+    if record.status == CapStatus.ACTUAL and (was_here or record.is_here or any(each.is_here for each in ended)):
         invalidate_pages([source.territory_id])
-        _log_alert(source, record)
+        log_alert(source, record, record.sent_at)
     return True
+
+
+def _supersedes(fields: Mapping[str, Any], existing: ExternalAlert) -> bool:
+    if existing.status == CapStatus.ACTUAL and fields["status"] != CapStatus.ACTUAL:
+        return False
+    if not existing.texts or fields["sent_at"] != existing.sent_at:
+        return not existing.texts or bool(fields["sent_at"] > existing.sent_at)
+    # Some issuers edit an alert without dating it again.
+    return bool(fields["texts"]) and any(
+        fields[name] != getattr(existing, name) for name in ("severity", "texts", "expires_at")
+    )
 
 
 def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAlert]:
     """End the alerts that an update or cancellation references, even those that have not arrived yet."""
+    if alert.status != CapStatus.ACTUAL:  # a test or an exercise ends nothing real
+        return []
     ended = []
     for each in alert.references if alert.type in ("Update", "Cancel") else ():
         if each.identifier == alert.identifier:
@@ -85,8 +107,8 @@ def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAle
         earlier = ExternalAlert.objects.get_or_create(source=source, identifier=each.identifier[:300], defaults=unseen)[
             0
         ]
-        earlier.is_over = True
-        earlier.save(update_fields=["is_over"])
+        earlier.is_over, earlier.absences = True, 0
+        earlier.save(update_fields=["is_over", "absences"])
         ended.append(earlier)
     return ended
 
@@ -95,9 +117,10 @@ def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[st
     """Use the info blocks that concern the territory, or all of them if none does."""
     relevant = areas.filter_relevant_infos(alert.infos, footprint)
     infos = relevant or list(alert.infos)
+    infos = [info for info in infos if not info.is_green] or infos
     ends = [info.expires_at or (info.begins_at or alert.sent_at) + DEFAULT_DURATION for info in infos]
     expires_at = max(ends, default=alert.sent_at + DEFAULT_DURATION)
-    is_clear = bool(infos) and all("AllClear" in info.responses for info in infos)
+    is_clear = bool(infos) and all(info.is_green or "AllClear" in info.responses for info in infos)
     descriptions = dict.fromkeys(area.description for info in infos for area in info.areas if area.description)
     severities = [info.severity for info in infos if info.severity in SEVERITY_RANKS]
     return {
@@ -110,6 +133,9 @@ def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[st
         "texts": _merge_texts(infos, alert.sent_at),
         "area": ", ".join(descriptions)[:500],
         "shape": areas.build_geojson(infos),
+        "codes": areas.list_territory_codes(infos),
+        "phenomena": sorted({name for info in infos for name in info.phenomena}),
+        "is_open_ended": not any(info.expires_at for info in infos),
         "is_here": bool(relevant),
         "is_over": alert.type not in queries.ACTIVE_TYPES or is_clear or expires_at <= clock.now(),
     }
@@ -136,26 +162,53 @@ def _merge_texts(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str,
     return [{"language": language, **content} for language, content in texts.items()]
 
 
-def _log_alert(source: Source, alert: ExternalAlert) -> None:
-    room = rooms.get_or_create_current_room(source.territory)
-    is_news = room is not None and alert.sent_at >= room.situation.activated_at and bool(alert.texts)
-    if room is None or not is_news or alert.severity not in LOGGED_SEVERITIES:
+@transaction.atomic
+def withdraw_unlisted(*, source: Source, listed: Collection[str] | None) -> None:
+    """End the alerts that have left their feed, and restore those that come back.
+
+    `listed` holds URLs and identifiers; None means that the feed has not changed since the previous poll.
+    """
+    current = source.alerts.filter(Q(is_over=False) | Q(absences__gt=0), expires_at__gt=clock.now())
+    for alert in current.select_for_update():
+        is_listed = not alert.absences if listed is None else alert.address in listed or alert.identifier in listed
+        absences = 0 if is_listed else min(alert.absences + 1, MAX_ABSENCES)
+        if absences == alert.absences:
+            continue
+        was_over, alert.absences, alert.is_over = alert.is_over, absences, absences == MAX_ABSENCES
+        alert.save(update_fields=["absences", "is_over"])
+        if alert.is_over != was_over and alert.is_here and alert.status == CapStatus.ACTUAL:
+            invalidate_pages([source.territory_id])
+            log_alert(source, alert, clock.now())
+
+
+def log_alert(source: Source, alert: ExternalAlert, at: datetime) -> None:
+    """Log an alert or its end in the real situations that it concerns, if they had begun by then."""
+    if not alert.texts or alert.severity not in LOGGED_SEVERITIES:
         return
+    inside = rooms.list_open_situations().filter(territories_queries.match_within([source.territory_id]))
+    for situation in inside.filter(activated_at__lte=at).select_related("territory"):
+        if situation.territory_id == source.territory_id or areas.is_stored_area_relevant(
+            alert.shape, alert.codes, footprints.load_footprint(situation.territory)
+        ):
+            entries.create_entry(
+                room=actions.get_or_create_room(situation), draft=_build_draft(alert, situation.pk, at)
+            )
+
+
+def _build_draft(alert: ExternalAlert, situation_id: int, at: datetime) -> entries.EntryDraft:
     with translation.override(settings.LANGUAGE_CODE):
         content = queries.localize_alert(alert)
         text = _("End of the alert: %(headline)s. %(area)s") if alert.is_over else _("Alert: %(headline)s. %(area)s")
-        draft = entries.EntryDraft(
-            text=text % {"headline": content.headline.rstrip("."), "area": content.area},
-            uid=uuid.uuid5(
-                uuid.NAMESPACE_URL, f"{source.territory_id} {alert.sender} {alert.identifier} {alert.sent_at}"
-            ),
-            happened_at=alert.sent_at,
-            direction=Direction.IN,
-            channel=Channel.WEB,
-            sender=content.sender,
-            priority=Priority.URGENT if alert.severity in LOGGED_SEVERITIES[:2] else Priority.NORMAL,
-        )
-    entries.create_entry(room=room, draft=draft)
+    key = f"{situation_id} {alert.sender} {alert.identifier} {at} {alert.severity} {alert.is_over}"
+    return entries.EntryDraft(
+        text=text % {"headline": content.headline.rstrip("."), "area": content.area},
+        uid=uuid.uuid5(uuid.NAMESPACE_URL, key),
+        happened_at=at,
+        direction=Direction.IN,
+        channel=Channel.WEB,
+        sender=content.sender,
+        priority=Priority.URGENT if alert.severity in LOGGED_SEVERITIES[:2] else Priority.NORMAL,
+    )
 
 
 def expire_alerts() -> int:

@@ -1,26 +1,30 @@
 """Poll watched sources in the worker: one URL at a time per thread, once for all who watch it.
 
-Messages go to the territory's latest real situation. Without one, feeds and Mastodon are not polled; alerts always are,
-because warnings precede a crisis.
+Messages go to the territory's latest real situation. Without one, feeds and Mastodon are not polled; official sources
+always are, because warnings precede a crisis.
 """
 
 import logging
 import math
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 from datetime import timedelta
 
 from django.db import transaction
 from django.db.models import Exists, Min, OuterRef, Q, QuerySet
+from django.db.models.functions import Left
 
-from boucle.during.watch.enums import Origin, SourceType
-from boucle.during.watch.models import Source
+from boucle.during.watch.enums import OFFICIAL_SOURCE_TYPES, WARNING_SOURCE_TYPES, Origin, SourceType
+from boucle.during.watch.models import ServiceQuota, Source
 from boucle.during.watch.signals.actions import ingest
-from boucle.during.watch.sources import coverage, fetchers, footprints, rooms
-from boucle.during.watch.sources.actions import external_alerts
-from boucle.during.watch.sources.engine import areas, backoff, cap
+from boucle.during.watch.sources import clients, coverage, fetchers, footprints, rooms
+from boucle.during.watch.sources.actions import external_alerts, levels
+from boucle.during.watch.sources.engine import areas, backoff, revisions
 from boucle.during.watch.sources.engine.feeds import Entry
 from boucle.during.watch.sources.fetchers import FetchError, FetchResult
-from boucle.foundation.core import clock, ids
+from boucle.during.watch.sources.gauges import actions as gauges_actions
+from boucle.during.watch.sources.proposals import actions as proposals_actions
+from boucle.foundation.core import clock, ids, text
 
 logger = logging.getLogger("boucle.work")
 LEASE_DURATION = timedelta(minutes=5)  # then another worker may claim it
@@ -31,7 +35,7 @@ MAX_CURSOR_AGE = timedelta(days=1)  # after this, restart from the latest page
 
 def _select_polled_sources() -> QuerySet[Source]:
     has_situation = Exists(rooms.list_open_situations().filter(territory=OuterRef("territory")))
-    return Source.objects.filter(Q(variety=SourceType.ALERTS) | has_situation, is_on=True)
+    return Source.objects.filter(Q(variety__in=OFFICIAL_SOURCE_TYPES) | has_situation, is_on=True)
 
 
 def seconds_until_next_poll() -> float:
@@ -44,6 +48,8 @@ def poll_due_sources() -> int:
     while seconds_until_next_poll() <= 0 and (sources := _claim_sources()):  # read-only check: blocks no writer
         _poll_sources(sources)
         count += 1
+        if sources[0].variety in OFFICIAL_SOURCE_TYPES:
+            proposals_actions.evaluate_triggers()
     return count
 
 
@@ -64,14 +70,59 @@ def _claim_sources() -> list[Source]:
 
 def _poll_sources(sources: Sequence[Source]) -> None:
     try:
-        result = _fetch_updates(sources)
-        for source in sources:
-            _save_fetch_result(source, result)
+        POLLERS.get(sources[0].variety, _poll_feeds)(sources)
     except FetchError as failure:
         _record_failure(sources, failure)
     except Exception as error:
         logger.warning("source not read", extra={"source": sources[0].pk, "error": type(error).__name__})
         _record_failure(sources, FetchError("unexpected"))
+
+
+def _poll_feeds(sources: Sequence[Source]) -> None:
+    result = _fetch_updates(sources)
+    if result.is_alerts:  # it was added on a calm day, when nothing showed what it was
+        changes = {"variety": SourceType.ALERTS, "next_at": clock.now(), "read_at": None, "etag": "", "modified": ""}
+        Source.objects.filter(pk__in=[each.pk for each in sources]).update(**changes)
+        return
+    for source in sources:
+        _save_fetch_result(source, result)
+
+
+def _poll_floods(sources: Sequence[Source]) -> None:
+    bulletin = clients.fetch_flood_bulletin()
+    for source in sources:
+        _record_poll(source, FetchResult(), levels.save_flood_levels(source=source, bulletin=bulletin))
+
+
+def _poll_gauges(sources: Sequence[Source]) -> None:
+    heights = clients.fetch_heights(sources[0].query, gauges_actions.find_resume_time(sources))
+    for source in sources:
+        _record_poll(source, FetchResult(), gauges_actions.save_heights(source=source, heights=heights))
+
+
+def _poll_grid(sources: Sequence[Source]) -> None:
+    now = clock.now()
+    quota = ServiceQuota.objects.get_or_create(variety=SourceType.ECOWATT, defaults={"next_at": now})[0]
+    quotas = ServiceQuota.objects.filter(pk=quota.pk)
+    if not quotas.filter(next_at__lte=now).update(next_at=now + backoff.POLL_INTERVALS[SourceType.ECOWATT]):
+        Source.objects.filter(pk__in=[each.pk for each in sources]).update(next_at=quotas.get().next_at)
+        return
+    try:
+        periods = clients.fetch_grid_periods()
+    except FetchError as error:
+        retry_at = now + backoff.parse_retry_after(error.headers, now)
+        quotas.filter(next_at__lt=retry_at).update(next_at=retry_at)
+        raise
+    for source in sources:
+        levels.save_grid_levels(source=source, periods=periods)
+        _record_poll(source, FetchResult(), "")
+
+
+POLLERS: dict[str, Callable[[Sequence[Source]], None]] = {
+    SourceType.FLOODS: _poll_floods,
+    SourceType.GAUGE: _poll_gauges,
+    SourceType.ECOWATT: _poll_grid,
+}
 
 
 def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
@@ -88,12 +139,10 @@ def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
     def is_wanted(entry: Entry) -> bool:
         if entry.said_at is not None and entry.said_at < clock.now() - external_alerts.RETENTION:
             return False
-        zone = entry.zone
-        area = cap.Area(description=zone.description, codes=zone.codes, polygons=zone.polygons)
-        has_area = bool(zone.description or zone.codes or zone.polygons)
-        return not has_area or any(areas.is_area_relevant(area, footprint) for footprint in source_footprints)
+        # A name alone rules nothing out: the alert itself may have a geometry.
+        return any(areas.locate_area(entry.area, footprint) is not False for footprint in source_footprints)
 
-    return fetchers.fetch_alerts(source, external_alerts.list_known_urls(sources), is_wanted)
+    return fetchers.fetch_alerts(source, external_alerts.list_known_versions(sources), is_wanted)
 
 
 def _find_oldest_cursor(sources: Sequence[Source]) -> str:
@@ -104,9 +153,17 @@ def _find_oldest_cursor(sources: Sequence[Source]) -> str:
 
 
 def _save_fetch_result(source: Source, result: FetchResult) -> None:
-    now = clock.now()
     count = _ingest_entries(source, result.entries) if result.entries else 0
-    count += external_alerts.save_alerts(source=source, alerts=result.alerts) if result.alerts else 0
+    if result.alerts:
+        count += external_alerts.save_alerts(source=source, alerts=result.alerts, versions=result.versions)
+    if result.listed is not None or result.is_unchanged:
+        external_alerts.withdraw_unlisted(source=source, listed=result.listed)
+    _record_poll(source, result, "partial" if result.is_partial else "", has_news=bool(count))
+
+
+def _record_poll(source: Source, result: FetchResult, error_code: str, *, has_news: bool = False) -> None:
+    """With `error_code`, the service answered but something is missing: the poll is not counted as successful."""
+    now = clock.now()
     wait = (
         backoff.compute_poll_delay(source.variety, result.headers, result.ttl_minutes, now)
         if result.is_complete
@@ -116,13 +173,13 @@ def _save_fetch_result(source: Source, result: FetchResult) -> None:
         "read_at": now, "next_at": now + wait, "failures": 0, "trouble": "", "etag": result.validators.etag,
         "modified": result.validators.modified, "cursor": result.cursor,
     }  # fmt: skip
-    if count:
+    if has_news:
         fields["news_at"] = now
-    if result.is_partial:
-        fields |= {"read_at": source.read_at, "trouble": "partial"}
+    if error_code:
+        fields |= {"read_at": source.read_at, "trouble": error_code}
     watched = Source.objects.filter(pk=source.pk)
     watched.update(**fields)
-    _invalidate_public_pages(source, is_current=not result.is_partial)
+    _invalidate_public_pages(source, is_current=not error_code)
     if result.validators.redirect_url and not Source.objects.filter(
         territory=source.territory_id, address=result.validators.redirect_url, query=source.query
     ):
@@ -145,7 +202,7 @@ def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
 def _invalidate_public_pages(source: Source, *, is_current: bool) -> None:
     """Invalidate cached pages that show whether official warnings are being read; `source` is the row before this
     poll."""
-    if source.variety == SourceType.ALERTS and coverage.is_current(source) != is_current:
+    if source.variety in WARNING_SOURCE_TYPES and coverage.is_current(source) != is_current:
         external_alerts.invalidate_pages([source.territory_id])
 
 
@@ -154,11 +211,15 @@ def _ingest_entries(source: Source, entries: Sequence[Entry]) -> int:
     if room is None:
         return 0
     since = room.situation.activated_at - LOOKBACK
-    drafts = {draft.external_id: draft for entry in reversed(entries) if (draft := _build_message_draft(source, entry))}
-    drafts = {key: draft for key, draft in drafts.items() if draft.said_at is None or draft.said_at >= since}
-    known = room.messages.filter(origin=Origin.WATCHED, external_id__in=drafts)
-    existing_ids = set(known.values_list("external_id", flat=True))
-    new = [draft for key, draft in drafts.items() if key not in existing_ids]
+    drafts = [draft for entry in reversed(entries) if (draft := _build_message_draft(source, entry))]
+    drafts = [draft for draft in drafts if draft.said_at is None or draft.said_at >= since]
+    fetched = [revisions.Revision(each.external_id, text.clean(each.text), each.said_at, source.pk) for each in drafts]
+    known = room.messages.annotate(key=Left("external_id", revisions.KEY_LENGTH)).filter(
+        origin=Origin.WATCHED, key__in={each.external_id[: revisions.KEY_LENGTH] for each in drafts}
+    )
+    rows = known.order_by("id").values_list("external_id", "text", "said_at", "source")
+    selected = revisions.select_new(fetched, [revisions.Revision(*row) for row in rows])
+    new = [replace(drafts[index], external_id=external_id) for index, external_id in selected]
     ingest.ingest_messages(room=room, drafts=new)
     return len(new)
 

@@ -5,6 +5,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
+from boucle.during.watch.sources import error_messages, presets
 from boucle.during.watch.sources.actions import external_alerts
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -60,3 +61,22 @@ def delete_source(*, source: Source, user: User) -> None:
     check_manage_sources(source.territory, user)
     source.delete()
     external_alerts.invalidate_pages([source.territory_id])
+
+
+def add_preset(*, territory: Territory, user: User, preset: presets.SourcePreset) -> Source:
+    """Raises NotAllowedError if the service needs credentials that the site lacks."""
+    check_manage_sources(territory, user)
+    if preset.lacks_credentials:
+        raise NotAllowedError(error_messages.format_error("no credentials"))
+    return add_source(territory=territory, user=user, variety=preset.variety, address=preset.address, name=preset.name)
+
+
+def add_gauge(*, territory: Territory, user: User, station: str, name: str) -> Source:
+    return add_source(
+        territory=territory,
+        user=user,
+        variety=SourceType.GAUGE,
+        address=presets.HUBEAU_URL,
+        query=station,
+        name=name or station,
+    )

@@ -1,11 +1,11 @@
-"""Decide whether an external alert concerns a territory: by geometry, else by zone code, else by name."""
+"""Decide whether an external alert concerns a territory: by geometry, else by official or zone code, else by name."""
 
 import gzip
 import json
 import math
 import re
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -13,6 +13,7 @@ from typing import Any
 import shapely
 from shapely.geometry import base
 
+from boucle.during.watch.sources.engine import geocodes
 from boucle.during.watch.sources.engine.cap import Area, Info
 from boucle.foundation.core import text
 
@@ -36,6 +37,7 @@ class Footprint:
     shape: base.BaseGeometry | None
     names: frozenset[str]
     country: str
+    codes: frozenset[str] = frozenset()  # of the territories that it lies in or contains
 
 
 def normalize_place_name(name: str) -> str:
@@ -44,31 +46,49 @@ def normalize_place_name(name: str) -> str:
 
 
 def filter_relevant_infos(infos: Sequence[Info], footprint: Footprint) -> list[Info]:
-    """Return the info blocks that concern the territory; one without an area concerns everybody."""
-    return [info for info in infos if not info.areas or any(is_area_relevant(area, footprint) for area in info.areas)]
+    """Return the info blocks and areas that concern the territory; a block without an area concerns everybody."""
+    found = []
+    for info in infos:
+        relevant = tuple(area for area in info.areas if _is_area_relevant(area, footprint))
+        if relevant or not info.areas:
+            found.append(replace(info, areas=relevant))
+    return found
 
 
-def is_area_relevant(area: Area, footprint: Footprint) -> bool:
-    geometry = _build_area_geometry(area)
-    if geometry is not None:
-        return footprint.shape is None or bool(geometry.intersects(footprint.shape))
-    zones = [zone for system, code in area.codes if (zone := _find_zone(system, code)) is not None]
-    if zones and footprint.shape is not None:
-        return any(_has_significant_overlap(zone, footprint.shape) for zone in zones)
-    countries = {code[:2] for system, code in area.codes if system.upper().startswith(COUNTRY_CODE_SYSTEMS)}
-    if countries and footprint.country not in countries:
-        return False
+def _is_area_relevant(area: Area, footprint: Footprint) -> bool:
+    located = locate_area(area, footprint)
+    if located is not None:
+        return located
     place_names = {normalize_place_name(part) for part in NAME_SEPARATOR.split(text.fold(area.description))} - {""}
     return bool(place_names & footprint.names) or not (area.description or area.codes)
 
 
-def is_shape_relevant(shape: dict[str, Any] | None, footprint: Footprint) -> bool:
-    """The same test for a stored GeoJSON shape; a missing shape counts as relevant."""
-    return (
-        shape is None
-        or footprint.shape is None
-        or _has_significant_overlap(shapely.geometry.shape(shape), footprint.shape)
-    )
+def locate_area(area: Area, footprint: Footprint) -> bool | None:
+    """Whether the area touches the territory; None if it has neither a geometry nor a known code."""
+    geometry = _build_area_geometry(area)
+    if geometry is not None:
+        return footprint.shape is None or bool(geometry.intersects(footprint.shape))
+    codes = geocodes.resolve_codes(area.codes)
+    if codes & footprint.codes:
+        return True
+    zones = [zone for system, code in area.codes if (zone := _find_zone(system, code)) is not None]
+    if zones and footprint.shape is not None:
+        return any(_has_significant_overlap(zone, footprint.shape) for zone in zones)
+    countries = {code[:2] for system, code in area.codes if system.upper().startswith(COUNTRY_CODE_SYSTEMS)}
+    return False if codes or (countries and footprint.country not in countries) else None
+
+
+def is_stored_area_relevant(shape: dict[str, Any] | None, codes: Collection[str], footprint: Footprint) -> bool:
+    """The same test for a stored GeoJSON shape and territory codes; an alert with neither counts as relevant."""
+    if shape is None or not footprint.codes.isdisjoint(codes):
+        return not codes or not footprint.codes.isdisjoint(codes)
+    return footprint.shape is None or _has_significant_overlap(shapely.geometry.shape(shape), footprint.shape)
+
+
+def list_territory_codes(infos: Iterable[Info]) -> list[str]:
+    """Codes of the areas that have no geometry, which would be more precise."""
+    coded = [area for info in infos for area in info.areas if _build_area_geometry(area) is None]
+    return sorted(geocodes.resolve_codes(code for area in coded for code in area.codes))
 
 
 def _has_significant_overlap(zone: base.BaseGeometry, footprint: base.BaseGeometry) -> bool:
@@ -137,9 +157,11 @@ def build_geojson(infos: Iterable[Info]) -> dict[str, Any] | None:
         geometry = _build_area_geometry(area)
         shapes += [geometry] if geometry is not None else [_find_zone(*code) for code in area.codes]
     valid = [shape for shape in shapes if shape is not None]
-    if not valid:
-        return None
-    union, tolerance = shapely.union_all(valid), 0.0005
+    return simplify_to_geojson(shapely.union_all(valid)) if valid else None
+
+
+def simplify_to_geojson(union: base.BaseGeometry) -> dict[str, Any]:
+    tolerance = 0.0005
     while shapely.get_num_coordinates(union) > MAX_POINTS and tolerance < 1:
         union, tolerance = shapely.simplify(union, tolerance), tolerance * 2
     found: dict[str, Any] = json.loads(shapely.to_geojson(shapely.set_precision(union, 0.0001)))

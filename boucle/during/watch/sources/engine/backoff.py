@@ -5,11 +5,18 @@ from datetime import UTC, datetime, timedelta
 
 from boucle.foundation.files.cells import datetimes
 
-POLL_INTERVALS = {"feed": timedelta(minutes=5), "mastodon": timedelta(minutes=2), "alerts": timedelta(minutes=5)}
+POLL_INTERVALS = {
+    "feed": timedelta(minutes=5),
+    "mastodon": timedelta(minutes=2),
+    "alerts": timedelta(minutes=5),
+    "floods": timedelta(minutes=10),  # 2 MB each time
+    "gauge": timedelta(minutes=10),
+    "ecowatt": timedelta(minutes=16),  # RTE allows one call in 15 minutes
+}
 MAX_POLL_INTERVAL = timedelta(minutes=30)  # caps cache hints: many default to a day for hourly content
 MAX_RETRY_AFTER = timedelta(days=1)
-MAX_BACKOFF_BY_TYPE = {"alerts": timedelta(hours=1)}  # a warning must not wait half a day
-DEFAULT_MAX_BACKOFF = timedelta(hours=6)
+MAX_BACKOFF_BY_TYPE = {"feed": timedelta(hours=6), "mastodon": timedelta(hours=6)}
+DEFAULT_MAX_BACKOFF = timedelta(hours=1)  # a warning must not wait half a day
 MIN_REMAINING_QUOTA = 30  # requests (Mastodon allows 300 per five minutes per IP address)
 
 

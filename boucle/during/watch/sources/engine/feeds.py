@@ -1,35 +1,30 @@
 """Parse Atom, RSS and JSON feeds, and discover feeds in HTML pages."""
 
 import io
+import re
 from calendar import timegm
 from collections.abc import Iterator
-from dataclasses import dataclass
-from datetime import UTC, datetime
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime, tzinfo
 from html.parser import HTMLParser
 from typing import Any
-from urllib.parse import urljoin, urlsplit
+from urllib.parse import unquote, urljoin, urlsplit
+from xml.sax import SAXException
 
 import feedparser
 import orjson
 
-from boucle.during.watch.sources.engine import charsets
+from boucle.during.watch.sources.engine import cap, charsets, timestamps
 from boucle.foundation.core import text as core_text
-from boucle.foundation.files.cells import datetimes
 from boucle.foundation.files.engine import markup
 
 MAX_ENTRIES = 3000  # some alert feeds have an entry per zone and language
 CAP_TYPE = "application/cap+xml"
+CAP_NAMESPACE = "urn:oasis:names:tc:emergency:cap:"
+BE_ALERT_PATH = "/capgateway/"
+LINKED_GEOCODE = re.compile(r"[?&]geocode=(\w+):(\w+)")  # in MeteoAlarm's links
 CAP_SUFFIXES = (".cap", ".cap.xml", ".xml")  # of alert URLs, for feeds that do not declare link types
 FEED_TYPES = ("application/atom+xml", "application/rss+xml", "application/feed+json", "application/rdf+xml")
-
-
-@dataclass(frozen=True)
-class Zone:
-    """An alert's area as given by its feed entry; every field may be empty."""
-
-    description: str = ""
-    codes: tuple[tuple[str, str], ...] = ()  # the system and the code
-    polygons: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -43,7 +38,7 @@ class Entry:
     author: str = ""
     said_at: datetime | None = None
     alert_url: str = ""
-    zone: Zone = Zone()
+    area: cap.Area = field(default_factory=cap.Area)  # of that alert; every field may be empty
 
     @property
     def full_text(self) -> str:
@@ -56,12 +51,17 @@ class Feed:
     title: str
     entries: tuple[Entry, ...]
     ttl_minutes: int = 0
+    is_alerts: bool = False  # declares or links to CAP alerts; on a calm day it has no entry
+    is_whole: bool = True  # False: malformed or cut short, so entries may be missing
 
 
-def parse_feed(content: bytes, url: str, content_type: str = "") -> Feed | None:
+def parse_feed(
+    content: bytes, url: str, content_type: str = "", zone: tzinfo = timestamps.CENTRAL_EUROPE
+) -> Feed | None:
+    """`zone` applies to dates without an offset."""
     text = charsets.decode_body(content, content_type).lstrip()
     if text.startswith("{"):
-        return _parse_json_feed(text, url)
+        return _parse_json_feed(text, url, zone)
     if not text.startswith("<"):
         return None
     raw = {"content-type": "text/xml; charset=utf-8", "content-location": url}
@@ -70,14 +70,18 @@ def parse_feed(content: bytes, url: str, content_type: str = "") -> Feed | None:
     if not found.version:
         return None
     minutes = str(found.feed.get("ttl", ""))
+    entries = [_parse_entry(entry, url, zone) for entry in found.entries[:MAX_ENTRIES]]
+    has_alerts = any(entry.alert_url for entry in entries)
     return Feed(
         title=core_text.clean_line(markup.strip_tags(found.feed.get("title", ""))),
-        entries=tuple(_parse_entry(entry, url) for entry in found.entries[:MAX_ENTRIES]),
+        entries=tuple(_add_areas(entries, text) if has_alerts else entries),
         ttl_minutes=int(minutes) if minutes.isdecimal() and len(minutes) < 6 else 0,
+        is_alerts=has_alerts or (not entries and (CAP_NAMESPACE in text or BE_ALERT_PATH in url.lower())),
+        is_whole=len(found.entries) <= MAX_ENTRIES and not isinstance(found.get("bozo_exception"), SAXException),
     )
 
 
-def _parse_entry(entry: Any, url: str) -> Entry:
+def _parse_entry(entry: Any, url: str, zone: tzinfo) -> Entry:
     link = str(entry.get("link", ""))
     content = [str(each.get("value", "")) for each in entry.get("content", ())]
     title = core_text.clean_line(markup.strip_tags(entry.get("title", "")))
@@ -90,29 +94,32 @@ def _parse_entry(entry: Any, url: str) -> Entry:
         text=text,
         address=clean_http_url(link),
         author=core_text.clean_line(entry.get("author", "")) or urlsplit(url).netloc,
-        said_at=_parse_entry_date(entry),
+        said_at=_parse_entry_date(entry, zone),
         alert_url=clean_http_url(links[0] if links else link if is_alert else ""),
-        zone=_parse_zone(entry),
     )
 
 
-def _parse_zone(entry: Any) -> Zone:
-    code = (str(entry.get("valuename", "")), str(entry.get("value", "")))
-    polygon = str(entry.get("cap_polygon", ""))
-    return Zone(
-        description=core_text.clean_line(entry.get("cap_areadesc", "")),
-        codes=(code,) if "cap_geocode" in entry and "cap_parameter" not in entry and all(code) else (),
-        polygons=(polygon,) if polygon else (),
-    )
+def _add_areas(entries: list[Entry], text: str) -> list[Entry]:
+    """Parse areas from the XML, because feedparser keeps only the last of an entry's codes and polygons."""
+    root = cap.parse_xml(charsets.strip_declaration(text))
+    elements = [] if root is None else list(root.iter("{*}entry", "{*}item"))[:MAX_ENTRIES]
+    if len(elements) != len(entries):
+        return entries
+    found = []
+    for entry, element in zip(entries, elements, strict=True):
+        area = cap.parse_area(element)
+        links = " ".join(unquote(link.get("href", "")) for link in element.iterchildren("{*}link"))
+        found.append(replace(entry, area=replace(area, codes=(*area.codes, *LINKED_GEOCODE.findall(links)))))
+    return found
 
 
-def _parse_entry_date(entry: Any) -> datetime | None:
-    """Non-standard dates (“jeudi 3 décembre 2026”) fall back to the file import parser."""
+def _parse_entry_date(entry: Any, zone: tzinfo) -> datetime | None:
+    """feedparser's own result comes second, because it takes CET and a missing zone for UTC."""
     for name in ("published", "updated", "created"):
-        if parsed := entry.get(f"{name}_parsed"):
+        if name in entry and (found := timestamps.parse_timestamp(str(entry[name]), zone)):
+            return found
+        if name in entry and (parsed := entry.get(f"{name}_parsed")):
             return datetime.fromtimestamp(timegm(parsed), UTC)
-        if raw := entry.get(name):
-            return datetimes.parse_datetime(str(raw), UTC).value
     return None
 
 
@@ -120,7 +127,7 @@ def clean_http_url(url: str) -> str:
     return url if url.startswith(("http://", "https://")) and len(url) <= 500 else ""
 
 
-def _parse_json_feed(text: str, url: str) -> Feed | None:
+def _parse_json_feed(text: str, url: str, zone: tzinfo) -> Feed | None:
     try:
         content = orjson.loads(text)
     except ValueError:
@@ -128,11 +135,16 @@ def _parse_json_feed(text: str, url: str) -> Feed | None:
     items = content.get("items") if isinstance(content, dict) else None
     if not isinstance(items, list):
         return None
-    entries = [_parse_json_item(item, url) for item in items[:MAX_ENTRIES] if isinstance(item, dict)]
-    return Feed(core_text.clean_line(str(content.get("title") or "")), tuple(entries))
+    entries = [_parse_json_item(item, url, zone) for item in items[:MAX_ENTRIES] if isinstance(item, dict)]
+    return Feed(
+        title=core_text.clean_line(str(content.get("title") or "")),
+        entries=tuple(entries),
+        is_alerts=any(entry.alert_url for entry in entries) or BE_ALERT_PATH in url.lower(),
+        is_whole=len(items) == len(entries),
+    )
 
 
-def _parse_json_item(item: dict[str, Any], url: str) -> Entry:
+def _parse_json_item(item: dict[str, Any], url: str, zone: tzinfo) -> Entry:
     def get_first(*names: str) -> str:
         return next((str(item[name]) for name in names if item.get(name)), "")
 
@@ -144,9 +156,9 @@ def _parse_json_item(item: dict[str, Any], url: str) -> Entry:
         text=core_text.clean(markup.strip_tags(get_first("content_text", "content_html", "summary", "description"))),
         address=clean_http_url(link),
         author=urlsplit(url).netloc,
-        said_at=datetimes.parse_datetime(get_first("date_published", "pubDate", "date_modified"), UTC).value,
+        said_at=timestamps.parse_timestamp(get_first("date_published", "pubDate", "date_modified"), zone),
         alert_url=clean_http_url(link if "/alert/" in link else urljoin(url, f"alert/{key}")) if is_alert else "",
-        zone=Zone(polygons=tuple(_convert_to_cap_polygons(item.get("area")))),
+        area=cap.Area(polygons=tuple(_convert_to_cap_polygons(item.get("area")))),
     )
 
 

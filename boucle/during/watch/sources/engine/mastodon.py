@@ -8,7 +8,7 @@ import re
 from dataclasses import dataclass
 from datetime import UTC
 from typing import Any
-from urllib.parse import quote, urlencode, urlsplit
+from urllib.parse import quote, unquote, urlencode, urlsplit
 
 import orjson
 
@@ -34,20 +34,25 @@ class Timeline:
     def is_account(self) -> bool:
         return self.query.startswith("@")
 
+    @property
+    def encoded_tag(self) -> str:
+        """Decoded first, because some stored hashtags are percent-encoded already."""
+        return quote(unquote(self.query), safe="")
+
 
 def parse_timeline(user_input: str) -> Timeline | None:
     """Parse a URL or handle. Other services have similar URLs, so only a request can confirm it."""
     if handle := HANDLE.fullmatch(user_input.strip()):
         return Timeline(f"https://{handle[2].lower()}", f"@{handle[1]}")
     parts = urlsplit(user_input)
-    found = PATH.fullmatch(parts.path)
+    found = PATH.fullmatch(unquote(parts.path))
     if not found or not parts.netloc:
         return None
     return Timeline(f"{parts.scheme}://{parts.netloc}", text.clean_line(found[1] or found[2])[:120])
 
 
 def build_public_url(timeline: Timeline) -> str:
-    path = timeline.query if timeline.is_account else f"tags/{quote(timeline.query, safe='')}"
+    path = timeline.query if timeline.is_account else f"tags/{timeline.encoded_tag}"
     return f"{timeline.server}/{path}"
 
 
@@ -57,11 +62,7 @@ def build_account_lookup_url(timeline: Timeline) -> str:
 
 def build_posts_url(timeline: Timeline, account: str, after: str) -> str:
     """`account` is the account's id; `after` is the latest known post id."""
-    path = (
-        f"accounts/{quote(account)}/statuses"
-        if timeline.is_account
-        else f"timelines/tag/{quote(timeline.query, safe='')}"
-    )
+    path = f"accounts/{quote(account)}/statuses" if timeline.is_account else f"timelines/tag/{timeline.encoded_tag}"
     options = {"limit": str(PAGE_SIZE), **({"min_id": after} if after else {})}
     return f"{timeline.server}/api/v1/{path}?{urlencode(options)}"
 

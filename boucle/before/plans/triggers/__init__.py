@@ -1,0 +1,1 @@
+"""The warning levels and gauge thresholds that propose a scenario."""

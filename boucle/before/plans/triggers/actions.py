@@ -1,0 +1,29 @@
+"""Add and remove a scenario's triggers."""
+
+from django.db import transaction
+
+from boucle.before.plans import rules
+from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.models import Scenario, Trigger
+from boucle.foundation.accounts.models import User
+
+
+@transaction.atomic
+def add_warning_trigger(*, scenario: Scenario, user: User, level: int, phenomenon: str = "") -> Trigger:
+    rules.check_manage(scenario.plan, user)
+    activations.lock_scenario(scenario)  # serialises a double submission
+    return scenario.triggers.get_or_create(level=level, phenomenon=phenomenon)[0]
+
+
+@transaction.atomic
+def add_gauge_trigger(*, scenario: Scenario, user: User, station: str, station_name: str, height_mm: int) -> Trigger:
+    rules.check_manage(scenario.plan, user)
+    activations.lock_scenario(scenario)
+    return scenario.triggers.get_or_create(
+        station=station, height_mm=height_mm, defaults={"station_name": station_name}
+    )[0]
+
+
+def remove_trigger(*, trigger: Trigger, user: User) -> None:
+    rules.check_manage(trigger.scenario.plan, user)
+    trigger.delete()

@@ -1,0 +1,134 @@
+"""Watched sources, the warnings and water heights that they give, and the scenarios that these propose."""
+
+from django.conf import settings
+from django.db import models
+from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
+
+from boucle.before.plans.models import Scenario, Trigger
+from boucle.during.watch.enums import CapSeverity, SourceType
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+USER = settings.AUTH_USER_MODEL
+
+
+class Source(models.Model):
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
+    variety = models.CharField(max_length=8, choices=SourceType.choices)
+    name = models.CharField(max_length=120)
+    address = models.URLField(max_length=500)
+    query = models.CharField(max_length=120, blank=True)  # Mastodon: hashtag without #, or account; gauge: station code
+    is_on = models.BooleanField(default=True)
+    next_at = models.DateTimeField()
+    read_at = models.DateTimeField(null=True, blank=True)
+    news_at = models.DateTimeField(null=True, blank=True)
+    etag = models.CharField(max_length=200, blank=True)
+    modified = models.CharField(max_length=60, blank=True)  # Last-Modified header
+    cursor = models.CharField(max_length=200, blank=True)  # latest item fetched
+    failures = models.PositiveSmallIntegerField(default=0)  # consecutive
+    trouble = models.CharField(max_length=300, blank=True)  # code of the last fetch error
+    rivers = models.CharField(max_length=500, blank=True, default="")  # Vigicrues: the sections near the territory
+    added_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
+
+    class Meta:
+        ordering = ["name", "id"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["territory", "address", "query"],
+                name="source_once",
+                violation_error_message=_("This source is watched already."),
+            )
+        ]
+        indexes = [models.Index(fields=["next_at"], condition=Q(is_on=True), name="source_next")]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class ExternalAlert(models.Model):
+    """An alert issued by another authority, as received."""
+
+    source = models.ForeignKey(Source, models.CASCADE, related_name="alerts")
+    identifier = models.CharField(max_length=300)
+    sender = models.CharField(max_length=200)
+    status = models.CharField(max_length=8)
+    type = models.CharField(max_length=8)
+    sent_at = models.DateTimeField()
+    expires_at = models.DateTimeField(null=True, blank=True)
+    severity = models.CharField(max_length=8, choices=CapSeverity.choices, default=CapSeverity.UNKNOWN)
+    texts = models.JSONField(default=list)  # by language: event, headline, description, instruction, sender's name
+    area = models.CharField(max_length=500, blank=True)  # text description
+    shape = models.JSONField(null=True, blank=True)  # GeoJSON
+    is_here = models.BooleanField(default=True)  # intersects its source's territory
+    address = models.URLField(max_length=500, blank=True)
+    is_over = models.BooleanField(default=False)  # cancelled, replaced, withdrawn or expired
+    is_open_ended = models.BooleanField(default=False)  # the issuer gave no end: `expires_at` is our own limit
+    codes = models.JSONField(default=list)  # of the territories that it names by an official code
+    phenomena = models.JSONField(default=list)  # values of `plans.enums.Phenomenon`
+    version = models.CharField(max_length=64, blank=True, default="")  # digest of its feed entries when fetched
+    absences = models.PositiveSmallIntegerField(default=0)  # consecutive polls in which its feed did not list it
+    subject = models.CharField(max_length=100, blank=True, default="")  # Vigicrues: section code; Ecowatt: period
+
+    class Meta:
+        db_table = "watch_outsidealert"
+        ordering = ["-sent_at", "-id"]
+        constraints = [models.UniqueConstraint(fields=["source", "identifier"], name="outside_alert_once")]
+
+    def __str__(self) -> str:
+        return self.identifier
+
+
+class GaugeReading(models.Model):
+    source = models.ForeignKey(Source, models.CASCADE, related_name="readings")
+    measured_at = models.DateTimeField()
+    height_mm = models.IntegerField()
+
+    class Meta:
+        ordering = ["measured_at"]
+        constraints = [models.UniqueConstraint(fields=["source", "measured_at"], name="gauge_reading_once")]
+
+    def __str__(self) -> str:
+        return f"{self.measured_at} {self.height_mm}"
+
+    @property
+    def metres(self) -> float:
+        return self.height_mm / 1000
+
+
+class ServiceQuota(models.Model):
+    """When a rate-limited service may be called again. The limit is the account's, so it outlives any source."""
+
+    variety = models.CharField(max_length=8, choices=SourceType.choices, unique=True)
+    next_at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return self.variety
+
+
+class Proposal(models.Model):
+    """A scenario's trigger was met: somebody must activate the scenario, or decline."""
+
+    scenario = models.ForeignKey(Scenario, models.CASCADE, related_name="+")
+    trigger = models.ForeignKey(Trigger, models.SET_NULL, null=True, related_name="+")
+    situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")  # under way then
+    cause = models.CharField(max_length=120)  # what met the trigger; an update of a warning has the same cause
+    level = models.PositiveSmallIntegerField()  # the warning's colour; 0 for a gauge
+    reason = models.CharField(max_length=400)
+    raised_at = models.DateTimeField()
+    met_at = models.DateTimeField()  # last seen to be met
+    cleared_at = models.DateTimeField(null=True, blank=True)  # no longer met
+    declined_at = models.DateTimeField(null=True, blank=True)
+    declined_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    decline_reason = models.CharField(max_length=300, blank=True)
+
+    class Meta:
+        ordering = ["-raised_at", "-id"]
+        constraints = [
+            models.UniqueConstraint(
+                fields=["trigger", "cause"], condition=Q(cleared_at__isnull=True), name="proposal_once"
+            )
+        ]
+
+    def __str__(self) -> str:
+        return self.reason

@@ -1,0 +1,30 @@
+"""Lenient access to the JSON documents of official services."""
+
+import math
+from typing import Any
+
+import orjson
+
+from boucle.during.watch.sources.engine import charsets
+
+
+def parse_object(content: bytes) -> dict[str, Any]:
+    """Return an empty object for anything else, such as a maintenance page."""
+    try:
+        found = orjson.loads(charsets.decode_body(content))
+    except ValueError:
+        return {}
+    return found if isinstance(found, dict) else {}
+
+
+def get_objects(parent: dict[str, Any], name: str) -> list[dict[str, Any]] | None:
+    found = parent.get(name)
+    return [each for each in found if isinstance(each, dict)] if isinstance(found, list) else None
+
+
+def parse_number(value: Any) -> float | None:
+    try:
+        number = float(str(value))
+    except ValueError:
+        return None
+    return number if math.isfinite(number) else None

@@ -1,0 +1,44 @@
+"""Tell a feed item that is new or has changed from one that was already imported."""
+
+import hashlib
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+KEY_LENGTH = 48  # of an external id, the part that names the item; the rest names its revision
+
+
+@dataclass(frozen=True)
+class Revision:
+    external_id: str
+    text: str
+    said_at: datetime | None
+    source_id: int | None
+
+
+def select_new(fetched: Sequence[Revision], stored: Iterable[Revision]) -> Iterator[tuple[int, str]]:
+    """Yield the index and a new external id for each fetched item to import. `stored` is oldest first."""
+    history: dict[str, list[Revision]] = defaultdict(list)
+    for each in stored:
+        history[each.external_id[:KEY_LENGTH]].append(each)
+    counts = Counter(each.external_id for each in fetched)
+    for index, item in enumerate(fetched):
+        key = item.external_id[:KEY_LENGTH]
+        earlier = history[key]
+        is_unseen = all(each.text != item.text for each in earlier)
+        # Items that share a link and have no id are distinct, not states of one item.
+        if is_unseen or (counts[item.external_id] == 1 and _has_changed_back(item, earlier)):
+            suffix = hashlib.sha256(f"{len(earlier)} {item.text}".encode()).hexdigest()
+            yield index, key + suffix[: 64 - KEY_LENGTH] if earlier else item.external_id
+            earlier.append(item)
+
+
+def _has_changed_back(item: Revision, earlier: Sequence[Revision]) -> bool:
+    """A bridge that is open, closed, then open again is news each time."""
+    own = [each for each in earlier if each.source_id == item.source_id]
+    is_same_dated_item = item.said_at is not None and any(
+        (each.text, each.said_at) == (item.text, item.said_at) for each in own
+    )
+    has_one_date = len({each.said_at for each in own}) == 1  # the feed does not date its changes
+    return len(own) > 1 and own[-1].text != item.text and (has_one_date or not is_same_dated_item)

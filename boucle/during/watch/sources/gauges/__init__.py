@@ -1,0 +1,1 @@
+"""River gauges: their water heights, thresholds and chart."""

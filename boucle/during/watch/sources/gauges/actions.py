@@ -1,0 +1,38 @@
+"""Store and purge water heights."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+
+from django.db.models import Max
+
+from boucle.during.watch.models import GaugeReading, Source
+from boucle.during.watch.sources.gauges import queries
+from boucle.foundation.core import clock
+
+RETENTION = timedelta(days=30)
+MAX_CLOCK_SKEW = timedelta(minutes=10)
+
+
+def find_resume_time(sources: Sequence[Source]) -> datetime:
+    """Start a little before the latest known measurement, because stations correct recent ones."""
+    start = clock.now() - queries.CHART_PERIOD
+    latest = [source.readings.aggregate(at=Max("measured_at"))["at"] or start for source in sources]
+    return max(start, min(latest) - queries.MAX_AGE)
+
+
+def save_heights(*, source: Source, heights: Mapping[datetime, int]) -> str:
+    """Return an error code if the station has gone silent, else ""."""
+    now = clock.now()
+    readings = [
+        GaugeReading(source=source, measured_at=at, height_mm=height)
+        for at, height in heights.items()
+        if at <= now + MAX_CLOCK_SKEW
+    ]
+    GaugeReading.objects.bulk_create(
+        readings, update_conflicts=True, unique_fields=["source", "measured_at"], update_fields=["height_mm"]
+    )
+    return "" if any(now - each.measured_at <= queries.MAX_AGE for each in readings) else "outdated"
+
+
+def purge_readings() -> int:
+    return GaugeReading.objects.filter(measured_at__lt=clock.now() - RETENTION).delete()[0]

@@ -1,0 +1,86 @@
+"""The chart of a gauge's recent heights and thresholds."""
+
+import math
+from collections.abc import Sequence
+from datetime import datetime, time, timedelta
+
+from django.utils import formats, timezone
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.models import Trigger
+from boucle.during.watch.models import GaugeReading
+from boucle.during.watch.sources.gauges import queries
+from boucle.foundation.core import clock
+from boucle.foundation.figures.engine import shapes
+from boucle.foundation.figures.engine.figure import Figure, Table
+from boucle.foundation.figures.engine.lines import LineChart, Mark
+
+MAX_GAP = timedelta(hours=2)  # between two measurements that a line joins
+MIN_RANGE_METRES = 0.5  # a calm river must not look like a flood
+
+
+def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Trigger]) -> Figure:
+    """`readings` is not empty, and oldest first."""
+    latest, peak = readings[-1], max(readings, key=lambda each: each.height_mm)
+    levels = sorted({(each.height_mm or 0) / 1000 for each in thresholds})
+    hourly = {each.measured_at.replace(minute=0, second=0): each for each in readings}
+    summary = _("Highest in three days: %(height)s, on %(when)s.") % _describe(peak)
+    return Figure(
+        key="heights",
+        headline=_("%(height)s on %(when)s") % _describe(latest),
+        reading=summary,
+        title=_("Water height"),
+        description=summary,
+        picture=LineChart(
+            runs=_split_runs(readings),
+            ticks=_list_ticks([*levels, *(each.metres for each in readings)]),
+            dates=_list_midnights(),
+            thresholds=[(level, _format_metres(level)) for level in levels],
+            name=_("Water height"),
+            threshold_name=_("Threshold of a plan"),
+        ),
+        table=Table(
+            caption=_("Last measurement of each hour"),
+            head=(_("When"), _("Water height")),
+            rows=[(_format_time(each.measured_at), _format_metres(each.metres)) for each in reversed(hourly.values())],
+        ),
+    )
+
+
+def _describe(reading: GaugeReading) -> dict[str, str]:
+    return {"height": _format_metres(reading.metres), "when": _format_time(reading.measured_at)}
+
+
+def _format_metres(metres: float) -> str:
+    return f"{formats.number_format(round(metres, 2), 2)}\u00a0m"
+
+
+def _format_time(at: datetime) -> str:
+    return formats.date_format(timezone.localtime(at), "d/m, H:i")
+
+
+def _to_share(at: datetime) -> float:
+    return 1 - (clock.now() - at) / queries.CHART_PERIOD
+
+
+def _split_runs(readings: Sequence[GaugeReading]) -> list[list[tuple[float, float]]]:
+    runs: list[list[tuple[float, float]]] = []
+    for index, reading in enumerate(readings):
+        if not index or reading.measured_at - readings[index - 1].measured_at > MAX_GAP:
+            runs.append([])
+        runs[-1].append((_to_share(reading.measured_at), reading.metres))
+    return runs
+
+
+def _list_ticks(values: Sequence[float]) -> list[Mark]:
+    """The axis does not start at zero, which is arbitrary on a gauge."""
+    step = shapes.compute_ticks(max(max(values) - min(values), MIN_RANGE_METRES), 4)[1]
+    first = math.floor(min(values) / step)
+    last = max(math.floor(max(values) / step) + 1, first + round(MIN_RANGE_METRES / step))
+    return [(count * step, _format_metres(count * step)) for count in range(first, last + 1)]
+
+
+def _list_midnights() -> list[Mark]:
+    days = [clock.today() - timedelta(days=back) for back in range(queries.CHART_PERIOD.days)]
+    midnights = [datetime.combine(day, time(), timezone.get_current_timezone()) for day in days]
+    return [(_to_share(at), formats.date_format(at, "d/m")) for at in midnights]

@@ -1,0 +1,68 @@
+"""Views to choose a gauge and to read its chart."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.before.plans import rules as plans_rules
+from boucle.before.plans.models import Scenario
+from boucle.during.watch.enums import SourceType
+from boucle.during.watch.models import Source
+from boucle.during.watch.sources import clients, error_messages
+from boucle.during.watch.sources.actions import sources as sources_actions
+from boucle.during.watch.sources.fetchers import FetchError
+from boucle.during.watch.sources.gauges import charts, queries
+from boucle.during.watch.sources.gauges.forms import GaugeForm
+from boucle.during.watch.sources.views import get_territory_and_user
+from boucle.during.watch.views import room_view
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Add a river gauge by its code. With `search`, ask Hub'Eau for the stations near the territory."""
+    territory, user = get_territory_and_user(request, slug)
+    sources_actions.check_manage_sources(territory, user)
+    is_search = "search" in request.POST
+    form = GaugeForm(None if is_search else form_actions.get_post_data(request))
+    if form_actions.run_form_action(
+        form, lambda: sources_actions.add_gauge(territory=territory, user=user, **form.cleaned_data)
+    ):
+        messages.success(request, _("It is watched from now on."))
+        return redirect("watch:sources", territory.slug)
+    context: dict[str, Any] = {"place": territory, "form": form, "is_search": is_search}
+    try:
+        context["stations"] = clients.search_stations(territory) if is_search else []
+    except FetchError as error:
+        context["error"] = error_messages.format_error(error.code)
+    return render(request, "watch/sources/stations.html", context, status=form_actions.get_form_status(form))
+
+
+@require_safe
+@room_view
+def gauge_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Show a gauge's heights over three days, with the thresholds of the plans that the member may read."""
+    territory, user = get_territory_and_user(request, slug)
+    own = Source.objects.filter(pk=number, territory=territory, variety=SourceType.GAUGE)
+    source = own.first() or or_404(
+        next((each.source for each in queries.list_gauges(territory) if each.source.pk == number), None)
+    )
+    readings = queries.list_readings(source)
+    thresholds = [
+        each for each in queries.list_thresholds(source.query) if plans_rules.is_staff(each.scenario.plan, user)
+    ]
+    context = {
+        "place": territory,
+        "gauge": queries.Gauge(source, readings[-1] if readings else None),
+        "error": error_messages.format_error(source.trouble),
+        "chart": charts.build_height_chart(readings, thresholds) if readings else None,
+        "thresholds": thresholds,
+        "scenarios": Scenario.objects.filter(plan__territory=territory).select_related("plan"),
+    }
+    return render(request, "watch/sources/gauge.html", context)

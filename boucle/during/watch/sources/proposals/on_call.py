@@ -1,0 +1,17 @@
+"""Who hears first that a scenario is proposed."""
+
+from django.db.models import F
+
+from boucle.before.plans.models import Plan
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Post
+from boucle.foundation.accounts.models import Scope, User
+
+
+def list_on_call(plan: Plan) -> list[User]:
+    """The closest coordinators who are present, since only a coordinator can activate the plan."""
+    present = Scope.objects.filter(accounts_queries.match_present(), post=Post.COORDINATOR, user__is_active=True)
+    around = present.filter(territory__inward__inside=plan.territory_id).select_related("user")
+    scopes = list(around.annotate(distance=F("territory__inward__distance")))
+    closest = min(((scope.distance, scope.is_deputy) for scope in scopes), default=None)
+    return [scope.user for scope in scopes if (scope.distance, scope.is_deputy) == closest]

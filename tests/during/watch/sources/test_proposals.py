@@ -1,0 +1,188 @@
+"""A level or threshold named in a plan notifies the person on call, who decides."""
+
+from datetime import datetime, timedelta
+
+import pytest
+from django.db import IntegrityError
+from django.test import Client
+from django.urls import reverse
+
+from boucle.before.plans.models import Activation, Scenario, Trigger
+from boucle.during.watch.enums import SourceType
+from boucle.during.watch.models import Proposal, Source
+from boucle.during.watch.open_items import queries as open_items
+from boucle.during.watch.open_items.actions import escalation
+from boucle.during.watch.sources.proposals import actions
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.core import clock
+from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.enums import Nature
+from tests.factories import accounts, plan_active, plans, sources
+from tests.factories.official import STATION, HubEau, Vigicrues, poll
+from tests.factories.web import Reply, Web
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def scenario(server: Web, client: Client, morning: datetime) -> Scenario:
+    made = plan_active.scenario(name="Crue du Rhône")
+    client.force_login(plans.manager(made.plan))
+    return made
+
+
+@pytest.fixture
+def river(scenario: Scenario, server: Web, client: Client) -> Vigicrues:
+    client.post(reverse("watch:enable_preset", args=[scenario.plan.territory.slug]), {"preset": "vigicrues"})
+    assert client.post(get_url(scenario), {"do": "warning", "phenomenon": "flood", "level": "3"}).status_code == 302
+    return Vigicrues(server)
+
+
+def get_url(scenario: Scenario) -> str:
+    return reverse("watch:triggers", args=[scenario.plan.slug, scenario.pk])
+
+
+def list_items() -> list[OpenItem]:
+    return [item for group in open_items.list_open_items(kind="proposal") for item in group.items]
+
+
+def set_level(river: Vigicrues, level: int) -> list[OpenItem]:
+    river.levels["RS1"] = level
+    poll()
+    return list_items()
+
+
+def decline(client: Client, scenario: Scenario, latest_seen: int | None = None) -> int:
+    data = {"do": "decline", "reason": "La digue tient", "latest_seen": latest_seen or Proposal.objects.latest("pk").pk}
+    return client.post(get_url(scenario), data).status_code
+
+
+def list_notified() -> set[int]:
+    escalation.escalate_items()
+    return set(OutgoingEmail.objects.filter(template=Template.OPEN_ITEMS).values_list("user", flat=True))
+
+
+def test_a_level_notifies_the_person_on_call_then_everybody(
+    scenario: Scenario, river: Vigicrues, client: Client
+) -> None:
+    manager, referent = plans.manager(scenario.plan), accounts.referent(scenario.plan.territory)
+    assert set_level(river, 2) == []
+    set_level(river, 3)
+    [item] = set_level(river, 3)
+    assert item.is_urgent and "Vigilance orange crues" in item.status and "Crue du Rhône" in item.title
+    assert manager.pk in list_notified() and referent.pk not in list_notified()
+    assert reverse("plans:activate", args=[scenario.plan.slug, scenario.pk]) in client.get(item.url).text
+    with clock.freeze(clock.now() + timedelta(minutes=11)):
+        assert referent.pk in list_notified()
+    assert not Activation.objects.exists()
+
+
+def test_only_a_real_activation_settles_a_proposal(scenario: Scenario, river: Vigicrues, client: Client) -> None:
+    set_level(river, 3)
+    plan_active.activation(scenario)
+    assert len(list_items()) == 1
+    plan_active.activation(scenario, nature=Nature.REAL)
+    assert set_level(river, 4) == []
+    assert "Scénario activé" in client.get(get_url(scenario)).text
+
+
+def test_a_declined_scenario_is_proposed_again_only_if_things_get_worse(
+    scenario: Scenario, river: Vigicrues, client: Client
+) -> None:
+    set_level(river, 3)
+    assert decline(client, scenario) == 302
+    assert set_level(river, 3) == []
+    assert "La digue tient" in client.get(get_url(scenario)).text
+    for _time in range(2):
+        assert len(set_level(river, 4)) == 1
+        decline(client, scenario)
+        assert set_level(river, 3) == []
+
+
+def test_a_refusal_does_not_cover_a_warning_that_was_not_seen(
+    scenario: Scenario, river: Vigicrues, client: Client
+) -> None:
+    set_level(river, 3)
+    seen = Proposal.objects.get().pk
+    set_level(river, 4)
+    assert decline(client, scenario, seen) == 422
+    assert len(list_items()) == 1
+
+
+def test_an_episode_ends_an_hour_after_its_warning(scenario: Scenario, river: Vigicrues) -> None:
+    for level in (3, 1, 3, 1):
+        assert len(set_level(river, level)) == 1
+    with clock.freeze(clock.now() + timedelta(hours=1)):
+        actions.evaluate_triggers()
+        assert [item.is_urgent for item in list_items()] == [False] and not list_notified()
+        assert [item.is_urgent for item in set_level(river, 3)] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("phenomenon", "event", "kind", "count"),
+    [
+        ("rain", "Warning", "13; rain-flood", 1),
+        ("wind", "Warning", "10; Rain", 0),
+        ("snow", "Neige", "", 1),
+        ("", "Fuite", "", 1),
+    ],
+)
+def test_a_trigger_may_name_a_phenomenon(
+    scenario: Scenario, server: Web, client: Client, phenomenon: str, event: str, kind: str, count: int
+) -> None:
+    sources.watch(scenario.plan.territory, server.address("/cap"), SourceType.ALERTS)
+    parameter = f"<parameter><valueName>awareness_type</valueName><value>{kind}</value></parameter>"
+    server.pages["/cap"] = Reply(sources.alert("a", info=[{"event": event, "area": parameter + sources.BRON}]).encode())
+    poll()
+    client.post(get_url(scenario), {"do": "warning", "phenomenon": phenomenon, "level": "3"})
+    assert len(list_items()) == count
+
+
+def test_a_threshold_is_met_once_even_between_two_polls(scenario: Scenario, server: Web, client: Client) -> None:
+    service, slug = HubEau(server), scenario.plan.territory.slug
+    client.post(reverse("watch:choose_gauge", args=[slug]), {"station": STATION, "name": "Pont Morand"})
+    assert client.post(get_url(scenario), {"do": "gauge", "station": STATION, "height": "haut"}).status_code == 422
+    client.post(get_url(scenario), {"do": "gauge", "station": STATION, "height": "2,40 m"})
+    assert "Aucune source en fonctionnement" in client.get(get_url(scenario)).text
+    service.measure(2399, minutes_ago=20)
+    poll()
+    assert list_items() == [] and "Aucune source en fonctionnement" not in client.get(get_url(scenario)).text
+    service.measure(2400, minutes_ago=10)
+    service.measure(2380)
+    poll()
+    assert "Crue du Rhône" in client.get(reverse("watch:gauge", args=[slug, Source.objects.get().pk])).text
+    with clock.freeze(clock.now() + timedelta(hours=6)):  # the flood has carried the gauge away
+        poll()
+        [item] = list_items()
+    assert item.is_urgent and "2,40" in item.status
+
+
+def test_staff_read_triggers_and_only_coordinators_change_them(
+    scenario: Scenario, river: Vigicrues, client: Client
+) -> None:
+    set_level(river, 3)
+    removal = {"do": "remove", "trigger": Trigger.objects.get().pk}
+    assert "crues et inondations" in client.get(reverse("plans:scenario", args=[scenario.plan.slug, scenario.pk])).text
+    other = Client()
+    other.force_login(accounts.referent(scenario.plan.territory, rights=frozenset({Right.SEE})))
+    assert "La décision revient" in other.get(get_url(scenario)).text
+    assert decline(other, scenario) == other.post(get_url(scenario), removal).status_code == 403
+    other.force_login(accounts.stranger())
+    assert other.get(get_url(scenario)).status_code == 403
+    client.post(get_url(scenario), removal)
+    assert not Trigger.objects.exists() and not list_items()[0].is_urgent
+
+
+def test_a_trigger_is_a_level_or_a_height(scenario: Scenario) -> None:
+    with pytest.raises(IntegrityError):
+        Trigger.objects.create(scenario=scenario, level=3, station=STATION, height_mm=1)
+
+
+def test_an_episode_has_one_proposal(river: Vigicrues) -> None:
+    set_level(river, 3)
+    twin = Proposal.objects.get()
+    twin.pk = None
+    with pytest.raises(IntegrityError):
+        twin.save()
