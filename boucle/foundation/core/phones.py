@@ -16,6 +16,13 @@ OVERSEAS_PREFIXES = {
 FICTIONAL_PREFIX = "63998"  # reserved by ARCEP for fiction, under +33
 # libphonenumber would read letters as keypad digits, and so find a number in any sentence.
 WRITTEN_NUMBER = re.compile(r"\(?\+?[\d\s./()\-\u2010-\u2015]+")
+SEPARATOR = re.compile(r"\s*(?:[;,|\n]|\b(?:ou|et|or|and)\b)\s*")
+SLASH_OR_DASH = re.compile(r"((?<!\d[hj])\s*/\s*|\s+-\s+)")  # not the slash of "24h/24"
+AREA_CODE = re.compile(r"0\d{1,3}|(?:\+|00)\d{2,6}")  # Belgians write a slash after it
+EXTENSION = re.compile(r"(?:(?<![^\W\d])(?:poste|p|ext|extension|x)|#)[\s.:]*(\d{1,5})(?![ ./]?\d)", re.IGNORECASE)
+HOURS = re.compile(r"\b\d{1,2}[hj](?:\d\d|/\d+)?\b")
+COUNTRIES = ("FR", "BE")
+MAX_LENGTH = 40  # characters of one number
 MOBILE_TYPES = (PhoneNumberType.MOBILE, PhoneNumberType.FIXED_LINE_OR_MOBILE)
 
 
@@ -27,11 +34,50 @@ def to_e164(text: str, country: str = "FR") -> str:
 
 def list_numbers(text: str, country: str = "FR") -> list[str]:
     """Return in E.164 each complete number of a text such as "06 39 98 00 01 (soir), 04/200.00.15"."""
-    found = []
-    for run in WRITTEN_NUMBER.findall(text):
-        whole = to_e164(run.strip(" ./(-"), country)
-        found += [whole] if whole else [to_e164(part.strip(" .(-"), country) for part in re.split(r"/| - ", run)]
+    if number := to_e164(text, country):
+        return [number]
+    found = (to_e164(run, country) for part in split(text) for run in _list_runs(part))
     return list(dict.fromkeys(filter(None, found)))
+
+
+def find_mobile(text: str, country: str = "FR") -> str:
+    return next(filter(is_mobile, list_numbers(text, country)), "")
+
+
+def normalize(text: str, country: str = "FR") -> str:
+    """Return a key to compare fields with: their complete numbers, else their digits, else their words."""
+    return ",".join(sorted(list_numbers(text, country))) or _keep_digits(text) or text.strip().lower()
+
+
+def split(text: str) -> list[str]:
+    """Return each number of a field as written, with its label. "04/200.00.15" is one number."""
+    parts = (part for piece in SEPARATOR.split(text.strip()) for part in _split_at_slashes(piece))
+    return [number for part in parts if part for number in _split_at_spaces(part)]
+
+
+def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -> bool:
+    """Return whether `text` holds a number, and no incomplete one. Without a country, try France and Belgium."""
+    countries = (country,) if country else COUNTRIES
+    runs = [run for part in split(text) for run in _list_runs(part)]
+    complete = {
+        run for run in runs for each in countries if to_e164(run, each) or (allows_short and _is_short(run, each))
+    }
+    # Up to three digits beside a number belong to its label: "chambre 12".
+    return bool(complete) and all(run in complete or len(_keep_digits(run)) <= 3 for run in runs)
+
+
+def to_dialable(text: str) -> str:
+    """Return what follows "tel:" for one number, or "". A national number stays national: its country is unknown."""
+    run = max(_list_runs(text), key=lambda each: len(_keep_digits(each)), default="")
+    digits = _keep_digits(run)
+    if len(digits) < 2:
+        return ""
+    if digits.startswith(("+", "00")):
+        digits = to_e164(run) or _keep_digits(run.replace("(0)", ""))
+    elif not digits.startswith("0") and _is_complete(run):
+        digits = f"0{digits}" if len(digits) <= 9 else to_e164(run) or digits
+    extension = EXTENSION.search(text)
+    return f"{digits};ext={extension[1]}" if extension else digits
 
 
 def format_for_display(text: str, country: str = "FR") -> str:
@@ -56,13 +102,57 @@ def is_mobile(text: str, country: str = "FR") -> bool:
     return number.country_code in (33, 262, 590, 594, 596) and str(number.national_number)[0] in "67"
 
 
+def _split_at_slashes(text: str) -> list[str]:
+    first, *rest = SLASH_OR_DASH.split(text)
+    if rest and _is_complete(text) and text.startswith(("0", "+", "(")):
+        return [text]
+    parts = [first]
+    for separator, piece in zip(rest[::2], rest[1::2], strict=True):
+        if AREA_CODE.fullmatch(_keep_digits("".join(_list_runs(parts[-1][-MAX_LENGTH:])[-1:]))):
+            parts[-1] += separator + piece
+        else:
+            parts.append(piece)
+    return parts
+
+
+def _split_at_spaces(text: str) -> list[str]:
+    """Split "04 65 71 20 02 06 39 98 20 02", but only if both sides are complete numbers."""
+    if len(_keep_digits(text)) >= 18:
+        for gap in re.finditer(r"\s+(?=[0+])", text[:MAX_LENGTH]):
+            left, right = text[: gap.start()], text[gap.end() :]
+            if _is_complete(left) and any(map(_is_complete, _list_runs(right)[:1])):
+                return [left, right]
+    return [text]
+
+
+def _list_runs(text: str) -> list[str]:
+    """Return the runs of digits and punctuation, leaving out extensions and opening hours."""
+    runs = WRITTEN_NUMBER.findall(HOURS.sub("_", EXTENSION.sub("_", text)))
+    return [run.strip().rstrip(" ./(-").lstrip(" ./)-") for run in runs if re.search(r"\d", run)]
+
+
+def _keep_digits(text: str) -> str:
+    return re.sub(r"[^\d+]", "", text)
+
+
+def _is_complete(text: str) -> bool:
+    return any(_parse(text, country) for country in COUNTRIES)
+
+
+def _is_short(text: str, country: str) -> bool:
+    digits = _keep_digits(text)
+    if not re.fullmatch(r"[1-9]\d{1,5}", digits):
+        return False
+    return phonenumbers.is_possible_short_number_for_region(phonenumbers.parse(digits, country), country)
+
+
 def _parse(text: str, country: str) -> PhoneNumber | None:
     text = text.strip()
-    if len(text) > 40 or not WRITTEN_NUMBER.fullmatch(text):
+    if len(text) > MAX_LENGTH or not WRITTEN_NUMBER.fullmatch(text):
         return None
     digits = re.sub(r"\D", "", text.replace("(0)", ""))
     readings = [_parse_complete(text, country or "FR")]
-    if digits and not digits.startswith("0") and "+" not in text and len(digits) > 10:
+    if not digits.startswith("0") and "+" not in text and len(digits) > (9 if digits.startswith("32") else 10):
         readings.insert(0, _parse_complete(f"+{digits}", "FR"))  # a spreadsheet or a gateway dropped the plus
     found = [number for number in readings if number is not None]
     return next(filter(phonenumbers.is_valid_number, found), found[0] if found else None)
@@ -79,6 +169,8 @@ def _parse_complete(text: str, country: str) -> PhoneNumber | None:
     ):
         return None
     national = str(number.national_number)
+    if number.country_code == 32 and re.fullmatch(r"4[5-9]\d{6}", national):
+        return None  # a mobile that lacks a digit is as long as a landline
     if number.country_code == 33 and not national.startswith(FICTIONAL_PREFIX):
         for region, prefixes in OVERSEAS_PREFIXES.items():
             if national.startswith(prefixes):

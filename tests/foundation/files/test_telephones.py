@@ -1,5 +1,9 @@
 """Telephone numbers as links."""
 
+import re
+
+import pytest
+
 from boucle.foundation.files.templatetags import telephones
 
 
@@ -10,6 +14,28 @@ def test_each_number_of_a_field_is_a_link_of_its_own() -> None:
     )
 
 
+@pytest.mark.parametrize(
+    ("text", "numbers"),
+    [
+        ("+32 (0)470 00 00 15", ["+32470000015"]),
+        ("(+33) 06 39 98 00 01", ["+33639980001"]),
+        ("33 6 39 98 00 01", ["+33639980001"]),
+        ("6 39 98 00 01", ["0639980001"]),
+        ("04/200.00.15", ["042000015"]),
+        ("06/39/98/00/01", ["0639980001"]),
+        ("Tél. 04/200.00.15 (9h-12h) / +32 470/00.00.15", ["042000015", "+32470000015"]),
+        ("04 65 71 20 02 06 39 98 20 02", ["0465712002", "0639982002"]),
+        ("06 39 98 00 / 06 39 98 00 02", ["06399800", "0639980002"]),
+        ("04 65 71 00 01 poste 12", ["0465710001;ext=12"]),
+        ("15/18/112 24h/24", ["15", "18", "112"]),
+        ("demander à la gardienne", []),
+    ],
+)
+def test_each_link_can_be_dialled(text: str, numbers: list[str]) -> None:
+    assert re.findall(r'href="tel:(.*?)"', telephones.link_phones(text)) == numbers
+
+
 def test_user_input_is_escaped() -> None:
     assert telephones.link_phones("<b>18") == '<a href="tel:18">&lt;b&gt;18</a>'
+    assert telephones.link_phones("<b>") == "&lt;b&gt;"
     assert telephones.link_phones("") == ""

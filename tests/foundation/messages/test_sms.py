@@ -45,6 +45,11 @@ def test_a_failed_receipt_asks_for_a_call(gateway):
     assert len(exchange.items("callback")) == 1
 
 
+def test_of_two_numbers_the_mobile_gets_the_text_message(gateway):
+    ask_somebody_without_mail("04 65 71 08 99 / 0639980899")
+    assert [number for number, _text in gateway.sent] == ["+33639980899"]
+
+
 def test_a_landline_gets_no_text_message(gateway):
     ask_somebody_without_mail("04 65 71 08 99")
     assert gateway.sent == [] and len(exchange.items("callback")) == 1

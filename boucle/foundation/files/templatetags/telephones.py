@@ -1,28 +1,21 @@
-"""Template filters that render phone numbers as links."""
+"""Template filter that renders phone numbers as links."""
 
 from django import template
 from django.utils.html import format_html, format_html_join
 from django.utils.safestring import SafeString
 
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.core import phones
 
 register = template.Library()
 
 
 @register.filter
-def link_phones(said: str, css: str = "") -> SafeString:
-    class_attribute = format_html(' class="{}"', css) if css else ""
-    return format_html_join(
-        ", ",
-        '<a{} href="tel:{}">{}</a>',
-        ((class_attribute, dialled(phone), phone) for phone in scalars.split_phones(said)),
-    )
+def link_phones(text: str | None, css: str = "") -> SafeString:
+    """Link each number of a field; words without a number stay plain text."""
+    return format_html_join(", ", "{}", ((_link_phone(part, css),) for part in phones.split(text or "")))
 
 
-@register.filter
-def dialled(phone: str) -> str:
-    return "".join(
-        char
-        for char in phone.replace("(0)", "" if phone.startswith(("+", "00")) else "0")
-        if char.isdigit() or char == "+"
-    )
+def _link_phone(text: str, css: str) -> str:
+    if not (number := phones.to_dialable(text)):
+        return text
+    return format_html('<a{} href="tel:{}">{}</a>', format_html(' class="{}"', css) if css else "", number, text)

@@ -25,8 +25,8 @@ def send_as_sms(email: OutgoingEmail, text: str) -> DeliveryFailure | None:
     """Return the failure, or None if the gateway accepted the message. The email's row handles retries."""
     contact = email.contact
     territory = contact.contribution.territory if contact and contact.contribution else None
-    number = phones.to_e164(contact.phone, territory.country if territory else "FR") if contact else ""
-    if not phones.is_mobile(number):
+    number = phones.find_mobile(contact.phone, territory.country if territory else "FR") if contact else ""
+    if not number:
         return DeliveryFailure(ErrorType.MAILBOX, True, "no mobile number")
     try:
         send.send_now(number=number, text=text, territory=territory, batch=f"{BATCH_PREFIX}{email.pk}")

@@ -187,7 +187,7 @@ def _create_and_send_notification(
     elif event not in (Event.NOTE, Event.OVERDUE) and not is_about_past:
         dismiss_callbacks(need, for_helper=is_for_helper, events=(Event.ENDED, Event.OVER, Event.OVERDUE, event))
     can_receive = contact.email or (
-        sms_queries.has_gateway() and phones.is_mobile(contact.phone, recipient.territory.country)
+        sms_queries.has_gateway() and phones.find_mobile(contact.phone, recipient.territory.country)
     )
     Notification.objects.create(
         key=key,
