@@ -12,7 +12,7 @@ from tests.factories import plans
 SAMPLES: dict[Content, dict[str, Any]] = {
     Content.RISKS: {"hazard": "flood", "label": "Le ruisseau déborde rue du Thier", "consequence": "Deux caves."},
     Content.STAKES: {"variety": "care", "name": "Maison des Aulnes", "address": "rue du Thier", "people": 42},
-    Content.DIRECTORY: {"function": "Bourgmestre", "organisation": "Commune", "public_phone": "04 111 22 33"},
+    Content.DIRECTORY: {"function": "Bourgmestre", "organisation": "Commune", "public_phone": "04 65 71 22 33"},
     Content.MEANS: {"variety": "energy", "name": "Groupe de 15 kVA", "quantity": 2, "holder": "Travaux", "minutes": 40},
     Content.REFUGES: {"name": "Salle des fêtes", "address": "place du Marché", "seats": 120, "beds": 30},
     Content.CARDS: {"title": "Ouvrir la salle", "role": "Logistique", "steps": ["Prendre les clés", "Ouvrir"]},

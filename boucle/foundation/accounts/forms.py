@@ -5,7 +5,6 @@ from typing import Any
 from django import forms
 from django.contrib.auth import password_validation
 from django.core.exceptions import PermissionDenied, ValidationError
-from django.core.validators import RegexValidator
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.accounts import queries, rules
@@ -24,7 +23,6 @@ class PhoneForm(forms.Form):
         label=_("Phone number for emergencies"),
         help_text=_("Shown to colleagues when an email cannot be sent. The public never sees it."),
         required=False,
-        validators=[RegexValidator(r"^\+?(?:[\s./()-]*[0-9]){4,15}$", _("Enter one number, such as 06 39 98 12 34."))],
     )
 
 

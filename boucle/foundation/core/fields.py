@@ -8,7 +8,7 @@ from django.core.files import File
 from django.utils import dateparse, timezone
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, images, text
+from boucle.foundation.core import clock, images, phones, text
 
 
 def textarea(rows: int) -> forms.Textarea:
@@ -71,10 +71,43 @@ class URLField(forms.URLField):
 
 
 class PhoneField(LineField):
+    """One or more complete numbers, kept as written. An unchanged initial value is always accepted.
+
+    Numbers are read in the form's `phone_country` if it has one. `allows_short` also accepts 112 or 3114.
+    """
+
+    widget = forms.TextInput(attrs={"type": "tel"})
+    bound: forms.BoundField | None = None
+
+    def __init__(self, *, allows_short: bool = False, max_length: int = 30, **options: Any) -> None:
+        super().__init__(max_length=max_length, **options)
+        self.allows_short = allows_short
+
+    def get_bound_field(self, form: forms.BaseForm, field_name: str) -> forms.BoundField:
+        self.bound = super().get_bound_field(form, field_name)  # each form has its own copy of the field
+        return self.bound
+
+    def validate(self, value: str) -> None:
+        super().validate(value)
+        if not value or (self.bound is not None and value == self.to_python(self.bound.initial)):
+            return
+        country = "" if self.bound is None else getattr(self.bound.form, "phone_country", "")
+        if phones.is_acceptable(value, country, allows_short=self.allows_short):
+            return
+        if any(map(str.isdigit, value)):
+            message = _("This number is incomplete or has too many digits. If it is foreign, add its country code.")
+        else:
+            message = _("Enter a phone number, in digits.")
+        raise forms.ValidationError(message, code="invalid")
+
+
+class UncheckedPhoneField(LineField):
+    """For an agent taking a call: whatever they could note down is kept."""
+
     widget = forms.TextInput(attrs={"type": "tel"})
 
     def __init__(self, **options: Any) -> None:
-        super().__init__(max_length=30, **options)
+        super().__init__(max_length=100, **options)
 
 
 class ImageField(forms.FileField):

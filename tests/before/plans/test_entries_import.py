@@ -205,6 +205,14 @@ def test_stakes_are_recognised_by_their_everyday_names(db: None) -> None:
     ]
 
 
+def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
+    text = "Fonction;Tél fixe;Portable\nMaire;04 65;voir sa fille\nGarde;0465710001/0465710002/0465710003;\n"
+    report = run_import(plan_entries.section(Content.DIRECTORY), text)
+    assert outcomes(report) == ["taken"] * 2 and all("Vérifiez le numéro" in row.sentence for row in report.rows)
+    assert {person.public_phone for person in Person.objects.all()} == {"04 65", "0465710001, 0465710002"}
+    assert Contact.objects.get().phone == "voir sa fille"
+
+
 def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     text = (

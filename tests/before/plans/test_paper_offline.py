@@ -41,7 +41,7 @@ def test_only_the_crisis_staff_can_download_an_offline_copy(client: Client, plan
 def test_the_offline_copy_is_one_page_that_loads_only_its_styles(client: Client, plan: Plan) -> None:
     client.force_login(plans.manager(plan))
     shown = client.get(plan_url(plan, "offline_copy")).content.decode()
-    for word in ("Foyers sous appareil", "concierge", "04 111 22 33", plan_entries.SOMEBODY.name, "Coupure annoncée"):
+    for word in ("Foyers sous appareil", "concierge", "04 65 71 22 33", plan_entries.SOMEBODY.name, "Coupure annoncée"):
         assert word in shown
     for forbidden in ("<script", "<img", "<form", "<button", "<input", " style="):
         assert forbidden not in shown

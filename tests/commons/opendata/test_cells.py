@@ -50,6 +50,11 @@ def test_the_interpretation_is_reported_on_its_row(bron: Territory) -> None:
     assert fiches[3].spans.count() == 0, "whoever looks for what is open does not find it"
 
 
+def test_a_row_whose_phone_is_not_a_number_is_imported_with_a_note(bron: Territory) -> None:
+    fiches, output = import_cells(bron, ";;voir la mairie", ";;3114")
+    assert [fiche.public_phone for fiche in fiches] == ["", "3114"] and "voir la mairie" in output[0]
+
+
 def test_two_telephones_stay_two_and_get_their_zero_back(bron: Territory) -> None:
     fiches, _text = import_cells(bron, ";;04 74 00 00 01 / 06 00 00 00 01", ";;474000001")
     assert [fiche.public_phone for fiche in fiches] == ["04 74 00 00 01, 06 00 00 00 01", "04 74 00 00 01"]

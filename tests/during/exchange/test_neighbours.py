@@ -99,7 +99,6 @@ def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
 @pytest.mark.parametrize(
     ("typed", "sentence"),
     [
-        ({"phone": "04 65"}, "Ce numéro est incomplet"),
         ({"phone": ""}, "Laissez un numéro de téléphone ou un courriel"),
         ({"due_on": "2020-01-01"}, "Ce jour est passé"),
         ({"text": ""}, "Dites en quelques mots ce qu’il vous faut"),

@@ -132,6 +132,12 @@ def test_errors_are_displayed_on_their_field_and_all_input_is_preserved(lyon: Te
     assert not Contribution.objects.exists()
 
 
+def test_only_an_emergency_is_accepted_with_an_invalid_phone(lyon: Territory, client: Client) -> None:
+    assert "Ce numéro est incomplet" in send(client, 422, phone="06 39")
+    send(client, phone="06 39", public_phone="voir la mairie", text="Mon mari est inconscient, il ne respire plus")
+    assert Contact.objects.get().phone == "06 39"
+
+
 def test_an_e_mail_or_a_telephone_is_needed(lyon: Territory, client: Client) -> None:
     assert "Donnez un courriel ou un téléphone" in send(client, 422, email="")
     send(client, email="", phone="06 00 00 00 00")

@@ -15,6 +15,7 @@ from boucle.during.watch.models import Observation, Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
 from boucle.during.watch.signals.actions import triage
+from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.signals.reporting import actions
 from boucle.during.watch.signals.reporting.actions import purge_photos
 from boucle.during.watch.verification import actions as verification_actions
@@ -89,6 +90,8 @@ def test_a_declared_danger_is_urgent_whatever_its_text(crew: Crew) -> None:
     [
         ({"email": "odile chez free"}, "odile chez free"),
         ({"phone": "06 39 98 00 01 ou sinon chez ma fille au 04 65 71 20 01"}, "04 65 71 20 01"),
+        ({"phone": "demander à la gardienne"}, "demander à la gardienne"),
+        ({"phone": "06 39 98", "in_danger": "yes"}, "06 39 98"),
         ({"commune": "Nulle-Part"}, "Nulle-Part"),
         ({"photo": SimpleUploadedFile("a.heic", b"not a picture")}, "photo"),
         ({"lat": "48.85", "lon": "2.35"}, BRIDGE),
@@ -100,6 +103,19 @@ def test_a_declared_danger_is_urgent_whatever_its_text(crew: Crew) -> None:
 def test_no_invalid_field_stops_a_report(crew: Crew, fields: dict[str, Any], kept: str) -> None:
     send(crew, **fields)
     assert kept in crew.room.messages.get(is_unread=True).text
+
+
+def test_an_author_is_recognised_whatever_the_spelling_of_their_number(crew: Crew) -> None:
+    for phone in ("06 39 98 00 01", "+33 (0)6.39.98.00.01", "06 39 98 00 02"):
+        send(crew, text=f"{BRIDGE} {phone}", phone=phone)
+    first, second, third = crew.room.messages.order_by("pk").values_list("author", flat=True)
+    assert first == second != third
+
+
+def test_an_agent_records_a_call_whatever_its_number() -> None:
+    assert CallForm(
+        {"text": BRIDGE, "origin": "phone", "phone": "numéro masqué, rappellera de chez sa fille"}
+    ).is_valid()
 
 
 def test_a_report_arrives_without_cookies(crew: Crew) -> None:

@@ -3,8 +3,10 @@
 import csv
 
 import pytest
+from django import forms
 
 from boucle.foundation.core import phones, sms
+from boucle.foundation.core.fields import PhoneField
 from tests.conftest import SHARED
 
 
@@ -43,6 +45,44 @@ def test_the_sample_numbers():
             number, expected = phones.to_e164(row["typed"], row["country"]), row["expected"]
             assert phones.is_mobile(number) == (number == expected) == expected.startswith("+"), row
             assert bool(number) != expected.startswith("refused"), row
+
+
+class PhonesForm(forms.Form):
+    private = PhoneField(required=False)
+    service = PhoneField(required=False, allows_short=True)
+
+
+@pytest.mark.parametrize(
+    ("text", "country", "refused"),
+    [
+        ("+32 (0)470 00 00 15", "FR", []),
+        ("33 6 39 98 00 01", "BE", []),
+        ("0690 00 00 12", "FR", []),
+        ("04/200.00.15", "", []),
+        ("04/200.00.15, 0470/00.00.15", "BE", []),
+        ("04 65 71 00 01 poste 1234", "FR", []),
+        ("06 39 98 00 01 (chambre 12)", "FR", []),
+        ("112", "", ["private"]),
+        ("3114", "FR", ["private"]),
+        ("1722 ou 04/200.00.15", "BE", ["private"]),
+        ("04/200.00.15", "FR", ["private", "service"]),
+        ("0470 00 00 1", "BE", ["private", "service"]),
+        ("07 00 00 17", "", ["private", "service"]),
+        ("06 39 98 00 01 / 04 65", "FR", ["private", "service"]),
+        ("de 9h à 12h", "FR", ["private", "service"]),
+        ("demander à la gardienne", "", ["private", "service"]),
+    ],
+)
+def test_a_field_keeps_complete_numbers_as_written_and_refuses_the_rest(text, country, refused):
+    form = PhonesForm({"private": text, "service": text})
+    form.phone_country = country
+    assert list(form.errors) == refused
+    assert set(form.cleaned_data.values()) <= {text}
+
+
+def test_an_unchanged_invalid_number_does_not_block_a_form():
+    form = PhonesForm({"private": "04 65", "service": "04 65"}, initial={"private": "04 65", "service": "04 66"})
+    assert list(form.errors) == ["service"]
 
 
 def test_a_number_is_displayed_as_it_is_dialled():

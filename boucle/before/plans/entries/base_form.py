@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy, pgettext
 from boucle.before.plans.entries import types
 from boucle.before.plans.models import Entry, Section
 from boucle.foundation.core import text
+from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.forms import GeocodingMixin
@@ -43,6 +44,10 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
             self.fields.update(_build_contact_fields())
         self.apply_labels()
         self.customize_fields()
+
+    @property
+    def phone_country(self) -> str:
+        return self.section.plan.territory.country
 
     def build_initial(self, entry: Entry | None) -> dict[str, Any]:
         if entry is None:
@@ -136,10 +141,11 @@ def _build_point_field() -> forms.CharField:
 def _build_contact_fields() -> dict[str, forms.Field]:
     return {
         "contact_name": forms.CharField(label=gettext_lazy("Name of the person"), max_length=80, required=False),
-        "contact_phone": forms.CharField(
+        "contact_phone": PhoneField(
             label=gettext_lazy("Their telephone"),
             help_text=gettext_lazy("Separate several numbers with commas."),
             max_length=100,
+            allows_short=True,
             required=False,
         ),
         "contact_email": forms.EmailField(label=gettext_lazy("Their email address"), required=False),

@@ -13,6 +13,7 @@ from boucle.before.plans.entries.base_form import EntryForm, list_model_fields
 from boucle.before.plans.enums import NEVER_OPEN_STAKES, Content, Ownership, StakeType
 from boucle.before.plans.models import Card, Entry, Means, Message, Person, Refuge, Reserve, Return, Risk, Stake
 from boucle.foundation.core import sms, text
+from boucle.foundation.core.fields import PhoneField
 
 MAX_STEPS, MAX_STEP_LENGTH, MAX_MESSAGE_LENGTH = 40, 300, 2000
 MESSAGE_PARTS: dict[str, tuple[Any, Any]] = {
@@ -37,6 +38,8 @@ class PersonForm(EntryForm):
     }
     rows = {"on_call": 2}
 
+    public_phone = PhoneField(required=False, allows_short=True)
+
     class Meta:
         model = Person
         fields = list_model_fields(Content.DIRECTORY)
@@ -46,7 +49,6 @@ class PersonForm(EntryForm):
         assert isinstance(field, forms.ModelChoiceField)
         field.queryset = Person.objects.filter(section=self.section).exclude(pk=self.instance.pk)
         field.empty_label = _("Nobody")
-        self.fields["public_phone"].widget.attrs["inputmode"] = "tel"
 
     def clean_rank(self) -> int | None:
         rank: int | None = self.cleaned_data["rank"]

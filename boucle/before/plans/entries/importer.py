@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import override
 
 from boucle.before.plans.entries import actions, engine, types
-from boucle.before.plans.entries.row_parser import RowParser
+from boucle.before.plans.entries.row_parser import PHONE_FIELDS, RowParser
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
 from boucle.before.plans.models import Entry, Section
@@ -140,7 +140,7 @@ class RowImporter:
             return None
         parsed = self.cells.parse(row)
         data = self.apply_default_visibility(parsed.data)
-        form = self.form_class(data, section=self.section)
+        form = self.build_form(data, parsed.notes)
         title = data.get(self.type.key[0], "")[:120]
         if form.errors:
             report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, _format_form_errors(form)))
@@ -154,6 +154,17 @@ class RowImporter:
             return None
         self.deputies.append(parsed.deputy_of)
         return actions.EntryDraft(form.get_entry_values(), form.get_contact_details())
+
+    def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
+        """Bind the entry's form. A doubtful phone number is kept and noted: it never costs the row."""
+        form = self.form_class(data, section=self.section)
+        kept = {}
+        for name in sorted(PHONE_FIELDS & set(form.errors)):
+            note = _("Check the phone number “%(number)s”: it is incomplete or too long.")
+            notes.append(note % {"number": data[name][:200]})
+            limit = form.fields[name].max_length
+            kept[name] = data[name] if len(data[name]) <= limit else data[name][: limit + 1].rsplit(",", 1)[0][:limit]
+        return self.form_class({**data, **kept}, section=self.section, initial=kept) if kept else form
 
     def apply_default_visibility(self, data: dict[str, str]) -> dict[str, str]:
         """Make the entry public by default, unless its type or the law forbids it."""

@@ -47,6 +47,7 @@ def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, 
         content,
         contribution.situation.territory if contribution.situation else contribution.territory,
         contribution.situation,
+        initial={"public_phone": queries.get_latest_content(contribution).get("public_phone", "")},
     )
     by = rules.Principal(secret=secret)
     revised = lifecycle_actions.revise(contribution=contribution, content=form.content(), by=by, note=note, seen=seen)

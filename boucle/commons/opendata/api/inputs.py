@@ -62,13 +62,19 @@ def resolve_situation(territory: Territory, value: str) -> Situation | None:
     return situation
 
 
-def parse_with_form(kind: str, payload: dict[str, Any], territory: Territory, situation: Situation | None) -> Any:
+def parse_with_form(
+    kind: str,
+    payload: dict[str, Any],
+    territory: Territory,
+    situation: Situation | None,
+    initial: dict[str, Any] | None = None,
+) -> Any:
     """Return the kind's form, bound and valid. Raises InvalidInputError for form errors and unknown fields."""
     form_class: Any = imports.get_form_class(kind)  # takes a territory and a situation
     unknown = sorted(set(payload) - set(form_class.base_fields))
     if unknown:
         raise InvalidInputError({name: [_("This field is not known.")] for name in unknown})
-    form = form_class(payload, territory=territory, situation=situation)
+    form = form_class(payload, territory=territory, situation=situation, initial=initial)
     if not form.is_valid():
         raise InvalidInputError({name: [str(error) for error in errors] for name, errors in form.errors.items()})
     return form

@@ -27,6 +27,7 @@ from boucle.during.exchange.queries import annotate_warnings, get_unattended_sin
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import phones
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -113,6 +114,8 @@ def create_need_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
             messages.success(request, _("The request is recorded."))
         else:
             messages.info(request, _("This person had asked for the same thing already: here it is."))
+        if (phone := form.cleaned_data["phone"]) and not phones.is_acceptable(phone, territory.country):
+            messages.warning(request, _("The phone number seems incomplete: check it with the caller."))
         return redirect("exchange:dispatch", results[0].contribution.reference)
     return render(
         request,

@@ -70,8 +70,9 @@ class ApplicationForm(GuardedForm):
     )
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
 
-    def __init__(self, *args: Any, criteria: list[str], **options: Any) -> None:
+    def __init__(self, *args: Any, criteria: list[str], country: str, **options: Any) -> None:
         super().__init__(*args, **options)
+        self.phone_country = country
         self.questions = [f"answer_{place}" for place in range(len(criteria))]
         for name, criterion in zip(self.questions, criteria, strict=True):
             self.fields[name] = TextField(label=criterion, max_length=actions.MAX_ANSWER_LENGTH, widget=textarea(2))
@@ -115,7 +116,10 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a call for interest with its application form."""
     call = _get_call_or_404(request, number)
     form = ApplicationForm(
-        form_actions.get_post_data(request), criteria=call.criteria, visitor=guard_rules.get_visitor(request)
+        form_actions.get_post_data(request),
+        criteria=call.criteria,
+        country=call.territory.country,
+        visitor=guard_rules.get_visitor(request),
     )
 
     def send() -> None:

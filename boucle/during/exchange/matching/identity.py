@@ -18,6 +18,21 @@ def list_identifiers(contribution: Contribution) -> set[str]:
     return _normalize_identifiers(contact.email, contact.phone, contribution.territory.country) if contact else set()
 
 
+def list_legacy_identifiers(contribution: Contribution) -> set[str]:
+    """Return the forms in which earlier versions, which misread some spellings, may have hashed the author's phone."""
+    contact, country = find_author_contact(contribution), contribution.territory.country
+    if contact is None:
+        return set()
+    code = "+32" if country == "BE" else "+33"
+    written = re.sub(r"^00", "+", re.sub(r"[^\d+]", "", contact.phone.replace("(0)", "")))
+    found = {written if written.startswith("+") else code + written.removeprefix("0")} if len(written) > 5 else set()
+    for number in phones.list_numbers(contact.phone, country):
+        # An overseas number under +33, a zero kept after the calling code, a calling code without its plus.
+        spellings = (f"+33{number[-9:]}", f"{number[:3]}0{number[3:]}")
+        found |= {each for each in spellings if phones.to_e164(each) == number} | {code + number[1:]}
+    return found
+
+
 def list_ids_by_same_author(contribution: Contribution) -> set[int]:
     """Ids of this need or offer and of the others of its kind that share an email or a phone with it."""
     identifiers = list_identifiers(contribution)
@@ -42,4 +57,4 @@ def is_involved_in_report(need: Need) -> bool:
 
 
 def _normalize_identifiers(email: str, phone: str, country: str) -> set[str]:
-    return {re.sub(r"\+[^@]*", "", email.lower()), phones.to_e164(phone, country)} - {""}
+    return {re.sub(r"\+[^@]*", "", email.lower()), *phones.list_numbers(phone, country)} - {""}

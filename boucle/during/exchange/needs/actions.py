@@ -19,7 +19,7 @@ from boucle.during.exchange.models import Need
 from boucle.during.exchange.needs.content import NEED_FIELDS, compute_deadline
 from boucle.during.exchange.policy.queries import is_auto_matchable
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, phones, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -48,7 +48,7 @@ def submit_need(
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
     with transaction.atomic():
-        duplicate = _find_duplicate_need(content, contact)
+        duplicate = _find_duplicate_need(content, contact, territory.country)
         submission = lifecycle_actions.ProposalResult(duplicate.contribution, "", False) if duplicate else None
         submission = submission or _create_need(territory, content, contact, user, is_by_agent, form_key)
         need = submission.contribution.need
@@ -175,7 +175,7 @@ def _create_need(
         earlier.kind != "need"
         or earlier.text != content["text"]
         or earlier.erased_at is not None
-        or bool(contact) != earlier.contacts.filter(phone=contact.phone, street=contact.street).exists()
+        or bool(contact) != _has_contact(earlier, contact, territory.country)
     )
     return lifecycle_actions.propose(
         kind="need",
@@ -189,7 +189,9 @@ def _create_need(
     )
 
 
-def _find_duplicate_need(content: dict[str, Any], contact: lifecycle_actions.ContactDetails) -> Need | None:
+def _find_duplicate_need(
+    content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
+) -> Need | None:
     """Return the open need that this request repeats, if any; a different address or deadline makes it a new one."""
     if not contact.phone and not contact.email:
         return None
@@ -197,14 +199,19 @@ def _find_duplicate_need(content: dict[str, Any], contact: lifecycle_actions.Con
         queries.select_open_needs()
         .filter(
             contribution__text=content["text"],
-            contribution__contacts__phone=contact.phone,
             contribution__contacts__email=contact.email,
             contribution__contacts__street=contact.street,
             due_time=content.get("due_time") or None,
         )
         .exclude(contribution__state=State.WITHDRAWN)
     )
-    return (needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs).first()
+    needs = needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs
+    return next((need for need in needs.order_by("pk") if _has_contact(need.contribution, contact, country)), None)
+
+
+def _has_contact(contribution: Contribution, contact: lifecycle_actions.ContactDetails, country: str) -> bool:
+    stored = contribution.contacts.filter(street=contact.street).values_list("phone", flat=True)
+    return phones.normalize(contact.phone, country) in {phones.normalize(each, country) for each in stored}
 
 
 def save_need_content(contribution: Contribution, content: dict[str, Any]) -> None:

@@ -16,6 +16,7 @@ from boucle.foundation.core.fields import (
     LineField,
     PhoneField,
     TextField,
+    UncheckedPhoneField,
     textarea,
 )
 from boucle.foundation.guard.forms import HelpRequestForm
@@ -25,7 +26,6 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.forms import AddressChoiceForm, GeocodingMixin, PlaceForm
 from boucle.foundation.territories.models import Territory
 
-MIN_PHONE_DIGITS = 9
 BLUR_STEPS_PER_DEGREE = 200  # a home is stored to about half a kilometre
 
 
@@ -51,6 +51,7 @@ class HelpForm(PlaceForm):
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
+        self.phone_country = territory.country
         self.fields["address"].label = _("Your home address")
         self.fields["address"].help_text = _(
             "A neighbour sees it only if they come to help you, once you have both agreed."
@@ -64,9 +65,6 @@ class HelpForm(PlaceForm):
             self.add_error("phone", _("Leave a telephone number or an email address: we answer you there."))
         return form_data
 
-    def clean_phone(self) -> str:
-        return _validate_phone(self.cleaned_data["phone"])
-
     def get_blurred_point(self) -> dict[str, float | None]:
         """Return a position precise enough to find a neighbour but not a home."""
         lat, lon = self.cleaned_data["lat"], self.cleaned_data["lon"]
@@ -79,12 +77,6 @@ class HelpForm(PlaceForm):
         details = ContactDetails(form_data["name"], form_data["email"], form_data["phone"], form_data["address"])
         # Details without a name or number are not stored, so add a placeholder name to keep an emergency's address.
         return details if details or not details.street else replace(details, name="—")
-
-
-def _validate_phone(phone: str) -> str:
-    if phone and sum(map(str.isdigit, phone)) < MIN_PHONE_DIGITS:
-        raise forms.ValidationError(_("This number is incomplete: check it."))
-    return phone
 
 
 def _blur_coordinate(degrees: float | None) -> float | None:
@@ -203,6 +195,7 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestFor
 
 
 class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
+    phone = UncheckedPhoneField(required=False)  # type: ignore[assignment]  # a form may replace an inherited field
     has_agreed = forms.BooleanField(
         label=gettext_lazy("The person agrees that we keep this, to find somebody who helps"),
         error_messages={"required": gettext_lazy("Ask the person, then tick this box.")},
@@ -234,12 +227,16 @@ class ReviseNeedForm(EmergencyForm, GeocodingMixin, VersionedForm, NeedDetailsFo
     )
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
 
+    def __init__(self, *args: Any, country: str, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.phone_country = country
+
     def clean_phone(self) -> str:
         if not self._is_corrected("phone"):
             return str(self.initial["phone"])
         if not self.cleaned_data["phone"] and not self.initial["has_email"]:
             raise forms.ValidationError(_("Leave a phone number: it is our only way to reach you."))
-        return _validate_phone(self.cleaned_data["phone"])
+        return str(self.cleaned_data["phone"])
 
     def contact(self) -> dict[str, str]:
         names = {"street": "address", "phone": "phone"}

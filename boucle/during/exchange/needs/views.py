@@ -63,7 +63,7 @@ class NeedPages(HelpPages):
         }
         time_slots, seen = list_time_slots(own.moments), queries.get_version(row)
         initial = {**extra, "text": row.text, "moments": time_slots, "seen": seen}
-        return ReviseNeedForm(form_actions.get_post_data(request), initial=initial)
+        return ReviseNeedForm(form_actions.get_post_data(request), country=row.territory.country, initial=initial)
 
     def save_form(self, own: Need, form: ReviseNeedForm, by: rules.Principal) -> None:
         content = form.content(own.contribution.territory)

@@ -23,6 +23,7 @@ class RulesForm(forms.Form):
         label=gettext_lazy("Number for residents to call"),
         help_text=gettext_lazy("Public: shown on the pages, in emails and on the paper slip."),
         required=False,
+        allows_short=True,
     )
     themes = forms.MultipleChoiceField(
         label=gettext_lazy("Match automatically for"),
@@ -34,9 +35,10 @@ class RulesForm(forms.Form):
         required=False,
     )
 
-    def __init__(self, *args: Any, rules: HelpRules | None, **options: Any) -> None:
+    def __init__(self, *args: Any, rules: HelpRules | None, country: str, **options: Any) -> None:
         options["initial"] = _build_initial(rules)
         super().__init__(*args, **options)
+        self.phone_country = country
         names = dict(list_theme_choices())
         for care in Sensitivity:
             self.fields[care.value] = forms.TypedChoiceField(

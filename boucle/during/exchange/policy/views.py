@@ -21,7 +21,7 @@ def edit_rules(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Edit the required verification levels and the automatically matched themes."""
     territory = get_board_territory(request, slug)
     accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
-    form = RulesForm(form_actions.get_post_data(request), rules=find_rules(territory))
+    form = RulesForm(form_actions.get_post_data(request), rules=find_rules(territory), country=territory.country)
     if form_actions.run_form_action(form, lambda: save_rules(territory=territory, form_data=form.cleaned_data)):
         messages.success(request, _("It is saved."))
         return redirect("exchange:board", territory.slug)

@@ -13,9 +13,9 @@ from django.utils.translation import pgettext
 from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
 from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
-from boucle.during.exchange.register.parser import ListedPerson, normalize_phone
+from boucle.during.exchange.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -37,19 +37,20 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     """Add new people and complete known ones; nobody is removed. Returns one row for each row of the file."""
     # So that a resubmitted form adds nobody twice.
     Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)
+    country = territory.country
     entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
     known: dict[tuple[str, ...], list[RegisteredPerson]] = defaultdict(list)
     for entry in entries:
-        known[to_listed_person(entry).identity].append(entry)
-    names = {ListedPerson(person.contact.name).identity for person in entries}
+        known[to_listed_person(entry).build_key(country)].append(entry)
+    names = {ListedPerson(person.contact.name).build_key(country) for person in entries}
     sources: dict[int, str] = {}
     rows = []
     for listed in people:
-        name = ListedPerson(listed.name).identity
-        person = _find_duplicate(listed, known[listed.identity], in_this_file=sources)
+        name, key = ListedPerson(listed.name).build_key(country), listed.build_key(country)
+        person = _find_duplicate(listed, known[key], country, in_this_file=sources)
         if person is None:
             person = RegisteredPerson(territory=territory)
-            known[listed.identity].append(person)
+            known[key].append(person)
             result = _("added; another entry has the same name") if name in names else pgettext("register", "added")
             _save_person_and_callees(person, listed)
         else:
@@ -61,7 +62,8 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
             )
             stored = to_listed_person(person)
             _save_person_and_callees(
-                person, _merge_people(stored, listed) if is_repeated else _merge_people(listed, stored)
+                person,
+                _merge_people(stored, listed, country) if is_repeated else _merge_people(listed, stored, country),
             )
         names.add(name)
         sources.setdefault(person.pk, listed.source)
@@ -118,25 +120,25 @@ def _select_running_calls() -> QuerySet[Callee]:
 
 
 def _find_duplicate(
-    listed: ListedPerson, namesakes: list[RegisteredPerson], in_this_file: Container[int]
+    listed: ListedPerson, namesakes: list[RegisteredPerson], country: str, in_this_file: Container[int]
 ) -> RegisteredPerson | None:
     """Return the registered person that a row repeats, if any.
 
     Rows of one file with different phone numbers are different people: if merged, reaching one would clear the other.
     """
-    phones = set(map(normalize_phone, listed.phones))
+    numbers = {phones.normalize(phone, country) for phone in listed.phones}
     for person in namesakes:
-        if phones & set(map(normalize_phone, person.phones)) or not (phones or person.phones):
+        if numbers & {phones.normalize(phone, country) for phone in person.phones} or not (numbers or person.phones):
             return person
     return next((person for person in namesakes if person.pk not in in_this_file), None)
 
 
-def _merge_people(first: ListedPerson, second: ListedPerson) -> ListedPerson:
-    phones: dict[str, str] = {}
+def _merge_people(first: ListedPerson, second: ListedPerson, country: str) -> ListedPerson:
+    numbers: dict[str, str] = {}
     for phone in first.phones + second.phones:
-        phones.setdefault(normalize_phone(phone), phone)
+        numbers.setdefault(phones.normalize(phone, country), phone)
     remarks = dict.fromkeys(first.remarks.splitlines() + second.remarks.splitlines())
-    return replace(first, phones=tuple(phones.values()), remarks="\n".join(remarks))
+    return replace(first, phones=tuple(numbers.values()), remarks="\n".join(remarks))
 
 
 def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> None:

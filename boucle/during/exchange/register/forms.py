@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.exchange.register import parser
+from boucle.foundation.core import phones as core_phones
 from boucle.foundation.core.fields import LineField, TextField, textarea
 
 MAX_FILE_BYTES = 5 * 1024 * 1024
@@ -43,9 +44,13 @@ class PersonForm(forms.Form):
         self.country = country
 
     def clean_phones(self) -> tuple[str, ...]:
+        stored = [part.strip() for part in self.initial.get("phones", "").split(",")]
         phones = []
-        for part in filter(str.strip, self.cleaned_data["phones"].split(",")):
-            if not (found := parser.parse_phones(part, self.country)):
-                raise forms.ValidationError(_("“%(part)s” is not a complete phone number.") % {"part": part.strip()})
-            phones += found
+        for part in filter(None, map(str.strip, self.cleaned_data["phones"].split(","))):
+            if part in stored:  # an import may have stored an incomplete number
+                phones.append(part)
+            elif core_phones.is_acceptable(part, self.country) and (found := parser.parse_phones(part, self.country)):
+                phones += found
+            else:
+                raise forms.ValidationError(_("“%(part)s” is not a complete phone number.") % {"part": part})
         return tuple(phones)

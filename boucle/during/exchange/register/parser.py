@@ -8,13 +8,14 @@ from typing import BinaryIO
 from django.utils.translation import gettext as _
 
 from boucle.foundation import files
-from boucle.foundation.core import text
+from boucle.foundation.core import phones, text
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_PEOPLE = 5000
 MAX_WORKSHEETS = 50
 MAX_SCANNED_BYTES = 32 * 1024 * 1024
+# Finds numbers in free text, including those that lack a digit, so that staff are warned about them.
 _GAP = r"[ ./()\-\u00a0\u202f]{0,2}"
 PHONE = re.compile(
     rf"(?<![\d+])(?<!\d\d\.)(?:(?:(?:\+|00)3[23]{_GAP}(?:\(?0\)?{_GAP})?|0)[1-9](?:{_GAP}\d){{7,8}}"
@@ -67,10 +68,9 @@ class ListedPerson:
     remarks: str = ""
     source: str = ""  # position in the file
 
-    @property
-    def identity(self) -> tuple[str, ...]:
+    def build_key(self, country: str) -> tuple[str, ...]:
         """Deduplication key. A shared phone or a shared name alone does not make two people one."""
-        place = text.tokenize(self.address) or [normalize_phone(phone) for phone in self.phones[:1]]
+        place = text.tokenize(self.address) or [phones.normalize(phone, country) for phone in self.phones[:1]]
         return (*sorted(text.tokenize(self.name)), "@", *sorted(place))
 
 
@@ -114,10 +114,6 @@ def parse_phones(cell: str, country: str) -> list[str]:
     return PHONE.findall(cell) + PHONE.findall(rest)
 
 
-def normalize_phone(phone: str) -> str:
-    return re.sub(r"^(?:\+|00)3[23]0?", "0", re.sub(r"[^\d+]", "", phone))
-
-
 def _classify_header(header: str) -> str:
     folded = " ".join(text.tokenize(header))
     return next((role for role, pattern in COLUMN_ROLES.items() if re.search(pattern, folded)), "other")
@@ -158,8 +154,7 @@ def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
     warnings = []
     if DECEASED.search(text.fold(f"{person.name} {person.remarks}")):
         warnings.append(_("%(name)s (%(source)s): the row mentions a death. Check it before calling."))
-    national = [number for number in map(normalize_phone, person.phones) if not number.startswith(("+", "00"))]
-    if country == "FR" and any(len(number) != 10 for number in national):
+    if not all(phones.to_e164(phone, country) for phone in person.phones):
         warnings.append(_("%(name)s (%(source)s): a phone number seems to lack a digit."))
     return [warning % {"name": person.name, "source": person.source} for warning in warnings]
 
@@ -206,9 +201,9 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
         role, cell = roles.get(column, "other"), text.clean_line(raw)
         if PRIVATE_COLUMN.search(text.fold(column)):
             continue
-        phones = parse_phones(cell, country) if role in ("phone", "number", "unlabelled") else []
-        parts["phone"] += phones
-        if phones and not re.search(r"[^\W\d_]{3}", cell) and len(re.findall(r"\d", cell)) <= 12 * len(phones):
+        numbers = parse_phones(cell, country) if role in ("phone", "number", "unlabelled") else []
+        parts["phone"] += numbers
+        if numbers and not re.search(r"[^\W\d_]{3}", cell) and len(re.findall(r"\d", cell)) <= 12 * len(numbers):
             continue
         if role == "number" and HOUSE_NUMBER.fullmatch(cell) and _is_next_to_street(column, roles):
             parts["number"].append(cell)
@@ -236,7 +231,7 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
     return ListedPerson(
         name=name[:80] or _("No name (%(source)s)") % {"source": source},
         address=address[:200],
-        phones=tuple({normalize_phone(phone): phone for phone in parts["phone"]}.values()),
+        phones=tuple({phones.normalize(phone, country): phone for phone in parts["phone"]}.values()),
         remarks="\n".join(parts["remarks"] + parts["other"] + overflow),
         source=source,
     )

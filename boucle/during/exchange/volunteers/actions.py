@@ -69,7 +69,7 @@ def suspend(*, offer: Offer, user: User | None, reason: str) -> None:
 def inherit_suspension(*, offer: Offer) -> None:
     """Suspend a new offer whose author is suspended, so that signing up again does not evade it."""
     suspended = select_offers_by_same_author(offer).exclude(suspended_at=None).first()
-    if suspended or SuspendedContact.objects.filter(digest__in=_hash_identifiers(offer)).exists():
+    if suspended or SuspendedContact.objects.filter(digest__in=_list_possible_digests(offer)).exists():
         offer.suspended_at = clock.now()
         offer.suspension_reason = (
             suspended.suspension_reason if suspended else _("Same email or phone as a suspended volunteer")
@@ -85,7 +85,7 @@ def reinstate(*, offer: Offer) -> None:
     paused = list(_select_active_matches(offers).filter(is_reported=False).exclude(offer__suspended_at=None))
     offers.update(suspended_at=None, suspended_by=None, suspension_reason="")
     SuspendedContact.objects.filter(
-        digest__in=[digest for each in offers for digest in _hash_identifiers(each)]
+        digest__in=[digest for each in offers for digest in _list_possible_digests(each)]
     ).delete()
     for match in _select_past_matches(offers):
         notifications.supersede_pause_warnings(match)
@@ -136,10 +136,13 @@ def _has_open_report(offers: QuerySet[Offer]) -> bool:
 
 
 def _save_suspended_contacts(offers: QuerySet[Offer]) -> None:
-    for digest in {digest for offer in offers for digest in _hash_identifiers(offer)}:
+    for digest in {digest for offer in offers for digest in _hash(identity.list_identifiers(offer.contribution))}:
         SuspendedContact.objects.update_or_create(digest=digest, defaults={"created_at": clock.now()})
 
 
-def _hash_identifiers(offer: Offer) -> list[str]:
-    identifiers = identity.list_identifiers(offer.contribution)
+def _list_possible_digests(offer: Offer) -> list[str]:
+    return _hash(identity.list_identifiers(offer.contribution) | identity.list_legacy_identifiers(offer.contribution))
+
+
+def _hash(identifiers: set[str]) -> list[str]:
     return [salted_hmac("boucle.suspension", each, algorithm="sha256").hexdigest() for each in identifiers]

@@ -85,7 +85,7 @@ class InitiativeForm(PlaceForm, HoursForm):
         max_length=120,
         widget=forms.TextInput(attrs={"autocomplete": "organization"}),
     )
-    public_phone = PhoneField(label=gettext_lazy("Telephone, shown"), required=False)
+    public_phone = PhoneField(label=gettext_lazy("Telephone, shown"), required=False, allows_short=True)
     public_email = EmailField(label=gettext_lazy("Email, shown"), required=False)
     public_url = URLField(label=gettext_lazy("Web page, shown"), required=False, max_length=300)
     is_full = forms.BooleanField(label=gettext_lazy("Enough helpers for now, thank you"), required=False)
@@ -95,6 +95,7 @@ class InitiativeForm(PlaceForm, HoursForm):
     def __init__(self, *args: Any, territory: Territory, situation: Situation | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
+        self.phone_country = territory.country
         self.situation = situation
         theme = self.fields["theme"]
         assert isinstance(theme, ThemeField)

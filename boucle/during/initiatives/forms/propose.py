@@ -38,6 +38,9 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
     def clean(self) -> dict[str, Any]:
         data = super().clean()
         if self.is_urgent:
+            for name in {"phone", "public_phone"} & set(self.errors):  # an emergency is never refused for its phone
+                del self.errors[name]
+                data[name] = self.fields[name].to_python(self.data.get(name))[:30]  # type: ignore[index]  # never None
             return data
         if not data.get("email") and not data.get("phone") and not {"email", "phone"} & set(self.errors):
             self.add_error("email", _("Give an email or a telephone: referents may have a question. Never shown."))

@@ -52,6 +52,7 @@ class MessageForm(FreeTextForm):
 
 
 class ClaimForm(GuardedForm):
+    phone_country = ""
     organisation = LineField(
         label=gettext_lazy("Organisation"),
         max_length=120,

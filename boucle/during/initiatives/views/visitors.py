@@ -46,6 +46,8 @@ def _process_visitor_form(
         return render(request, "initiatives/visitor.html", {**context, "form": form_class(visitor=visitor)})
     guard_actions.record_submission(network=visitor.network)
     form = form_class(request.POST, visitor=visitor)
+    if isinstance(form, visitors.ClaimForm):
+        form.phone_country = contribution.territory.country
     if not form.is_valid():
         return render(request, "initiatives/visitor.html", {**context, "form": form}, status=form.error_status)
     return render(

@@ -130,7 +130,16 @@ class ReaderForm(forms.Form):
             "invalid": _("This is no mail address: it looks like name@example.org."),
         },
     )
-    phone = PhoneField(label=_("Phone"), required=False, help_text=_("Shown to staff when the email cannot be sent."))
+    phone = PhoneField(
+        label=_("Phone"),
+        required=False,
+        allows_short=True,
+        help_text=_("Shown to staff when the email cannot be sent."),
+    )
     is_for_exercises = forms.BooleanField(
         label=_("Takes part in exercises, and gets their reports too"), required=False
     )
+
+    def __init__(self, *args: Any, country: str, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.phone_country = country

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.watch.enums import Origin
 from boucle.foundation.core import ids
-from boucle.foundation.core.fields import LineField, PhoneField, TextField
+from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField
 
 
 class CallForm(forms.Form):
@@ -16,7 +16,7 @@ class CallForm(forms.Form):
         error_messages={"required": gettext_lazy("Write what they say, in a few words.")},
     )
     place = LineField(label=gettext_lazy("Where is it?"), max_length=200, required=False)
-    phone = PhoneField(label=gettext_lazy("Their number"), required=False)
+    phone = UncheckedPhoneField(label=gettext_lazy("Their number"), required=False)
     name = LineField(label=gettext_lazy("Their name"), max_length=80, required=False)
     origin = forms.ChoiceField(
         label=gettext_lazy("Who speaks?"),

@@ -85,6 +85,7 @@ class ProfileForm(PlaceForm):
     def __init__(self, *args: Any, territory: Territory, situation: Situation | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
+        self.phone_country = territory.country
         self.situation = situation
         tree = situations_queries.get_theme_tree()
         top_level = [(branch.theme.slug, branch.theme.name) for branch in tree]

@@ -85,7 +85,7 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     assert isinstance(request.user, User)
     readers.check_manage_readers(territory, request.user)
     layout.set_page_context(request, territory, None)
-    form = ReaderForm(request.POST if request.POST.get("do") == "add" else None)
+    form = ReaderForm(request.POST if request.POST.get("do") == "add" else None, country=territory.country)
     if request.method == "POST" and _handle_list_action(request, territory, request.user, form):
         return redirect("watch:readers", slug)
     found, shows_contacts = list(readers.select_readers(territory)), "who" in request.GET

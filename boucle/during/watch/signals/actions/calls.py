@@ -35,7 +35,7 @@ def record_call(
         text=form_data["text"],
         origin=Origin(form_data["origin"]),
         external_id=key,
-        author=form_data["phone"] or form_data["name"],
+        author=form_data["phone"] if any(map(str.isdigit, form_data["phone"])) else form_data["name"],
         place=form_data["place"],
         contact=create_sender_contact(room, name=form_data["name"], phone=form_data["phone"]),
         is_urgent=form_data["is_urgent"],

@@ -1,5 +1,6 @@
 """Ingest incoming messages from every origin: classify, geocode and group them into signals."""
 
+import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -17,7 +18,7 @@ from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.signals.actions import attention, indexing, source_counts
 from boucle.during.watch.signals.engine.grouping import SignalIndex
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -224,4 +225,6 @@ def _build_message(room: Room, item: AnalysedDraft, signal: Signal, place: Place
 def _hash_author(room: Room, author: str) -> str:
     """Return a per-room pseudonym, so that a repeat author is recognised but not identified."""
     normalised = author.strip().lower()
+    if re.search(r"\d\d", normalised) and not re.search(r"@|[a-z]\d|\d[a-z]", normalised):  # not an account's name
+        normalised = ",".join(sorted(phones.list_numbers(normalised, room.situation.territory.country))) or normalised
     return salted_hmac(f"watch.author.{room.pk}", normalised, algorithm="sha256").hexdigest() if normalised else ""

@@ -46,6 +46,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
+        self.phone_country = territory.country
         self.fields["address"].label = _("Where is it?")
         self.fields["address"].help_text = _("A street and a number, or what stands near: the school, the bridge.")
         self.fields["commune"].help_text = _("Its name or its postal code.")
