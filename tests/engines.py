@@ -23,6 +23,7 @@ SQL_OF_OUR_OWN = {
     "boucle/foundation/core": ("tests/foundation/core/test_rows.py",),
     "boucle/foundation/live": ("tests/foundation/live/",),
     "boucle/foundation/running": ("tests/foundation/running/",),
+    "boucle/foundation/sms": ("tests/foundation/sms/test_queue.py", "tests/during/watch/subscribers/test_sending.py"),
     "boucle/foundation/territories": ("tests/foundation/territories/",),
     "boucle/together/consultations": ("tests/together/consultations/test_votes_export.py",),
     "boucle/together/directory": ("tests/together/directory/test_directory.py",),

@@ -3,7 +3,7 @@
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
-from django.db import transaction
+from django.db import connection, transaction
 from django.db.models import QuerySet
 
 from boucle.foundation.core import clock, sms, wakeup
@@ -44,17 +44,26 @@ def enqueue_many(
         "batch": batch,
         "segments": sms.measure_message(text).texts,
         "priority": priority,
-        "territory_id": territory.pk if territory else None,
+        "territory": territory,
         "created_at": now,
         "expires_at": expires_at or now + DEFAULT_VALIDITY,
     }
-    queued, refused = (
-        {**shared, "text": text, "next_at": now},
-        {**shared, "status": Status.FAILED, "error": ErrorType.OPTED_OUT},
-    )
-    rows = [OutgoingSms(number=number, **(refused if number in opted_out else queued)) for number in numbers]
-    OutgoingSms.objects.bulk_create(rows, ignore_conflicts=True)
+    _insert_copies(OutgoingSms(**shared, text=text, next_at=now), [each for each in numbers if each not in opted_out])
+    _insert_copies(OutgoingSms(**shared, status=Status.FAILED, error=ErrorType.OPTED_OUT), opted_out)
     wakeup.wake_workers()
+
+
+def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
+    """Raw SQL, because `bulk_create` converts every value of every row and takes ten times as long."""
+    if not numbers:
+        return
+    fields = [field for field in OutgoingSms._meta.concrete_fields if field.name not in ("id", "number")]
+    values = [field.get_db_prep_save(getattr(template, field.attname), connection) for field in fields]
+    columns = ", ".join(connection.ops.quote_name(name) for name in ["number", *(str(each.column) for each in fields)])
+    placeholders = ", ".join(["%s"] * (len(fields) + 1))
+    sql = f"INSERT INTO {OutgoingSms._meta.db_table} ({columns}) VALUES ({placeholders}) ON CONFLICT DO NOTHING"
+    with connection.cursor() as cursor:
+        cursor.executemany(sql, [(number, *values) for number in numbers])
 
 
 def enqueue_sms(

@@ -1,0 +1,145 @@
+"""Benchmark an alert to many subscribers, with the real worker and a local gateway that enforces a rate.
+
+python -m benchmarks.sms [number of subscribers]
+
+It then kills a worker in the middle of a smaller alert, and checks that the next one skips nobody.
+"""
+
+import os
+import shutil
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+from benchmarks import ground
+
+RATE, LATENCY_SECONDS = 100, 0.1  # of the gateway: messages a second, and the time that it takes to answer
+SAMPLE_SECONDS = 20
+MAX_QUEUE_SECONDS, MAX_FIRST_SECONDS, MIN_RATE_SHARE, MAX_GROWTH_MIB, MAX_CALL_OUT_SECONDS = 10, 2, 0.8, 32, 2
+KILLED_ALERT_SIZE = 3000
+CALL_OUT_NUMBER = "+33639989999"
+
+
+def main() -> None:
+    count = int(sys.argv[1]) if sys.argv[1:] else 100_000
+    shutil.rmtree(ground.DATA_DIR / "sms", ignore_errors=True)
+    ground.setup_database("sms")
+    from tests import gateways
+    from tests.factories import watch
+
+    crew = watch.crew()
+    _seed_subscribers(crew, count)
+    with gateways.serve("brevo") as gateway:
+        gateway.rate, gateway.latency = RATE, LATENCY_SECONDS
+        os.environ.update({f"BOUCLE_{name}": str(value) for name, value in gateway.settings.items()})
+        os.environ["BOUCLE_SMS_RATE"] = str(RATE * 60)
+        results = [*_measure_alert(crew, gateway, count), _measure_killed_worker(crew, gateway)]
+    for label, is_met in results:
+        print(f"{label}: {'met' if is_met else 'MISSED'}")
+    if not all(is_met for _label, is_met in results):
+        raise SystemExit("A target is missed.")
+
+
+def _seed_subscribers(crew: Any, count: int) -> None:
+    from boucle.during.watch.models import AlertSubscriber
+    from boucle.foundation.core import clock
+
+    shared = {"territory": crew.room.situation.territory, "channel": "sms", "language": "fr"}
+    shared |= {"created_at": clock.now(), "confirmed_at": clock.now()}
+    rows = (AlertSubscriber(destination=f"+3370{number:07}", **shared) for number in range(count))
+    AlertSubscriber.objects.bulk_create(rows, batch_size=ground.BATCH_SIZE)
+
+
+@contextmanager
+def _run_worker() -> Iterator["subprocess.Popen[bytes]"]:
+    with subprocess.Popen([Path(sys.executable).with_name("boucle"), "work"], stdout=subprocess.DEVNULL) as process:
+        try:
+            yield process
+        finally:
+            process.kill()
+
+
+def _publish_alert(crew: Any) -> Any:
+    from boucle.during.watch.alerts.actions import publication
+    from boucle.foundation.core import clock, ids
+
+    text = {"language": "fr", "event": "Inondation", "headline": "Inondation", "steps": ["Montez à l’étage."]}
+    draft = publication.AlertDraft(ids.uuid7(), [text], clock.now(), clock.now() + timedelta(hours=3), event="flood")
+    alert = publication.create_alert(room=crew.room, user=crew.press, draft=draft)
+    return publication.approve_alert(alert=alert, user=crew.mayor)
+
+
+def _wait_for(condition: Callable[[], object], seconds: float = 120) -> bool:
+    deadline = time.monotonic() + seconds
+    while not condition() and time.monotonic() < deadline:
+        time.sleep(0.1)
+    return bool(condition())
+
+
+def _wait_until_idle(pid: int) -> None:
+    """Let the worker finish its start-up tasks."""
+    previous, ticks = -100, 0
+    while ticks - previous > 5:
+        time.sleep(3)
+        previous, ticks = ticks, int(Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11])
+
+
+def _read_mib(pid: int, name: str) -> float:
+    return int(Path(f"/proc/{pid}/status").read_text().partition(f"{name}:")[2].split()[0]) / 1024
+
+
+def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, bool]]:
+    from boucle.during.watch.models import AlertDispatch
+    from boucle.foundation.sms.actions import enqueue
+    from boucle.foundation.sms.enums import Priority
+
+    with _run_worker() as worker:
+        _wait_until_idle(worker.pid)
+        before, started = _read_mib(worker.pid, "VmRSS"), time.monotonic()
+        alert = _publish_alert(crew)
+        _wait_for(AlertDispatch.objects.filter(finished_at__isnull=False).exists)
+        queued = time.monotonic() - started
+        yield f"{count} subscribers queued in {queued:.1f} s, limit {MAX_QUEUE_SECONDS}", queued < MAX_QUEUE_SECONDS
+        time.sleep(SAMPLE_SECONDS)
+        first = gateway.times[0] - started
+        yield f"first SMS accepted after {first:.2f} s, limit {MAX_FIRST_SECONDS}", first < MAX_FIRST_SECONDS
+        share = len(gateway.times) / (gateway.times[-1] - gateway.times[0]) / RATE
+        yield f"{share:.0%} of {RATE} a second, queueing included, floor {MIN_RATE_SHARE:.0%}", share >= MIN_RATE_SHARE
+        growth = _read_mib(worker.pid, "VmHWM") - before
+        yield f"worker's memory grew by {growth:.0f} MiB, limit {MAX_GROWTH_MIB}", growth < MAX_GROWTH_MIB
+        asked = time.monotonic()
+        enqueue.enqueue_sms(batch="c", number=CALL_OUT_NUMBER, text="Venez", territory=None, priority=Priority.CALL_OUT)
+        _wait_for(lambda: (CALL_OUT_NUMBER, "Venez") in gateway.sent)
+        delay = time.monotonic() - asked
+        yield f"a call-out left after {delay:.2f} s, limit {MAX_CALL_OUT_SECONDS}", delay < MAX_CALL_OUT_SECONDS
+    enqueue.cancel_batch(batch=f"alert:{alert.pk}")
+
+
+def _measure_killed_worker(crew: Any, gateway: Any) -> tuple[str, bool]:
+    from boucle.during.watch.models import AlertSubscriber
+    from boucle.foundation.sms import queries
+
+    kept = list(AlertSubscriber.objects.values_list("pk", "destination")[:KILLED_ALERT_SIZE])
+    AlertSubscriber.objects.filter(pk__gt=kept[-1][0]).update(confirmed_at=None)
+    time.sleep(1)  # requests of the previous worker
+    gateway.sent.clear()
+    _publish_alert(crew)
+    with _run_worker():
+        _wait_for(lambda: len(gateway.sent) > 20)
+    with _run_worker():
+        _wait_for(lambda: not queries.select_queued().exists())
+    numbers = [number for number, _text in gateway.sent]
+    skipped = len({number for _pk, number in kept} - set(numbers))
+    return (
+        f"worker killed: {skipped} of {len(kept)} skipped, {len(numbers) - len(set(numbers))} sent twice",
+        not skipped,
+    )
+
+
+if __name__ == "__main__":
+    main()
