@@ -29,10 +29,13 @@ def main() -> None:
     count = int(sys.argv[1]) if sys.argv[1:] else 100_000
     shutil.rmtree(ground.DATA_DIR / "sms", ignore_errors=True)
     ground.setup_database("sms")
+    from django.urls import reverse
+
     from tests import gateways
     from tests.factories import watch
 
     crew = watch.crew()
+    reverse("watch:rooms")  # loads the URLs, as a web process has before anybody approves an alert
     _seed_subscribers(crew, count)
     with gateways.serve("brevo") as gateway:
         gateway.rate, gateway.latency = RATE, LATENCY_SECONDS

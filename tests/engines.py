@@ -30,7 +30,7 @@ SQL_OF_OUR_OWN = {
 }
 END_TO_END = ("tests/site/test_demo.py", "tests/site/test_planted_secrets.py", "tests/journeys/test_kill.py")
 PATTERNS = ("tests/during/watch/test_log_pages.py",)  # each engine has its own regular expressions
-WRITTEN_SQL = re.compile(r"connection\.vendor|\.execute\(|RawSQL|\.raw\(")
+WRITTEN_SQL = re.compile(r"connection\.vendor|\.execute(many)?\(|RawSQL|\.raw\(")
 # Source text that reveals a test of constraints, threads or real transactions.
 ABOUT_THE_ENGINE = re.compile(r"IntegrityError|DatabaseError|OperationalError|Thread|transaction=True")
 WHOLE = ""  # instead of a test name: a match outside any test selects the whole file

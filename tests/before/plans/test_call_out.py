@@ -115,6 +115,24 @@ def test_a_longer_reply_is_shown_and_becomes_a_signal(gateway):
     assert "coincé dans ma voiture" in get_board(activation).text and Signal.objects.get().urgency == 2
 
 
+def test_an_unclear_reply_voids_an_earlier_yes_but_thanks_do_not(gateway):
+    activation = activate()
+    work(gateway)
+    reply("OK 15", HOLDER)
+    reply("Merci !", HOLDER)
+    assert list_to_call(activation) == []
+    reply("en fait ça va être compliqué", HOLDER)
+    assert list_to_call(activation) == ["Logistique"] and get_board(activation).context["roll_call"].available == 1
+
+
+def test_a_reply_never_answers_a_call_out_that_has_not_left(gateway):
+    first = activate()
+    work(gateway)
+    second = activate()
+    reply("NON", HOLDER)
+    assert [each.recipients.get(function="Logistique").answer for each in (first, second)] == ["unavailable", ""]
+
+
 def test_a_failing_gateway_puts_people_on_the_call_list_and_an_ended_activation_calls_nobody(gateway):
     gateway.failure = 401, {}
     activation = activate()

@@ -25,7 +25,9 @@ def list_item_sources() -> list[ItemSource]:
     is_leaving = Q(status=Status.QUEUED, error="", created_at__gte=now - MAX_PENDING)
     fine_sms = OutgoingSms.objects.filter(is_leaving | Q(status__in=(Status.SENT, Status.DELIVERED)))
     has_sms = Exists(Recipient.sms.through.objects.filter(recipient=OuterRef("pk"), outgoingsms__in=fine_sms))
-    is_unreached = (failed & Q(email__sent_at=None) & ~has_sms) | Q(called_at__lte=now - ANSWER_WITHIN)
+    is_unreached = (
+        (failed & Q(email__sent_at=None) & ~has_sms) | Q(called_at__lte=now - ANSWER_WITHIN) | Q(reply__gt="")
+    )
     rows = running.filter(is_unreached, reached_at=None, answer="").exclude(stands_in_for__isnull=False, call_at=None)
     return [
         ItemSource(
@@ -46,7 +48,7 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
     return OpenItem(
         key=f"recipient:{recipient.pk}",
         title=str(recipient),
-        status=_("has not answered the call-out") if recipient.is_silent else _("not notified of the activation"),
+        status=_format_status(recipient),
         url=f"{reverse('plans:board', args=[activation.pk])}#recipient-{recipient.pk}",
         territory_id=activation.situation.territory_id,
         situation_id=activation.situation_id,
@@ -54,3 +56,9 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
         due_at=due_at,
         unattended_since=due_at,
     )
+
+
+def _format_status(recipient: Recipient) -> str:
+    if recipient.reply:
+        return _("reply to be clarified by phone")
+    return _("has not answered the call-out") if recipient.is_silent else _("not notified of the activation")

@@ -8,7 +8,7 @@ from boucle.foundation.core import text
 YES = frozenset("ok okay oui yes ja arrive viens present presente dispo disponible route coming".split())
 NO = frozenset("non no nee nein pas indispo indisponible absent absente impossible unavailable".split())
 FILLERS = frozenset(
-    "j je suis serai la y en dans d ici environ env merci desole desolee ne n peux venir in sorry".split()
+    "j je suis serai la y en dans d ici environ env merci desole desolee ne n peux venir finalement in sorry".split()
 )
 DELAY = re.compile(r"(\d{1,2}) ?h(?:eures?|ours?)? ?(\d\d)?\b|(\d{1,3}) ?(?:minutes?|mins?|mn|m)?\b")
 MAX_HOURS = 3  # "23 h" is a time of day rather than a delay
@@ -31,3 +31,7 @@ def parse_reply(message: str) -> Reply | None:
         return Reply(True) if words & YES else None
     hours, extra, minutes = (int(part or 0) for part in delays[0])
     return Reply(True, 60 * hours + extra + minutes) if hours <= MAX_HOURS else None
+
+
+def is_courtesy(message: str) -> bool:
+    return " ".join(text.tokenize(message)) in ("merci", "bien recu", "recu", "thanks", "a tout de suite")

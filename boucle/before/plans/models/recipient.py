@@ -77,7 +77,11 @@ class Recipient(models.Model):
         if self.has_responded or self.is_standing_by:
             return False
         is_email_fine = self.email is not None and self.email.delivery_state != DeliveryState.FAILED
-        return self.is_silent or not (is_email_fine or any(not each.needs_call for each in self.sms.all()))
+        return (
+            self.is_silent
+            or bool(self.reply)
+            or not (is_email_fine or any(not each.needs_call for each in self.sms.all()))
+        )
 
     @property
     def is_notified(self) -> bool:

@@ -262,11 +262,11 @@ class AlertForm(forms.Form):
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         data = self.cleaned_data
         event = phrases.get_event_label(data["event"], language)
-        where = ", ".join(data["streets"][:3] or [each.name for each in data["members"][:3]]) or self.place.name
+        default = initial_data.build_default_headline(event, data["streets"], data["members"], self.place, language)
         return {
             "language": language,
             "event": event,
-            "headline": headline or phrases.join_with_colon(event, where, language)[: initial_data.MAX_HEADLINE_LENGTH],
+            "headline": headline or default,
             "description": description,
             "steps": [*phrases.list_step_labels(data["ready"], language), *_split_steps(steps)],
         }

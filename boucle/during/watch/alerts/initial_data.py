@@ -1,6 +1,7 @@
 """Initial data for the alert form: blank, from a plan's preset message, from a draft, or from the previous alert."""
 
 import re
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -13,6 +14,7 @@ from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.page_cache import cache_control
+from boucle.foundation.territories.models import Territory
 
 DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
 SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
@@ -77,7 +79,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "uid": alert.uid,
         "seen": alert.written_at.isoformat(),
         "event": phrases.find_event_code(first["event"]),
-        "headline": first["headline"],
+        "headline": _get_custom_headline(alert, first),
         "ready": steps,
         "steps": _format_custom_steps(first, steps),
         "description": first["description"],
@@ -91,9 +93,23 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         **{name: getattr(alert, name) for name in ("begins_at", "expires_at", "severity", "urgency", "certainty")},
     }
     for text in others:
-        fields[f"headline_{text['language']}"] = text["headline"]
+        fields[f"headline_{text['language']}"] = _get_custom_headline(alert, text)
         fields[f"steps_{text['language']}"] = _format_custom_steps(text, steps)
     return fields
+
+
+def build_default_headline(
+    event: str, streets: Sequence[str], communes: Sequence[Territory], place: Territory, language: str
+) -> str:
+    where = ", ".join(streets[:3] or sorted(each.name for each in communes)[:3]) or place.name
+    return phrases.join_with_colon(event, where, language)[:MAX_HEADLINE_LENGTH]
+
+
+def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
+    """Empty if the headline was generated, so that it follows a change of area or of hazard."""
+    place, communes = alert.room.situation.territory, list(alert.communes.all())
+    default = build_default_headline(text["event"], alert.streets, communes, place, text["language"])
+    return "" if text["headline"] == default else str(text["headline"])
 
 
 def _format_custom_steps(text: dict[str, Any], preset_codes: list[str]) -> str:

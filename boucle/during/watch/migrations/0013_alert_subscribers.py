@@ -96,7 +96,7 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='alertsubscriber',
-            constraint=models.UniqueConstraint(condition=models.Q(('confirmed_at__isnull', False)), fields=('territory', 'destination'), name='subscriber_once'),
+            constraint=models.UniqueConstraint(condition=models.Q(('confirmed_at__isnull', False)), fields=('territory', 'destination', 'address'), name='subscriber_once'),
         ),
         migrations.AddIndex(
             model_name='alertpush',

@@ -14,7 +14,9 @@ USER = settings.AUTH_USER_MODEL
 
 
 class AlertSubscriber(models.Model):
-    """One way to reach one person. It is personal data, kept until they leave or staff remove it."""
+    """One way to reach one address: a household may share a number.
+
+    It is personal data, kept until they leave or staff remove it."""
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")  # their commune, if it is known
     channel = models.CharField(max_length=5, choices=AlertChannel.choices)
@@ -35,7 +37,9 @@ class AlertSubscriber(models.Model):
         ordering = ["id"]
         constraints = [
             models.UniqueConstraint(
-                fields=["territory", "destination"], condition=Q(confirmed_at__isnull=False), name="subscriber_once"
+                fields=["territory", "destination", "address"],
+                condition=Q(confirmed_at__isnull=False),
+                name="subscriber_once",
             )
         ]
 

@@ -4,17 +4,20 @@ Somebody whose address is unknown gets every alert that touches their commune.
 """
 
 from collections import Counter
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 import shapely
 
 from boucle.during.watch.alerts import display
-from boucle.during.watch.alerts.engine import areas
-from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.alerts.engine import areas, phrases
+from boucle.during.watch.enums import AlertChannel, CapMessageType
 from boucle.during.watch.models import AlertSubscriber, PublicAlert
 from boucle.during.watch.subscribers import streets
 from boucle.foundation.core import text, tiles
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
@@ -27,6 +30,7 @@ METRES_PER_DEGREE = 111_195
 
 class Recipient(NamedTuple):
     id: int
+    territory_id: int
     channel: str
     destination: str
     contact_id: int | None
@@ -36,7 +40,7 @@ class Recipient(NamedTuple):
     lon: float | None
 
 
-class Audience:
+class Area:
     def __init__(self, alert: PublicAlert) -> None:
         places = [commune.pk for commune in alert.communes.all()] or [alert.room.situation.territory_id]
         inside = Within.objects.filter(outside__in=places).values_list("inside", flat=True)
@@ -47,17 +51,10 @@ class Audience:
             areas.parse_polygon(alert.polygon).buffer(MARGIN_METRES / METRES_PER_DEGREE) if alert.polygon else None
         )
         self.streets = {name: streets.list_key_words(name) for name in alert.streets}
-        self.texts = {each.language: each for each in display.build_alert_texts(alert)}
-
-    def load_chunk(self, after: int) -> tuple[list[Recipient], int | None]:
-        """Return the recipients among the next subscribers, and the id to resume from; None at the end."""
-        # Filter by territory in Python: in SQL, each chunk would sort all of the territories' subscribers again.
-        subscribers = AlertSubscriber.objects.filter(pk__gt=after, confirmed_at__isnull=False).order_by("pk")
-        rows = list(subscribers.values_list("territory", *Recipient._fields)[:CHUNK_SIZE])
-        local = [Recipient(*row[1:]) for row in rows if row[0] in self.territory_ids]
-        return [each for each in local if self.includes(each)], rows[-1][1] if len(rows) == CHUNK_SIZE else None
 
     def includes(self, recipient: Recipient) -> bool:
+        if recipient.territory_id not in self.territory_ids:
+            return False
         if not self.can_locate(recipient):
             return True
         if self.streets:
@@ -78,10 +75,49 @@ class Audience:
         words = text.tokenize(recipient.address) if self.streets else []
         return [name for name, key_words in self.streets.items() if streets.is_in_street(words, key_words)]
 
+
+class Audience:
+    """The end of an alert also goes to the areas of its earlier versions, whose people may have been told to leave."""
+
+    def __init__(self, alert: PublicAlert) -> None:
+        is_end = alert.type == CapMessageType.CANCEL
+        self.area, self.earlier_areas = Area(alert), [Area(each) for each in alerts_queries.list_predecessors(alert)]
+        self.areas = [self.area, *self.earlier_areas] if is_end else [self.area]
+        texts = display.build_alert_texts(alert)
+        if is_end and _has_other_danger(alert):
+            texts = [
+                replace(
+                    each, steps=[step for step in each.steps if phrases.list_step_codes([step]) != [phrases.ALL_CLEAR]]
+                )
+                for each in texts
+            ]
+        self.texts = {each.language: each for each in texts}
+
+    def includes(self, recipient: Recipient) -> bool:
+        return any(area.includes(recipient) for area in self.areas)
+
     def get_text(self, language: str) -> display.AlertText:
         """Return the text in this language, or in the main language if the translation lacks an instruction."""
         found = self.texts.get(language)
         return found if found and not found.untranslated_steps else next(iter(self.texts.values()))
+
+
+def _has_other_danger(end: PublicAlert) -> bool:
+    """If so, the end of this alert must not say that life can go on as usual."""
+    territory = end.room.situation.territory
+    alerts = [each for each in alerts_queries.list_current(territory) if each.pk != end.follows_id]
+    crises = Situation.objects.running().filter(territory=territory, nature=Nature.REAL).exclude(pk=end.room_id)
+    return any(each.type != CapMessageType.CANCEL for each in alerts) or crises.exists()
+
+
+def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:
+    """Return the next subscribers of the whole site, and the id to resume from; None at the end.
+
+    Areas are applied in Python: with a filter on territories, each chunk would sort all of their subscribers again.
+    """
+    subscribers = AlertSubscriber.objects.filter(pk__gt=after, confirmed_at__isnull=False).order_by("pk")
+    rows = list(map(Recipient._make, subscribers.values_list(*Recipient._fields)[:CHUNK_SIZE]))
+    return rows, rows[-1].id if len(rows) == CHUNK_SIZE else None
 
 
 @dataclass
@@ -92,6 +128,7 @@ class Preview:
     streets: dict[str, int] = field(default_factory=dict)  # subscribers in each; 0 may be a misspelling
     segments: int = 0  # billed SMS
     unlocated: int = 0
+    dropped: int = 0  # were in the area of the previous version, and are not sent this one
 
     @property
     def exceeds_limit(self) -> bool:
@@ -106,9 +143,11 @@ def preview_audience(alert: PublicAlert) -> Preview:
     seen = set(OptOut.objects.values_list("number", flat=True))
     after: int | None = 0
     while after is not None:
-        recipients, after = audience.load_chunk(after)
+        recipients, after = load_subscribers(after)
         for recipient in recipients:
-            if recipient.destination not in seen:
+            if not audience.includes(recipient):
+                preview.dropped += any(area.includes(recipient) for area in audience.earlier_areas[:1])
+            elif recipient.destination not in seen or recipient.channel == AlertChannel.CALL:
                 seen.add(recipient.destination)
                 _count_recipient(preview, audience, recipient)
     return preview
@@ -117,10 +156,10 @@ def preview_audience(alert: PublicAlert) -> Preview:
 def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient) -> None:
     channel = get_channel(recipient, has_gateway=preview.has_gateway)
     preview.channels[channel] += 1
-    preview.unlocated += not audience.can_locate(recipient)
+    preview.unlocated += not audience.area.can_locate(recipient)
     if channel == AlertChannel.SMS:
         preview.segments += audience.get_text(recipient.language).short.size.texts
-    for name in audience.list_streets(recipient):
+    for name in audience.area.list_streets(recipient):
         preview.streets[name] += 1
 
 

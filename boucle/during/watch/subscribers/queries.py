@@ -4,7 +4,7 @@ import math
 from dataclasses import dataclass
 from datetime import timedelta
 
-from django.db.models import Count, F, Min, Q, QuerySet
+from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.crypto import salted_hmac
 
@@ -14,6 +14,7 @@ from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType, Status
+from boucle.foundation.sms.models import OptOut, OutgoingSms
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
@@ -54,6 +55,8 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
     if dispatch is None or alert.sent_at is None:
         return None
     sms = {str(status): count for status, count in sms_queries.count_by_status(get_batch(alert.pk)).items()}
+    opted_out = OutgoingSms.objects.filter(batch=get_batch(alert.pk), error=ErrorType.OPTED_OUT).count()
+    sms |= {"failed": sms["failed"] - opted_out, "opted_out": opted_out}
     email = select_emails(alert.pk).aggregate(
         queued=Count("pk", filter=Q(next_at__isnull=False)),
         sent=Count("pk", filter=Q(sent_at__isnull=False)),
@@ -90,6 +93,10 @@ def select_subscribers(territory: Territory, search: str = "") -> QuerySet[Alert
         destination = phones.to_e164(search, territory.country) or search.lower()
         found = found.filter(Q(destination=destination) | Q(name__icontains=search) | Q(address__icontains=search))
     return found
+
+
+def annotate_opt_outs(subscribers: QuerySet[AlertSubscriber]) -> QuerySet[AlertSubscriber]:
+    return subscribers.annotate(has_opted_out=Exists(OptOut.objects.filter(number=OuterRef("destination"))))
 
 
 def seconds_until_next_push() -> float:

@@ -4,6 +4,7 @@ from typing import Any
 
 from django.db.models import Q
 from django.urls import reverse
+from django.utils import formats, timezone
 
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
@@ -51,5 +52,9 @@ def notify_gateway_problem(*, problem: str, **kwargs: Any) -> None:
         return
     reason = "" if problem == events.NEAR_LIMIT else str(sms_enums.ErrorType(problem).label)
     for user in User.objects.filter(Q(is_staff=True) | Q(scopes__post=Post.COORDINATOR), is_active=True).distinct():
-        context = {"cause": reason, "path": reverse("sms:status")}
+        context = {
+            "cause": reason,
+            "as_of": formats.date_format(timezone.localtime(clock.now()), "d/m H:i"),
+            "path": reverse("sms:status"),
+        }
         enqueue_email(template=Template.SMS_GATEWAY, dedupe=f"{prefix}{user.pk}", user=user, context=context)

@@ -698,7 +698,7 @@ CREATE INDEX "watch_publicalert_approved_by_id_d1ce668f" ON "watch_publicalert" 
 CREATE INDEX "watch_publicalert_written_by_id_e772b320" ON "watch_publicalert" ("written_by_id");
 CREATE INDEX "watch_publicalert_room_id_950078df" ON "watch_publicalert" ("room_id");
 CREATE INDEX "watch_publicalert_follows_id_2f6319a0" ON "watch_publicalert" ("follows_id");
-CREATE UNIQUE INDEX "subscriber_once" ON "watch_alertsubscriber" ("territory_id", "destination") WHERE "confirmed_at" IS NOT NULL;
+CREATE UNIQUE INDEX "subscriber_once" ON "watch_alertsubscriber" ("territory_id", "destination", "address") WHERE "confirmed_at" IS NOT NULL;
 CREATE INDEX "alert_push_next" ON "watch_alertpush" ("next_at") WHERE "next_at" IS NOT NULL;
 CREATE INDEX "watch_alertsubscriber_destination_14be1b81" ON "watch_alertsubscriber" ("destination");
 CREATE INDEX "watch_alertsubscriber_enrolled_by_id_4c9adda1" ON "watch_alertsubscriber" ("enrolled_by_id");

@@ -16,7 +16,7 @@ from boucle.foundation.sms.models import GatewayState, OutgoingSms
 CLAIM_DURATION = timedelta(seconds=60)  # outlasts a request; after it, a killed worker's messages are due again
 PAUSE_SECONDS = {ErrorType.RATE: 2, ErrorType.UNAVAILABLE: 5, ErrorType.CONFIGURATION: 30, ErrorType.CREDIT: 30}
 MAX_PAUSE_SECONDS = 300
-MAX_RETRY_SECONDS = 120
+MAX_RETRY_SECONDS, MAX_CALL_OUT_RETRY_SECONDS = 120, 7
 REPORT_OUTAGE_AFTER = timedelta(minutes=2)
 
 Outcome = tuple[OutgoingSms, str | GatewayError]  # the gateway's id, or why it refused
@@ -84,8 +84,9 @@ def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewaySta
         enqueue.fail_queued(row, error.error_type)
         return
     pause_gateway(state, error)
+    longest = MAX_CALL_OUT_RETRY_SECONDS if message.priority == Priority.CALL_OUT else MAX_RETRY_SECONDS
     # Delay the failed message, so that the next probe of the gateway uses a different one.
-    delay = min(MAX_RETRY_SECONDS, 10 * message.attempts) if error.error_type == ErrorType.UNAVAILABLE else 0
+    delay = min(longest, 10 * message.attempts) if error.error_type == ErrorType.UNAVAILABLE else 0
     row.update(error=error.error_type, next_at=clock.now() + timedelta(seconds=delay))
 
 

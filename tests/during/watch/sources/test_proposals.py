@@ -7,6 +7,7 @@ from django.db import IntegrityError
 from django.test import Client
 from django.urls import reverse
 
+from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Activation, Scenario, Trigger
 from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Proposal, Source
@@ -16,10 +17,12 @@ from boucle.during.watch.sources.proposals import actions
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
-from tests.factories import accounts, plan_active, plans, sources
+from boucle.foundation.sms import jobs as sms_jobs
+from tests.factories import accounts, plan_active, plan_entries, plans, sources
 from tests.factories.official import STATION, HubEau, Vigicrues, poll
 from tests.factories.web import Reply, Web
 
@@ -77,6 +80,17 @@ def test_a_level_notifies_the_person_on_call_then_everybody(
     with clock.freeze(clock.now() + timedelta(minutes=11)):
         assert referent.pk in list_notified()
     assert not Activation.objects.exists()
+
+
+def test_the_duty_officer_of_the_plan_gets_one_sms(scenario: Scenario, river: Vigicrues, gateway) -> None:
+    directory = plan_entries.section(Content.DIRECTORY, of=scenario.plan)
+    for rank, periods in enumerate(("", "01/01/2020 - 02/01/2020", "01/01/2020 - 01/01/2090"), 1):
+        plan_entries.entry(directory, ContactDetails(phone=f"063998000{rank}"), rank=rank, on_call=periods)
+    set_level(river, 3)
+    set_level(river, 3)
+    sms_jobs.send_all_due()
+    [(number, text)] = gateway.sent
+    assert number == "+33639980003" and "Crue du Rhone" in text
 
 
 def test_only_a_real_activation_settles_a_proposal(scenario: Scenario, river: Vigicrues, client: Client) -> None:

@@ -1,7 +1,6 @@
 """Subscribe people and run the worker's part of an alert."""
 
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers.actions import dispatch, subscriptions
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.sms import jobs as sms_jobs
@@ -10,7 +9,6 @@ from boucle.foundation.sms import jobs as sms_jobs
 def subscribe(crew, destination, channel=AlertChannel.SMS, **fields):
     fields = {"territory": crew.room.situation.territory, "language": "fr", **fields}
     subscriptions.enrol(subscriptions.Details(channel=channel, destination=destination, **fields), user=crew.mayor)
-    return AlertSubscriber.objects.get(destination=destination, territory=fields["territory"])
 
 
 def work():

@@ -23,6 +23,7 @@ from tests import scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
 from tests.during.watch.test_alerts import send, write
 from tests.factories import contributions, watch
+from tests.foundation.sms.helpers import reply
 
 NEAR, FAR, UNKNOWN, LANDLINE = "+33639980001", "+33639980002", "+33639980003", "+33465710004"
 
@@ -183,3 +184,44 @@ def test_a_translation_is_used_only_if_it_has_every_instruction(crew, gateway, s
     publication.approve_alert(alert=alert, user=crew.mayor)
     work()
     assert expected in gateway.sent[0][1]
+
+
+@pytest.mark.parametrize("streets", [["rue Taillade"], ["chemin de Campagne"], []])
+def test_a_number_shared_by_two_addresses_gets_one_sms_for_either(crew, gateway, streets):
+    subscribe(crew, NEAR, name="Anne Essai", address="3 rue Taillade")
+    subscribe(crew, NEAR, name="Jean Essai", address="40 chemin de Campagne")
+    send(crew, streets=streets)
+    work()
+    assert list_numbers(gateway) == [NEAR]
+
+
+def test_an_update_of_the_streets_renames_the_alert_and_warns_of_those_left_out_who_get_the_end(
+    crew, residents, gateway, client
+):
+    def publish(query, streets):
+        url = f"/room/{crew.room.pk}/alerts/new/{query}"
+        initial = {name: value for name, value in client.get(url).context["form"].initial.items() if value}
+        page = client.post(url, {**initial, "event": "flood", "ready": ["upstairs"], "streets": streets}, follow=True)
+        return page, publication.approve_alert(alert=page.context["alert"], user=crew.press)
+
+    _page, first = publish("", "avenue Leclerc")
+    page, update = publish(f"?after={first.pk}", "rue des Lilas")
+    assert page.context["audience"].dropped == 1 and "hors de cette zone" in page.text
+    assert all(text["headline"].endswith("rue des Lilas") for text in update.texts)
+    publication.cancel_alert(alert=update, user=crew.mayor, reason="Décrue")
+    work()
+    assert list_numbers(gateway) == [NEAR, FAR, UNKNOWN] and "reprendre" in gateway.sent[0][1]
+
+
+def test_the_end_of_one_alert_does_not_give_the_all_clear_during_another(crew, gateway):
+    subscribe(crew, NEAR)
+    send(crew, is_silent=True)
+    publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
+    work()
+    [(_number, text)] = gateway.sent
+    assert "reprendre" not in text
+
+
+def test_a_subscribers_call_for_help_shows_the_address_on_file(crew, residents, gateway):
+    reply("Je ne peux pas marcher, venez me chercher", FAR)
+    assert "8 rue des Lilas" in crew.room.messages.get().contact.name

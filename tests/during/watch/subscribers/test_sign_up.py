@@ -37,6 +37,7 @@ def list_confirmed(*names):
 
 def test_a_code_confirms_a_number_replaces_its_details_and_lifts_a_stop(crew, gateway, client):
     subscribe(crew, NUMBER, address="1 rue Haute")
+    AlertSubscriber.objects.update(enrolled_by=None)
     OptOut.objects.create(number=NUMBER, created_at=clock.now())
     url = sign_up(client, "+33 (0)6 39 98 00 01", address="2 rue Basse").url
     assert client.post(url, {"code": "é"}).status_code in (409, 422)

@@ -155,25 +155,32 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
         answer=CallOutAnswer.COMING if is_coming else CallOutAnswer.UNAVAILABLE,
         arrives_at=clock.now() + timedelta(minutes=minutes) if is_coming and minutes is not None else None,
         call_at=recipient.call_at or clock.now(),
+        reply="",
     )
     advance_call_out(recipient.activation)
 
 
 def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Take a plain yes or no as the answer to the number's last call-out.
+    """Take a plain yes or no as the answer to the last call-out that was sent to the number.
 
-    Any other reply is shown on the roll call and left for the crisis room too, since it may be a call for help.
+    Any other reply voids the earlier answer until staff have phoned. It is left for the crisis room too, as it may be
+    a call for help.
     """
     called = Recipient.objects.filter(
-        activation__in=_select_running(), sms__number=message.number, sms__created_at__gt=clock.now() - CALL_OUT_PERIOD
+        activation__in=_select_running(), sms__number=message.number, sms__sent_at__gt=clock.now() - CALL_OUT_PERIOD
     )
-    latest = called.order_by("-sms__id").first()
+    latest = called.order_by("-sms__sent_at").first()
     if latest is None:
         return False
     same_person = called.filter(activation=latest.activation_id).distinct()  # one person may hold two functions
     reply = replies.parse_reply(message.text)
+    if reply is None and replies.is_courtesy(message.text):
+        return True
     if reply is None:
-        Recipient.objects.filter(pk__in=same_person.values("pk")).update(reply=text.clean_line(message.text)[:200])
+        voided = {"answer": "", "arrives_at": None, "reached_at": None, "reached_by": None}
+        Recipient.objects.filter(pk__in=same_person.values("pk")).update(
+            reply=text.clean_line(message.text)[:200], **voided
+        )
         return False
     for recipient in same_person:
         record_answer(recipient=recipient, is_coming=reply.is_coming, minutes=reply.minutes)

@@ -4,9 +4,11 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from boucle.before.plans.models import Recipient
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.watch import actions
 from boucle.during.watch.enums import Origin
+from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.signals.actions import calls
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.during.watch.sources.rooms import list_open_situations
@@ -25,7 +27,7 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     situation = situations_queries.get_current_situation(territory) if territory else list_open_situations().first()
     if situation is not None:
         room = actions.get_or_create_room(situation)
-        contact = calls.create_sender_contact(room, phone=message.number)
+        contact = calls.create_sender_contact(room, name=_describe_sender(message.number), phone=message.number)
         draft = MessageDraft(text, Origin.SMS, external_id=str(message.pk), author=message.number, contact=contact)
         ingest_messages(room=room, drafts=[draft])
         return True
@@ -35,12 +37,21 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     return territory is not None
 
 
+def _describe_sender(number: str) -> str:
+    """Their function in the crisis cell, or else the name and address on file, which may not be where they are."""
+    called = Recipient.objects.filter(sms__number=number, activation__ended_at=None).last()
+    if called is not None:
+        return str(called)[:80]
+    subscriber = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False).last()
+    return ", ".join(filter(None, [subscriber.name[:30], subscriber.address]))[:80] if subscriber else ""
+
+
 def _submit_for_review(territory: Territory, number: str, text: str) -> None:
     title = _("SMS received outside a crisis")
     needs_actions.submit_need(
         territory=territory,
         content={"title": title, "text": text, "territory": territory.code},
-        contact=ContactDetails(name=_("Sender of the SMS"), phone=number),
+        contact=ContactDetails(name=_describe_sender(number) or _("Sender of the SMS"), phone=number),
         follow=None,
         needs_review=True,
     )

@@ -6,6 +6,7 @@ from functools import cache
 
 from django.conf import settings
 from django.db import transaction
+from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -13,10 +14,15 @@ from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.models import Scenario, Trigger
 from boucle.during.watch.models import Proposal
 from boucle.during.watch.sources import rooms
-from boucle.during.watch.sources.proposals import queries
+from boucle.during.watch.sources.proposals import on_call, queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, phones, sms, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue
+from boucle.foundation.sms.enums import Priority
 
 CLEAR_AFTER = timedelta(hours=1)  # a warning that lapses just before its renewal is the same episode
 
@@ -60,7 +66,7 @@ def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
     superseded = Proposal.objects.filter(trigger=trigger, cause=match.cause, cleared_at=None)
     queries.select_undecided().filter(pk__in=superseded).delete()
     superseded.update(cleared_at=now)
-    Proposal.objects.create(
+    proposal = Proposal.objects.create(
         scenario=scenario,
         trigger=trigger,
         situation=rooms.list_open_situations().filter(territory=scenario.plan.territory_id).first(),
@@ -70,6 +76,30 @@ def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
         raised_at=now,
         met_at=now,
     )
+    if queries.select_undecided().filter(pk=proposal.pk).exists():
+        _notify_duty_person(proposal)
+
+
+def _notify_duty_person(proposal: Proposal) -> None:
+    """They may have no account, so they are not among the members whom the open item notifies."""
+    plan, key = proposal.scenario.plan, f"proposal:{proposal.pk}"
+    person = on_call.find_duty_person(plan)
+    if person is None:
+        return
+    subject = _("Scenario proposed: %(scenario)s") % {"scenario": proposal.scenario.name}
+    url = settings.ORIGIN.rstrip("/") + reverse("watch:triggers", args=[plan.slug, proposal.scenario_id])
+    message = sms.compose_message(
+        [subject, proposal.reason, _("A coordinator must decide whether to activate it:"), url]
+    )
+    if person.email:
+        content = {"subject": subject, "text": message}
+        messages_actions.enqueue_email(template=Template.PRERENDERED, dedupe=key, contact=person.contact, once=content)
+    if sms_queries.has_gateway():
+        written = f"{person.contact.phone if person.contact else ''}, {person.service_phone}"
+        mobiles = list(filter(phones.is_mobile, phones.list_numbers(written, plan.territory.country)))
+        enqueue.enqueue_many(
+            batch=key, numbers=mobiles, text=message, territory=plan.territory, priority=Priority.CALL_OUT
+        )
 
 
 @transaction.atomic

@@ -2,10 +2,19 @@
 
 from django.db.models import F
 
+from boucle.before.plans.activation import recipients
 from boucle.before.plans.models import Plan
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import clock
+
+
+def find_duty_person(plan: Plan) -> recipients.ListedPerson | None:
+    """From the plan's directory: the first whose on-call period is under way, or else the first of the call order."""
+    people = [each for each in recipients.list_people(plan) if each.is_on_call(clock.now())]
+    on_duty = [each for each in people if each.on_call] or [each for each in people if each.is_on_call_list]
+    return next(iter(on_duty), None)
 
 
 def list_on_call(plan: Plan) -> list[User]:

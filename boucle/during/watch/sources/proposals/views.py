@@ -56,6 +56,7 @@ def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
         "undecided": undecided,
         "latest_seen": max((each.pk for each in undecided), default=0),
         "decided": decided.select_related("declined_by")[:HISTORY_LENGTH],
+        "duty_person": on_call.find_duty_person(plan),
         "on_call": on_call.list_on_call(plan),
         "can_manage": plans_rules.can_manage(plan, request.user),
     }

@@ -1,5 +1,6 @@
 """Queue an approved alert for its subscribers, and keep its call list up to date."""
 
+import hashlib
 from collections import defaultdict
 
 from django.conf import settings
@@ -12,7 +13,7 @@ from boucle.during.watch.alerts.display import AlertText
 from boucle.during.watch.enums import AlertChannel, CapMessageType, CapStatus
 from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
 from boucle.during.watch.subscribers import queries
-from boucle.during.watch.subscribers.audience import CHUNK_SIZE, Audience, Recipient, get_channel
+from boucle.during.watch.subscribers.audience import CHUNK_SIZE, Audience, Recipient, get_channel, load_subscribers
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.messages.enums import Template
@@ -53,7 +54,8 @@ def queue_next_chunks() -> int:
     )
     for dispatch in dispatches:
         audience = Audience(dispatch.alert)
-        recipients, next_id = audience.load_chunk(dispatch.last_subscriber_id)
+        subscribers, next_id = load_subscribers(dispatch.last_subscriber_id)
+        recipients = list(filter(audience.includes, subscribers))
         with transaction.atomic():
             unchanged = AlertDispatch.objects.filter(
                 pk=dispatch.pk, last_subscriber_id=dispatch.last_subscriber_id, finished_at=None
@@ -104,7 +106,7 @@ def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> O
     ]
     return OutgoingEmail(
         template=Template.ALERT,
-        dedupe=f"{queries.get_batch(alert.pk)}:{recipient.id}",
+        dedupe=f"{queries.get_batch(alert.pk)}:{hashlib.sha256(recipient.destination.encode()).hexdigest()}",
         contact_id=recipient.contact_id,
         language=text.language if text.language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE,
         context={
@@ -131,8 +133,8 @@ def _update_call_list(alert: PublicAlert) -> int:
         is_unreached |= Q(status=Status.QUEUED, created_at__lt=clock.now() - MAX_PENDING)
     unreached = messages.filter(is_unreached).exclude(number__in=alert.calls.values("subscriber__destination"))
     subscribers = AlertSubscriber.objects.filter(destination__in=unreached.values("number"), confirmed_at__isnull=False)
-    territory_ids = Audience(alert).territory_ids
-    new = dict(subscribers.filter(territory__in=territory_ids).values_list("destination", "pk")[: 5 * CHUNK_SIZE])
+    rows = list(map(Recipient._make, subscribers.values_list(*Recipient._fields)[: 5 * CHUNK_SIZE]))
+    new = {each.destination: each.id for each in filter(Audience(alert).includes, rows)} if rows else {}
     AlertCall.objects.bulk_create(
         (AlertCall(alert=alert, subscriber_id=pk) for pk in new.values()), ignore_conflicts=True
     )

@@ -5,7 +5,7 @@ from datetime import date, timedelta
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import F, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
@@ -14,7 +14,7 @@ from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers import queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -81,12 +81,12 @@ def _create(details: Details, enrolled_by: User | None = None) -> AlertSubscribe
 
 def _send_code(subscriber: AlertSubscriber) -> None:
     code, key = queries.compute_code(subscriber), f"alert-code:{subscriber.pk}"
-    text = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
+    message = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
     if subscriber.channel == AlertChannel.SMS:
         enqueue.enqueue_sms(
             batch=key,
             number=subscriber.destination,
-            text=text,
+            text=message,
             territory=subscriber.territory,
             expires_at=clock.now() + CODE_SMS_VALIDITY,
             ignores_opt_out=True,
@@ -94,7 +94,7 @@ def _send_code(subscriber: AlertSubscriber) -> None:
         return
     path = reverse("watch:confirm_subscription", args=[queries.PENDING_SIGNER.sign(subscriber.pk)])
     subject = _("Confirm that you want the alerts of %(place)s") % {"place": subscriber.territory.name}
-    content = {"subject": subject, "text": f"{text}\n\n{settings.ORIGIN.rstrip('/')}{path}?code={code}"}
+    content = {"subject": subject, "text": f"{message}\n\n{settings.ORIGIN.rstrip('/')}{path}?code={code}"}
     messages_actions.enqueue_email(template=Template.PRERENDERED, contact=subscriber.contact, dedupe=key, once=content)
 
 
@@ -112,14 +112,16 @@ def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
             receive.remove_opt_out(number=subscriber.destination)
 
 
+def _select_same_destination(territory_id: int, destination: str) -> QuerySet[AlertSubscriber]:
+    Territory.objects.select_for_update(no_key=True).get(pk=territory_id)  # against a form sent twice
+    return AlertSubscriber.objects.filter(territory=territory_id, destination=destination, confirmed_at__isnull=False)
+
+
 def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
-    """Confirm a subscription. It replaces any earlier one for that number or address, and keeps its pending calls."""
-    Territory.objects.select_for_update(no_key=True).get(pk=subscriber.territory_id)  # against a form sent twice
-    earlier = AlertSubscriber.objects.filter(
-        territory=subscriber.territory_id, destination=subscriber.destination, confirmed_at__isnull=False
-    ).exclude(pk=subscriber.pk)
-    for previous in earlier:
-        previous.calls.update(subscriber=subscriber)
+    """Replace the person's own earlier sign-up. Other addresses that staff enrolled with that number are kept."""
+    earlier = _select_same_destination(subscriber.territory_id, subscriber.destination).exclude(pk=subscriber.pk)
+    for previous in earlier.filter(Q(enrolled_by=None) | Q(address__in=("", subscriber.address))):
+        previous.calls.exclude(alert__in=subscriber.calls.values("alert")).update(subscriber=subscriber)
         subscriber.name = subscriber.name or previous.name
         remove_subscribers(AlertSubscriber.objects.filter(pk=previous.pk))
     subscriber.confirmed_at = subscriber.confirmed_at or clock.now()
@@ -129,18 +131,21 @@ def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
 
 @transaction.atomic
 def enrol(details: Details, *, user: User) -> bool:
-    """Subscribe somebody who agreed with staff; return False if they already were, and update their details."""
-    known = AlertSubscriber.objects.filter(
-        territory=details.territory, destination=details.destination, confirmed_at__isnull=False
-    ).first()
-    if known is None:
-        _confirm(_create(details, user))
+    """Subscribe somebody who agreed with staff; return False if that number already covers that address.
+
+    An address is never overwritten: two people, or two homes, may share a number.
+    """
+    known = list(_select_same_destination(details.territory.pk, details.destination))
+    words = text.tokenize(details.address)
+    same = next((each for each in known if text.tokenize(each.address) == words), None)
+    if same is None:
+        AlertSubscriber.objects.filter(pk=_create(details, user).pk).update(confirmed_at=clock.now())
         return True
-    known.name = known.name or details.name
-    # Never overwrite an address that the subscriber entered.
-    if details.address and (known.enrolled_by_id or not known.address):
-        known.address, known.lat, known.lon = details.address, details.lat, details.lon
-    known.save(update_fields=["name", "address", "lat", "lon"])
+    if details.name and details.name not in same.name:
+        same.name = ", ".join(filter(None, [same.name, details.name]))[:80]
+    if details.lat is not None:  # addresses may have been loaded since
+        same.lat, same.lon = details.lat, details.lon
+    same.save(update_fields=["name", "lat", "lon"])
     return False
 
 

@@ -81,7 +81,9 @@ def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
     if subscriber is not None:
         layout.set_nearest_page_context(request, subscriber.territory)
         if request.method == "POST":
-            subscriptions.remove_subscribers(AlertSubscriber.objects.filter(pk=subscriber.pk))
+            subscriptions.remove_subscribers(
+                AlertSubscriber.objects.filter(territory=subscriber.territory_id, destination=subscriber.destination)
+            )
             subscriber = None
     context = {
         "subscriber": subscriber,

@@ -57,7 +57,9 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         "counts": [(channel.label, counts.get(channel, 0)) for channel in AlertChannel],
         "has_gateway": sms_queries.has_gateway(),
         "search": search,
-        "rows": queries.select_subscribers(territory, search).select_related("territory").order_by("-pk")[:PAGE_SIZE],
+        "rows": queries.annotate_opt_outs(queries.select_subscribers(territory, search))
+        .select_related("territory")
+        .order_by("-pk")[:PAGE_SIZE],
     }
     status = form_actions.STATUS_INVALID if form.errors or context["import_form"].errors else 200
     return render(request, "watch/subscribers/list.html", context, status=status)
