@@ -1,4 +1,4 @@
-"""Seed a closed dot vote, in which 33 questions become four burning then four powerful ones, and an open vote."""
+"""Seed two dot votes, one open and one closed. The four winners of the closed one are each reworded twice."""
 
 from collections.abc import Sequence
 from datetime import timedelta

@@ -19,11 +19,12 @@ class ExchangeConfig(AppConfig):
         from boucle.commons.moderation import registry as moderation_registry
         from boucle.during.exchange.board import facts
         from boucle.during.exchange.board import queries as board_queries
-        from boucle.during.exchange.matching.actions import erasure, periodic, withdrawal
+        from boucle.during.exchange.matching.actions import erasure, periodic, sms_replies, withdrawal
         from boucle.during.exchange.register.actions import purge_register
         from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
+        from boucle.foundation.sms.events import reply_received
 
         registry.register_kind(_build_need_kind())
         registry.register_kind(_build_offer_kind())
@@ -31,6 +32,7 @@ class ExchangeConfig(AppConfig):
         registry.register_job(
             registry.Job("neighbours", withdrawal.end_matches_if_withdrawn, ended, frozenset({"need", "offer"}))
         )
+        reply_received.connect(sms_replies.attach_reply)
         registry.register_facts("exchange", facts.list_facts)
         moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)
         registry.register_periodic(

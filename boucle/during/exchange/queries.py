@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -18,7 +19,17 @@ from boucle.during.exchange.enums import (
     Outcome,
     Stage,
 )
-from boucle.during.exchange.models import CallAttempt, Callee, Campaign, CircleNote, Match, Need, Note, Notification
+from boucle.during.exchange.models import (
+    CallAttempt,
+    Callee,
+    Campaign,
+    CircleNote,
+    Match,
+    Need,
+    Note,
+    Notification,
+    SmsReply,
+)
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
 from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
 from boucle.foundation.core import clock
@@ -58,6 +69,13 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
     return needs.annotate(
         is_reported=Exists(matches.filter(is_reported=True)),
         is_on_hold=Exists(matches.active().filter(offer__suspended_at__isnull=False)),
+        has_unread_sms=Exists(
+            SmsReply.objects.filter(
+                need=OuterRef("pk"),
+                need__attention_at__isnull=False,
+                at__gt=Coalesce("need__acknowledged_at", "need__contribution__created_at"),
+            )
+        ),
         is_unconfirmed=Exists(matches.active().filter(helper_says=True)),
     )
 
@@ -154,7 +172,9 @@ def _format_match_status(need: Any) -> str:
     """Return a warning if the need's stage hides a problem, else "". The need must come from `annotate_warnings`."""
     if need.is_urgent:
         return ""
-    if need.is_on_hold:
+    if need.has_unread_sms:
+        status = _("unread SMS")
+    elif need.is_on_hold:
         status = pgettext("need", "volunteer suspended")
     elif need.is_reported:
         status = _("somebody reports a problem")

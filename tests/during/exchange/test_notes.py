@@ -1,16 +1,20 @@
 """No word list catches everything, so a dispatcher reads messages, and requests before a stranger is asked."""
 
 from datetime import timedelta
+from io import BytesIO
 
 import pytest
 
+from boucle.during.exchange.actions import claim_need
 from boucle.during.exchange.engine import scams, text_rules
 from boucle.during.exchange.enums import TrustLevel
 from boucle.during.exchange.matching.actions import notes, workflow
 from boucle.during.exchange.models import Offer
 from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.register import parser
 from boucle.foundation.core import clock
 from tests.factories import accounts, exchange
+from tests.foundation.sms.helpers import reply
 
 pytestmark = pytest.mark.django_db
 
@@ -61,3 +65,40 @@ def test_an_unverified_stranger_is_matched_automatically_only_after_a_dispatcher
     assert workflow.auto_match(need) is None
     needs_actions.review_sensitivities(need=need, cares=[], user=accounts.coordinator(place))
     assert workflow.auto_match(need) is not None
+
+
+@pytest.mark.parametrize(
+    ("number", "text", "status"),
+    [
+        ("+33639980071", "Désolée je ne pourrai pas venir demain", "SMS non lu"),
+        ("+33639980072", "M. Roux ne répond plus, je le vois au sol par la fenêtre", "danger possible"),
+    ],
+)
+def test_an_sms_from_either_neighbour_comes_back_on_their_request(gateway, client, number, text, status):
+    place = exchange.place()
+    need, _secret = exchange.need(place)
+    need.contribution.contacts.update(phone="04 65 71 00 72, 06.39.98.00.72")
+    exchange.agreed(need, exchange.offer(place, phone="06 39 98 00 71")[0])
+    agent = accounts.coordinator(place)
+    claim_need(need=need, user=agent)
+    reply(text, number)
+    [item] = exchange.items("need", unattended=True)
+    client.force_login(agent)
+    assert item.status == status and text in client.get(item.url).text
+
+
+@pytest.mark.parametrize(
+    "secret",
+    [
+        "2 38 03 87 085 123 48",
+        "238038708512348",
+        "38.03.15-123.45",
+        "FR76 3000 6000 0112 3456 7890 189",
+        "BE68539007547034",
+    ],
+)
+def test_an_identity_or_bank_number_in_a_remark_is_not_imported(secret):
+    rows = f"Nom;Tél;Observations\nOdette Essai;+33 4 65 71 00 01;n° {secret}, fille 06 39 98 00 01 06 39 98 00 02\n"
+    parsed = parser.parse_register(BytesIO(rows.encode()), "liste.csv")
+    assert parsed.people[0].remarks == "n° […], fille 06 39 98 00 01 06 39 98 00 02"
+    assert parsed.people[0].phones and "pas été importé" in parsed.warnings[0]

@@ -59,7 +59,7 @@ def _build_axis_field(label: Any) -> forms.IntegerField:
 
 
 class PlacementForm(forms.Form):
-    """A placement is saved if its box is ticked or its slider was moved. Otherwise it is deleted."""
+    """Ticking a box or moving a slider saves a placement. Unticking without moving deletes it."""
 
     def __init__(
         self,
@@ -87,9 +87,9 @@ class PlacementForm(forms.Form):
 
     def get_points(self) -> Points:
         """Return the placements to save, by code; None deletes one."""
-        return {code: self.get_point(code) for code, _name in self.subjects if self.should_save(code)}
+        return {code: self.get_point(code) for code, _name in self.subjects if self.should_save_or_delete(code)}
 
-    def should_save(self, code: str) -> bool:
+    def should_save_or_delete(self, code: str) -> bool:
         return code in self.mine or self.get_point(code) is not None
 
     def get_point(self, code: str) -> tuple[int, int] | None:

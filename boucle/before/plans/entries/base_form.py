@@ -42,7 +42,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
             self.fields["point"] = _build_point_field()
         if self.type.has_contact:
             self.fields.update(_build_contact_fields())
-        self.apply_labels()
+        self.configure_fields()
         self.customize_fields()
 
     @property
@@ -59,7 +59,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         lat, lon = getattr(entry, "lat", None), getattr(entry, "lon", None)
         return {"seen": entry.version, "point": f"{lat}, {lon}" if lat is not None else "", **contact_initial}
 
-    def apply_labels(self) -> None:
+    def configure_fields(self) -> None:
         for name, label in self.type.labels.items():
             self.fields[name].label = label
         for name, message in self.required_errors.items():
@@ -93,7 +93,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         return point
 
     def clean(self) -> dict[str, Any]:
-        """Geocode the address if no point was entered, without mistaking a depot's name for a street."""
+        """Geocode the address if the point is missing or stale. Ask the user to choose only if it contains a digit."""
         data: dict[str, Any] = super().clean() or self.cleaned_data
         name = next((name for name in ADDRESS_FIELDS if data.get(name)), "")
         is_point_old = bool(data.get("point")) and name in self.changed_data and "point" not in self.changed_data

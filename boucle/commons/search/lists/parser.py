@@ -49,7 +49,11 @@ class FilterParser:
         fields: dict[str, Any] = {"q": self.get_text("q")[:MAX_QUERY_LENGTH], "ou": self.get_text("ou")}
         fields |= self.parse_location()
         fields |= {"theme": self.parse_theme(), "extras": self.parse_extras(), "situation": self.parse_situation()}
-        fields |= {"days": self.parse_choice("depuis", AGES_DAYS), "box": self.parse_box(), "view": self.parse_view()}
+        fields |= {
+            "days": self.parse_rounded_up("depuis", AGES_DAYS),
+            "box": self.parse_box(),
+            "view": self.parse_view(),
+        }
         fields |= self.parse_distance(fields)
         fields |= self.parse_sort(bool(fields["q"]), bool(fields.get("point")))
         return Filter(self.territory, kind=self.kind, **fields, after=self.parse_cursor(fields["sort"]))
@@ -72,7 +76,7 @@ class FilterParser:
 
     def resolve_place(self, raw: str) -> dict[str, Any]:
         if text.fold(raw) == text.fold(self.territory.name):
-            return {"place": self.territory, **self.get_centre(self.territory)}
+            return {"place": self.territory, **self.get_centre_fields(self.territory)}
         address = self.resolve_street_address(raw)
         if address is not None:
             return address
@@ -87,7 +91,7 @@ class FilterParser:
             return (
                 {"place": place, "point": found_place.point}
                 if found_place.point
-                else {"place": place, **self.get_centre(place)}
+                else {"place": place, **self.get_centre_fields(place)}
             )
         if found_place.point:
             return {"point": found_place.point}
@@ -114,7 +118,7 @@ class FilterParser:
         )
         return {}
 
-    def get_centre(self, place: Territory) -> dict[str, Any]:
+    def get_centre_fields(self, place: Territory) -> dict[str, Any]:
         if place.level != Level.COMMUNE or place.lat is None or place.lon is None:
             return {}
         return {"point": (place.lat, place.lon)}
@@ -138,7 +142,7 @@ class FilterParser:
         return situation
 
     def parse_distance(self, fields: dict[str, Any]) -> dict[str, Any]:
-        """Default to just beyond a commune's border, or to AROUND_ME_KM for a text search near a point."""
+        """Parse the radius. By default it covers the commune, or AROUND_ME_KM for a text search around a point."""
         raw, point, place = self.get_text("distance"), fields.get("point"), fields.get("place")
         if raw and point is None:
             if raw != "0":
@@ -146,7 +150,7 @@ class FilterParser:
             return {}
         if raw == "0":
             return {"is_distance_chosen": True}
-        chosen = self.parse_choice("distance", DISTANCES_KM)
+        chosen = self.parse_rounded_up("distance", DISTANCES_KM)
         if chosen:
             return {"distance": chosen, "is_distance_chosen": True}
         if place is not None and point is not None:
@@ -163,7 +167,7 @@ class FilterParser:
             }
         return {"distance": AROUND_ME_KM} if point and fields["q"] else {}
 
-    def parse_choice(self, name: str, offered: tuple[int, ...]) -> int | None:
+    def parse_rounded_up(self, name: str, offered: tuple[int, ...]) -> int | None:
         raw = self.get_text(name)
         number = engine.parse_number(raw.removesuffix("km")) if raw else None
         if raw and (number is None or number <= 0):

@@ -4,6 +4,7 @@ from boucle.during.exchange.models.calls import CallAttempt, Callee, Campaign, R
 from boucle.during.exchange.models.circles import Circle, CircleNote, Member
 from boucle.during.exchange.models.interest import Application, InterestCall
 from boucle.during.exchange.models.needs import HelpRules, Match, Need, Note, Notification, Offer, SuspendedContact
+from boucle.during.exchange.models.replies import SmsReply
 
 __all__ = [
     "Application",
@@ -22,5 +23,6 @@ __all__ = [
     "Offer",
     "RegisterAccess",
     "RegisteredPerson",
+    "SmsReply",
     "SuspendedContact",
 ]

@@ -29,6 +29,12 @@ DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b")
 PRIVATE_COLUMN = re.compile(
     r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
 )  # no caller needs them
+# A French social security number, a Belgian national number or an IBAN, written in any cell.
+PRIVATE_NUMBER = re.compile(
+    r"(?<![\d+])(?<!\d[ .])(?:[12][ .]?\d\d[ .]?[01]\d[ .]?\d[\dAB](?:[ .]?\d{3}){2}(?:[ ./]?\d\d)?"
+    r"|\d\d\.\d\d\.\d\d-\d{3}\.\d\d)(?!\d)"
+    r"|\b[A-Z]{2}\d\d(?: ?\d{4}){3}(?: ?[\dA-Z]{4}\b){0,4}(?: ?\d{1,3}\b)?"
+)
 THIRD_PARTY = re.compile(r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b")
 # The first pattern that matches a folded header gives the role of its column.
 COLUMN_ROLES = {
@@ -152,6 +158,8 @@ def _classify_columns(columns: list[str]) -> dict[str, str]:
 
 def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
     warnings = []
+    if "[…]" in f"{person.name} {person.address} {person.remarks}":
+        warnings.append(_("%(name)s (%(source)s): a social security or bank number was left out."))
     if DECEASED.search(text.fold(f"{person.name} {person.remarks}")):
         warnings.append(_("%(name)s (%(source)s): the row mentions a death. Check it before calling."))
     if not all(phones.to_e164(phone, country) for phone in person.phones):
@@ -198,7 +206,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
 def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, country: str) -> ListedPerson:
     parts: dict[str, list[str]] = {role: [] for role in COLUMN_ROLES}
     for column, raw in cells.items():
-        role, cell = roles.get(column, "other"), text.clean_line(raw)
+        role, cell = roles.get(column, "other"), PRIVATE_NUMBER.sub("[…]", text.clean_line(raw))
         if PRIVATE_COLUMN.search(text.fold(column)):
             continue
         numbers = parse_phones(cell, country) if role in ("phone", "number", "unlabelled") else []

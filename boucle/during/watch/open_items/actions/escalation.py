@@ -30,7 +30,7 @@ from boucle.foundation.territories.models import Territory
 # Before each reminder; the last delay repeats.
 URGENT_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
 DELAYS = tuple(timedelta(hours=hours) for hours in (1, 4, 12, 24))
-BATCH_WINDOW = timedelta(minutes=5)  # everything but a new emergency waits this long after the previous email
+BATCH_WINDOW = timedelta(minutes=5)  # minimum gap between a territory's emails; new emergencies ignore it
 RETENTION = timedelta(days=30)
 SMS_ROUNDS, SMS_INTERVAL, SMS_VALIDITY = 3, timedelta(minutes=10), timedelta(hours=1)
 MAX_LINKS = 10
@@ -72,8 +72,8 @@ def _list_due(*, urgent_only: bool) -> list[DueItem]:
         # Ignore a time in the future: it was written by a wrong clock, and must not silence reminders.
         if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:
             continue
-        # Send reminders only with a full round. Each email restarts the batch window, so separate ones would delay the
-        # rest.
+        # The urgent-only pass sends first notices. Reminders wait for the general pass, since each email restarts
+        # the batch window.
         if (item.is_urgent and not rounds) or not (urgent_only or item.territory_id in recently_notified):
             due.append((source.label, item, rounds + 1))
     return sorted(due, key=lambda each: not each[1].is_urgent)

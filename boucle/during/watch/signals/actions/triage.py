@@ -41,7 +41,7 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
     for name, max_length in TEXT_FIELD_LIMITS.items():
         if name in changes:
             setattr(locked, name, core_text.clean_line(changes[name])[:max_length] or getattr(locked, name))
-    # Correcting a title or a place does not endorse the classifier's "nothing to do".
+    # A signal classified as noise stays unsorted until somebody submits its category.
     locked.is_sorted = locked.is_sorted or "reading" in changes or locked.reading != MessageCategory.NOISE
     if locked.urgency < former_urgency or (was_open and not locked.is_open):
         attention.check_all_seen(locked)
