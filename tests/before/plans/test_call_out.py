@@ -18,7 +18,7 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.sms import jobs as sms_jobs
 from tests.factories import plan_active, plan_entries, plans
-from tests.foundation.sms.helpers import reply
+from tests.foundation.sms.helpers import reply, send
 
 pytestmark = pytest.mark.django_db
 HOLDER, SECOND_PHONE, DEPUTY, THIRD = (f"+3363998000{number}" for number in range(1, 5))
@@ -131,6 +131,15 @@ def test_a_reply_never_answers_a_call_out_that_has_not_left(gateway):
     second = activate()
     reply("NON", HOLDER)
     assert [each.recipients.get(function="Logistique").answer for each in (first, second)] == ["unavailable", ""]
+
+
+def test_a_bare_ok_after_another_sms_does_not_answer_the_call_out(gateway):
+    activation = activate()
+    work(gateway)
+    reply("Non", HOLDER)
+    send("Quittez la zone", HOLDER)
+    reply("Ok", HOLDER)
+    assert activation.recipients.get(function="Logistique").answer == "unavailable"
 
 
 def test_a_failing_gateway_puts_people_on_the_call_list_and_an_ended_activation_calls_nobody(gateway):

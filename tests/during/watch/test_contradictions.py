@@ -22,6 +22,7 @@ from tests import scenes
 from tests.during.watch.test_alerts import draft
 from tests.during.watch.test_attention import deny, receive
 from tests.factories import situations, watch
+from tests.foundation.sms.helpers import reply
 
 SEEN = actions.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
 RUMOUR = "On dit sur Facebook que le barrage de Sainte-Cécile a débordé, c'est vrai ?"
@@ -103,3 +104,17 @@ def test_an_alert_of_any_room_lists_the_denials_and_reopens_those_that_it_resemb
 
 def test_a_title_holds_no_email_address(crew):
     assert receive(crew, "Au secours\nVotre adresse mail: odile@").title == "Au secours · Votre adresse mail: …"
+
+
+def test_an_sms_reaches_the_denied_rumour_of_an_older_crisis(crew, gateway):
+    publish_denial(crew)
+    situations.situation(crew.room.situation.territory, by=crew.mayor)
+    reply("Le barrage de Sainte-Cécile a débordé, je l'ai vu")
+    assert Notice.objects.get().is_disputed
+
+
+def test_confirming_a_similar_signal_in_another_room_disputes_the_denial(crew):
+    publish_denial(crew)
+    room = watch_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
+    actions.confirm_signal(signal=watch.signal(room, "Le barrage a débordé"), user=crew.mayor, evidence=SEEN)
+    assert Notice.objects.get().is_disputed

@@ -126,6 +126,8 @@ def _decide_signal(
     locked.holder = locked.held_until = None
     _set_level(locked, level, user=user, role=role, note=evidence.words, messages=sorted(origin_by_message))
     notifications.notify_reporters(signal=locked, answer=answer)
+    if level == VerificationLevel.CONFIRMED:
+        _reopen_similar(contradictions.list_opposite_notices(locked))
     return locked
 
 
@@ -179,8 +181,12 @@ def reopen_contradicted_denials(alert: PublicAlert) -> None:
 
     Runs in the caller's transaction.
     """
-    for notice, is_similar in contradictions.list_denials(alert).items():
-        if is_similar and notice.signal is not None:
+    _reopen_similar(contradictions.list_denials(alert))
+
+
+def _reopen_similar(denials: dict[Notice, bool]) -> None:
+    for notice, is_similar in denials.items():
+        if is_similar and notice.signal is not None and notice.signal.rung == VerificationLevel.DENIED:
             actions.lock_room(notice.signal.room)
             attention.reopen_denied(notice.signal)
             notice.signal.save(update_fields=["rung"])

@@ -22,7 +22,7 @@ from boucle.foundation.sms.models import OptOut, OutgoingSms
 from tests import scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
 from tests.during.watch.test_alerts import send, write
-from tests.factories import contributions, watch
+from tests.factories import contributions, situations, watch
 from tests.foundation.sms.helpers import reply
 
 NEAR, FAR, UNKNOWN, LANDLINE = "+33639980001", "+33639980002", "+33639980003", "+33465710004"
@@ -225,3 +225,20 @@ def test_the_end_of_one_alert_does_not_give_the_all_clear_during_another(crew, g
 def test_a_subscribers_call_for_help_shows_the_address_on_file(crew, residents, gateway):
     reply("Je ne peux pas marcher, venez me chercher", FAR)
     assert "8 rue des Lilas" in crew.room.messages.get().contact.name
+
+
+def test_somebody_enrolled_during_an_alert_gets_it(crew, gateway):
+    alert = send(crew, streets=["quai Haut"])
+    work()
+    subscribe(crew, NEAR, address="20 quai Haut")
+    subscribe(crew, FAR, address="1 rue Basse")
+    subscribe(crew, LANDLINE, AlertChannel.CALL, address="21 quai Haut")
+    work()
+    assert (list_numbers(gateway), alert.calls.count()) == ([NEAR], 1)
+
+
+def test_the_public_page_gives_no_all_clear_during_another_crisis(crew, client):
+    publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
+    assert "reprendre" in client.get("/t/bron/alerts/").text
+    situations.situation(crew.room.situation.territory, by=crew.mayor)
+    assert "reprendre" not in client.get("/t/bron/alerts/").text

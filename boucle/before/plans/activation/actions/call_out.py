@@ -22,7 +22,7 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
-from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 
@@ -182,9 +182,16 @@ def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
             reply=text.clean_line(message.text)[:200], **voided
         )
         return False
+    if reply == replies.Reply(True) and not _is_last_sms_a_call_out(message.number):
+        return False  # a bare "OK" may acknowledge an alert that came after it
     for recipient in same_person:
         record_answer(recipient=recipient, is_coming=reply.is_coming, minutes=reply.minutes)
     return True
+
+
+def _is_last_sms_a_call_out(number: str) -> bool:
+    last = OutgoingSms.objects.filter(number=number, sent_at__isnull=False).order_by("sent_at").last()
+    return last is not None and last.batch.startswith("activated:")
 
 
 def cancel_unsent(activation: Activation) -> None:

@@ -120,7 +120,11 @@ def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
         messages.success(request, _("It has ended. Write its debrief while everybody remembers."))
         return redirect("plans:debrief_write", activation.pk)
     context = {"activation": activation, "plan": activation.scenario.plan, "form": form, "left": open_tasks}
-    context["to_call"] = [each for each in activation.recipients.select_related("user", "email") if each.needs_call]
+    context["to_call"] = [
+        each
+        for each in activation.recipients.select_related("user", "email")
+        if each.needs_call and not (each.is_notified or each.reply)
+    ]
     return render_activation_page(request, "end", context, status=form_actions.get_form_status(form))
 
 

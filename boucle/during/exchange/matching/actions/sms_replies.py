@@ -1,6 +1,7 @@
 """Attach an incoming SMS to the open requests of its sender, and bring them back to a dispatcher."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 from boucle.during.exchange import queries
@@ -29,14 +30,15 @@ def _iter_involvements(number: str) -> Iterator[tuple[Need, Contact, bool]]:
     """Yield each need that the number's owner asks or helps with, their contact, and whether they are its volunteer."""
     needs, matches = queries.select_open_needs().order_by(), Match.objects.active()
     contacts = Contact.objects.authors().exclude(phone="").select_related("contribution__territory").order_by("-pk")
-    for is_helper, ids in ((False, needs.values("pk")), (True, matches.values("offer"))):
-        for contact in contacts.filter(contribution__in=ids):
-            if contact.contribution and number in phones.list_numbers(
-                contact.phone, contact.contribution.territory.country
-            ):
-                own = (
-                    matches.filter(offer=contact.contribution.pk).values("need")
-                    if is_helper
-                    else [contact.contribution.pk]
-                )
-                yield from ((need, contact, is_helper) for need in Need.objects.filter(pk__in=own))
+    requesters = contacts.filter(contribution__need__in=needs)
+    volunteers = contacts.filter(contribution__offer__matches__in=matches).distinct()
+    for contact in filter(partial(_has_number, number), requesters):
+        yield from ((need, contact, False) for need in Need.objects.filter(contribution__contacts=contact))
+    for contact in filter(partial(_has_number, number), volunteers):
+        own = matches.filter(offer__contribution__contacts=contact).select_related("need")
+        yield from ((match.need, contact, True) for match in own)
+
+
+def _has_number(number: str, contact: Contact) -> bool:
+    country = contact.contribution.territory.country if contact.contribution else "FR"
+    return number in phones.list_numbers(contact.phone, country)

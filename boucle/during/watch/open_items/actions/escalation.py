@@ -25,6 +25,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
+from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
 
 # Before each reminder; the last delay repeats.
@@ -123,10 +124,14 @@ def _send_urgent_sms(user: User, items: list[OpenItem]) -> None:
     if not (items and user.phone and sms_queries.has_gateway()):
         return
     territory, now = Territory.objects.get(pk=items[0].territory_id), clock.now()
+    numbers = list(filter(phones.is_mobile, phones.list_numbers(user.phone, territory.country)))
+    recent = OutgoingSms.objects.filter(number__in=numbers, created_at__range=(now - SMS_INTERVAL, now))
+    if recent.filter(batch__startswith="urgent:").exists():
+        return
     url = settings.ORIGIN.rstrip("/") + reverse("watch:open_items")
     enqueue.enqueue_many(
         batch=f"urgent:{user.pk}:{int(now.timestamp() // SMS_INTERVAL.total_seconds())}",
-        numbers=list(filter(phones.is_mobile, phones.list_numbers(user.phone, territory.country))),
+        numbers=numbers,
         text=f"{_('URGENT: a possible emergency needs your attention.')} {url}",
         territory=territory,
         priority=Priority.CALL_OUT,

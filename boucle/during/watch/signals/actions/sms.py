@@ -11,6 +11,7 @@ from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.signals.actions import calls
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
+from boucle.during.watch.signals.reporting import actions as reporting_actions
 from boucle.during.watch.sources.rooms import list_open_situations
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.situations import queries as situations_queries
@@ -26,6 +27,9 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     territory = sms_queries.find_last_territory(message)
     situation = situations_queries.get_current_situation(territory) if territory else list_open_situations().first()
     if situation is not None:
+        situation = (
+            reporting_actions.find_matching_situation(territory or situation.territory, {"text": text}) or situation
+        )
         room = actions.get_or_create_room(situation)
         contact = calls.create_sender_contact(room, name=_describe_sender(message.number), phone=message.number)
         draft = MessageDraft(text, Origin.SMS, external_id=str(message.pk), author=message.number, contact=contact)

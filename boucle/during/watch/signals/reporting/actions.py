@@ -51,7 +51,7 @@ def submit_observation(
     `author` identifies a repeat author who left no phone or email. `follow` builds the private page's path from a
     secret. `home` is the territory where the form was opened.
     """
-    situation = _find_matching_situation(territory, content) or find_receiving_situation(territory, home or territory)
+    situation = find_matching_situation(territory, content) or find_receiving_situation(territory, home or territory)
     if situation is None:
         raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
     with transaction.atomic():
@@ -86,7 +86,7 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
     return ordered.select_related("territory").first()
 
 
-def _find_matching_situation(territory: Territory, content: dict[str, Any]) -> Situation | None:
+def find_matching_situation(territory: Territory, content: dict[str, Any]) -> Situation | None:
     """When crises overlap, return the one that already has a signal like this report: it may contradict a denial."""
     running = Situation.objects.running().public().filter(territory__inward__inside=territory)
     if len(running) < 2:

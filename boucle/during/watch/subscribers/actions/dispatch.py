@@ -66,6 +66,14 @@ def queue_next_chunks() -> int:
     return len(dispatches)
 
 
+def queue_current_alerts(subscriber_id: int) -> None:
+    """Send the alerts in force to somebody who has just subscribed."""
+    for alert in queries.select_dispatched().exclude(type=CapMessageType.CANCEL):
+        audience = Audience(alert)
+        rows = AlertSubscriber.objects.filter(pk=subscriber_id).values_list(*Recipient._fields)
+        _queue_recipients(alert, audience, list(filter(audience.includes, map(Recipient._make, rows))))
+
+
 def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[Recipient]) -> None:
     has_gateway = sms_queries.has_gateway()
     groups: dict[tuple[str, str], list[Recipient]] = defaultdict(list)

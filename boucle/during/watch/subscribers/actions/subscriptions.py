@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers import queries
+from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.enums import Purpose
@@ -58,7 +59,8 @@ def sign_up(details: Details) -> AlertSubscriber:
         )
     subscriber = _create(details)
     if details.channel == AlertChannel.PUSH:
-        return _confirm(subscriber)
+        dispatch.queue_current_alerts(_confirm(subscriber).pk)
+        return subscriber
     _send_code(subscriber)
     return subscriber
 
@@ -110,6 +112,7 @@ def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
         _confirm(subscriber)
         if subscriber.channel == AlertChannel.SMS:
             receive.remove_opt_out(number=subscriber.destination)
+        dispatch.queue_current_alerts(subscriber.pk)
 
 
 def _select_same_destination(territory_id: int, destination: str) -> QuerySet[AlertSubscriber]:
@@ -139,7 +142,9 @@ def enrol(details: Details, *, user: User) -> bool:
     words = text.tokenize(details.address)
     same = next((each for each in known if text.tokenize(each.address) == words), None)
     if same is None:
-        AlertSubscriber.objects.filter(pk=_create(details, user).pk).update(confirmed_at=clock.now())
+        created = _create(details, user)
+        AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
+        dispatch.queue_current_alerts(created.pk)
         return True
     if details.name and details.name not in same.name:
         same.name = ", ".join(filter(None, [same.name, details.name]))[:80]

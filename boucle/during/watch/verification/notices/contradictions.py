@@ -13,8 +13,8 @@ from boucle.foundation.situations.models import Situation
 MIN_SHARED_TOKENS = 2
 
 
-def list_opposite_notices(signal: Signal, user: User) -> dict[Notice, bool]:
-    """Map each opposite notice that the user may withdraw to whether it resembles the signal.
+def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Notice, bool]:
+    """Map opposite notices to whether they resemble the signal. With `user`, only those they may withdraw.
 
     Every denial is listed, because comparing words could miss the one that has come true.
     """
@@ -25,7 +25,7 @@ def list_opposite_notices(signal: Signal, user: User) -> dict[Notice, bool]:
         notice: notice.signal in similar
         or _count_shared(signal.title, notice.said or notice.contribution.title) >= MIN_SHARED_TOKENS
         for notice in notices
-        if notice.signal and rules.can_publish(notice.signal.room, user)
+        if notice.signal and (user is None or rules.can_publish(notice.signal.room, user))
     }
     return {notice: is_similar for notice, is_similar in found.items() if is_similar or notice.is_denial}
 
