@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 
 from boucle.during.exchange.actions import claim_need
-from boucle.during.exchange.engine import scams, text_rules
+from boucle.during.exchange.engine import access, scams, text_rules
 from boucle.during.exchange.enums import TrustLevel
 from boucle.during.exchange.matching.actions import notes, workflow
 from boucle.during.exchange.models import Offer
@@ -102,3 +102,18 @@ def test_an_identity_or_bank_number_in_a_remark_is_not_imported(secret):
     parsed = parser.parse_register(BytesIO(rows.encode()), "liste.csv")
     assert parsed.people[0].remarks == "n° […], fille 06 39 98 00 01 06 39 98 00 02"
     assert parsed.people[0].phones and "pas été importé" in parsed.warnings[0]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_code"),
+    [
+        ("interphone en panne, faire 19 42 b", True),
+        ("en bas composer le 19-42", True),
+        ("a la porte c'est 1 9 4 2", True),
+        ("vers 10-12 h, pour 12.50 euros", False),
+        ("appelez le 04 65 71 00 01", False),
+        ("le 28.12.2026, les 12-13 janvier", False),
+    ],
+)
+def test_a_door_code_in_groups_of_digits_is_recognised(text, is_code):
+    assert bool(access.find_access_detail(text)) == is_code

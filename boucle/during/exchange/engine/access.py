@@ -33,7 +33,15 @@ _EXPLAINED_NUMBER = re.compile(
 _NUMBER = re.compile(rf"\b\d{{4,6}}\b|\b{_NUMBER_WORD}(?:[ -]{_NUMBER_WORD}){{2,}}\b")
 
 
+# Digits in groups, "19 42 b", unless a unit or more groups show a quantity, a date or a phone number.
+_SPACED_CODE = re.compile(
+    r"(?<![\d:h])(?<!\d[ ./-])(?:\d\d[ .-]\d\d(?:[ .-]\d\d)?|\d(?:[ .-]\d){3,5})"
+    rf"(?![ ./-]?\d| ?(?:€|%|(?:h|heures?|min\w*|ans|euros?|kg|kilos|litres|km|personnes|jours|{_MONTHS})\b))"
+)
+
+
 def find_access_detail(text: str) -> str:
     rest = _FALSE_POSITIVE.sub(" ", text)
     found = _CODE_WITH_CUE.search(text) or _BARE_CODE.search(rest) or _NUMBER.search(_EXPLAINED_NUMBER.sub(" ", rest))
+    found = found or _SPACED_CODE.search(rest)
     return found.group() if found else ""

@@ -11,7 +11,8 @@ from boucle.during.watch.alerts.engine import areas
 from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import LogEntry, PublicAlert, Room
 from boucle.foundation.core import clock, tiles
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Outline, Territory, Within
@@ -56,6 +57,16 @@ def list_current(territory: Territory) -> list[PublicAlert]:
     Only expiry or a Cancel ends an alert, as in the CAP feed.
     """
     return list(select_public(territory).filter(~Exists(SENT_SUCCESSORS), expires_at__gt=clock.now()))
+
+
+def has_other_danger(end: PublicAlert) -> bool:
+    """Whether another alert or crisis goes on in the territory of this end of an alert."""
+    territory = end.room.situation.territory
+    alerts = [each for each in list_current(territory) if each.pk != end.follows_id]
+    crises = [each for each in situations_queries.list_overlapping(territory) if each.pk != end.room_id]
+    return any(each.type != CapMessageType.CANCEL for each in alerts) or any(
+        each.nature == Nature.REAL for each in crises
+    )
 
 
 def list_feed_alerts(territory: Territory) -> list[PublicAlert]:

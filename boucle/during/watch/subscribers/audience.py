@@ -4,20 +4,18 @@ Somebody whose address is unknown gets every alert that touches their commune.
 """
 
 from collections import Counter
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from typing import NamedTuple
 
 import shapely
 
 from boucle.during.watch.alerts import display
 from boucle.during.watch.alerts import queries as alerts_queries
-from boucle.during.watch.alerts.engine import areas, phrases
+from boucle.during.watch.alerts.engine import areas
 from boucle.during.watch.enums import AlertChannel, CapMessageType
 from boucle.during.watch.models import AlertSubscriber, PublicAlert
 from boucle.during.watch.subscribers import streets
 from boucle.foundation.core import text, tiles
-from boucle.foundation.situations.enums import Nature
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
@@ -83,15 +81,7 @@ class Audience:
         is_end = alert.type == CapMessageType.CANCEL
         self.area, self.earlier_areas = Area(alert), [Area(each) for each in alerts_queries.list_predecessors(alert)]
         self.areas = [self.area, *self.earlier_areas] if is_end else [self.area]
-        texts = display.build_alert_texts(alert)
-        if is_end and _has_other_danger(alert):
-            texts = [
-                replace(
-                    each, steps=[step for step in each.steps if phrases.list_step_codes([step]) != [phrases.ALL_CLEAR]]
-                )
-                for each in texts
-            ]
-        self.texts = {each.language: each for each in texts}
+        self.texts = {each.language: each for each in display.build_alert_texts(alert)}
 
     def includes(self, recipient: Recipient) -> bool:
         return any(area.includes(recipient) for area in self.areas)
@@ -100,14 +90,6 @@ class Audience:
         """Return the text in this language, or in the main language if the translation lacks an instruction."""
         found = self.texts.get(language)
         return found if found and not found.untranslated_steps else next(iter(self.texts.values()))
-
-
-def _has_other_danger(end: PublicAlert) -> bool:
-    """If so, the end of this alert must not say that life can go on as usual."""
-    territory = end.room.situation.territory
-    alerts = [each for each in alerts_queries.list_current(territory) if each.pk != end.follows_id]
-    crises = Situation.objects.running().filter(territory=territory, nature=Nature.REAL).exclude(pk=end.room_id)
-    return any(each.type != CapMessageType.CANCEL for each in alerts) or crises.exists()
 
 
 def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:

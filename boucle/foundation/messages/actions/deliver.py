@@ -27,6 +27,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
 
 CLAIM_DURATION = timedelta(minutes=30)  # outlasts EMAIL_TIMEOUT and backends.DATA_TIMEOUT_SECONDS
+FULL_TEXT_EVENTS = ("overdue", "over", "ended", "paused", "warning")
 SIZE_EXCEEDED = 552  # in reply to MAIL FROM, which declares the size
 
 
@@ -146,7 +147,9 @@ def _build_sms_text(email: OutgoingEmail) -> str:
     with translation.override(email.language):
         context = _build_template_context(email, "")
         subject, _body = engine.split_subject(render_to_string(f"messages/mail/{email.template}.txt", context))
-    return f"{subject} {context.get('private_url', '')}".strip()
+    # Bad news and warnings must be readable on a phone without Internet.
+    text = context.get("words") if context.get("event") in FULL_TEXT_EVENTS else None
+    return f"{text or subject} {context.get('private_url', '')}".strip()
 
 
 def _build_template_context(email: OutgoingEmail, unsubscribe_path: str) -> dict[str, object]:

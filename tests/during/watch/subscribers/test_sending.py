@@ -213,13 +213,14 @@ def test_an_update_of_the_streets_renames_the_alert_and_warns_of_those_left_out_
     assert list_numbers(gateway) == [NEAR, FAR, UNKNOWN] and "reprendre" in gateway.sent[0][1]
 
 
-def test_the_end_of_one_alert_does_not_give_the_all_clear_during_another(crew, gateway):
+def test_the_end_of_one_alert_does_not_give_the_all_clear_during_another(crew, gateway, client):
     subscribe(crew, NEAR)
     send(crew, is_silent=True)
-    publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
+    end = publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
     work()
     [(_number, text)] = gateway.sent
-    assert "reprendre" not in text
+    client.force_login(crew.mayor)
+    assert "reprendre" not in text + read(client, end) + read(client, end, "calls/") + exports.render_cap(end).decode()
 
 
 def test_a_subscribers_call_for_help_shows_the_address_on_file(crew, residents, gateway):

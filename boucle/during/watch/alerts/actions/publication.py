@@ -218,7 +218,16 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     return alert
 
 
+def _drop_false_all_clear(alert: PublicAlert) -> None:
+    """Do not tell people to resume their activities while another danger goes on."""
+    if alert.type == CapMessageType.CANCEL and alert.status == CapStatus.ACTUAL and queries.has_other_danger(alert):
+        for text in alert.texts:
+            all_clear = phrases.list_step_labels([phrases.ALL_CLEAR], text["language"])
+            text["steps"] = [step for step in text["steps"] if step not in all_clear]
+
+
 def _validate_and_save(alert: PublicAlert) -> None:
+    _drop_false_all_clear(alert)
     try:
         alert.validate_constraints()
     except ValidationError as error:
