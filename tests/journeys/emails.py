@@ -22,12 +22,15 @@ from boucle.commons.moderation.actions import situation_review
 from boucle.demo import liege_basin, seed
 from boucle.during.initiatives.actions import proposals, visitors
 from boucle.during.watch import actions as watch_actions
-from boucle.during.watch.enums import FirstHand
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.enums import AlertChannel, FirstHand
+from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items.actions import escalation
 from boucle.during.watch.reports import engine as reports_engine
 from boucle.during.watch.reports.actions import drafts, readers, signatures
 from boucle.during.watch.reports.actions import emails as reports_emails
 from boucle.during.watch.signals.reporting import actions as reporting_actions
+from boucle.during.watch.subscribers.actions import dispatch, subscriptions
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -44,11 +47,13 @@ from boucle.foundation.messages.actions.deliver import build_email_message
 from boucle.foundation.messages.enums import Frequency, Template
 from boucle.foundation.messages.models import OutgoingEmail, Subscription
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms import events as sms_events
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.workshops.meeting import actions as meeting_actions
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import workshop
+from tests.during.watch.test_alerts import draft
 from tests.factories import accounts as accounts_factories
 from tests.factories import consultations, tasks
 from tests.factories import initiatives as initiatives_factories
@@ -94,7 +99,20 @@ def send_room_emails() -> Iterator[ReceivedEmail]:
     OutgoingEmail.objects.all().delete()
     queue_observation_emails(basin, coordinator)
     queue_report_emails(basin, coordinator)
+    queue_alert_emails(basin, coordinator)
     return read_mailbox()
+
+
+def queue_alert_emails(territory: Territory, coordinator: User) -> None:
+    """Queue an alert to a subscriber, and a warning about the SMS limit."""
+    details = subscriptions.Details(
+        territory=territory, channel=AlertChannel.EMAIL, destination=AWA.email, language="fr"
+    )
+    subscriptions.enrol(details, user=coordinator)
+    alert = publication.create_alert(room=Signal.objects.latest("pk").room, user=coordinator, draft=draft())
+    publication.approve_alert(alert=alert, user=coordinator, override_reason="Seule en cellule")
+    dispatch.queue_next_chunks()
+    sms_events.attention_needed.send(sender=None, problem=sms_events.NEAR_LIMIT)
 
 
 def read_mailbox() -> Iterator[ReceivedEmail]:

@@ -94,7 +94,13 @@ def crisis_room() -> Reader:
     return user, [reverse("watch:board", args=[Signal.objects.latest("pk").room_id])]
 
 
-ROOM_EMAILS = {Template.SIGNAL_CHECKED, Template.SITUATION_REPORT, Template.OPEN_ITEMS}
+ROOM_EMAILS = {
+    Template.SIGNAL_CHECKED,
+    Template.SITUATION_REPORT,
+    Template.OPEN_ITEMS,
+    Template.ALERT,
+    Template.SMS_GATEWAY,
+}
 ROLES = (visitor, referent, coordinator, plan_manager, service, staff)
 
 

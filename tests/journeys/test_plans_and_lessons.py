@@ -119,6 +119,8 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
     keeper.press(_("Activate now"), nature="real")
     assert "Fait : 0 sur 1." in keeper.text and "Une heure d’eau" in keeper.text
     assert "Amener le groupe, tout de suite" in works.open_letter(WORKS)
+    works.press(_("I am already there"))
+    works.go(_("See the tasks"))
     works.press(pgettext("tick", "Done"))
     assert "Fait : 1 sur 1" in keeper.open(keeper.address).text
     assert "Plan activé" in Reader().open_letter(FIRE)

@@ -149,6 +149,8 @@ def test_every_email_has_a_subject_and_a_text(
         "subscription": 1,
         "list_path": "/t/bron/list/",
         "more": 2,
+        "subject": "Inondation",
+        "text": "Montez.",
         "count": 1,
         "fiches": [{"title": "Soupe", "place": "Bron", "path": "/f/1/", "days": 3}],
     }
