@@ -57,12 +57,14 @@ def test_a_lift_for_a_child_is_recognised(text):
     assert "children" in text_rules.infer_sensitivities(text)
 
 
-def test_an_unverified_stranger_is_matched_automatically_only_after_a_dispatcher_has_read_the_request():
+def test_an_unverified_stranger_is_matched_automatically_only_after_a_dispatcher_has_read_the_request(client):
     place = exchange.place()
     need, _secret = exchange.need(place, "Aller chercher Inès à l'étude et la ramener")
     exchange.offer(place)
     Offer.objects.update(trust=TrustLevel.NEW)
     assert workflow.auto_match(need) is None
+    client.force_login(accounts.coordinator(place))
+    assert "seule déclaration du demandeur" in exchange.read(client, exchange.staff_path(need))
     needs_actions.review_sensitivities(need=need, cares=[], user=accounts.coordinator(place))
     assert workflow.auto_match(need) is not None
 
@@ -117,3 +119,8 @@ def test_an_identity_or_bank_number_in_a_remark_is_not_imported(secret):
 )
 def test_a_door_code_in_groups_of_digits_is_recognised(text, is_code):
     assert bool(access.find_access_detail(text)) == is_code
+
+
+@pytest.mark.parametrize("text", ["m'aider a prendre ma douche", "l'habiller le matin", "le double est sous le pot"])
+def test_personal_care_and_a_hidden_key_count_as_entering_the_home(text):
+    assert "home" in text_rules.infer_sensitivities(text)

@@ -9,6 +9,7 @@ from django.urls import reverse
 
 from boucle.during.watch import actions as watch_actions
 from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.closure.actions import situation as closing
 from boucle.during.watch.enums import FirstHand, Origin, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.open_items.queries import list_open_items
@@ -118,3 +119,14 @@ def test_confirming_a_similar_signal_in_another_room_disputes_the_denial(crew):
     room = watch_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
     actions.confirm_signal(signal=watch.signal(room, "Le barrage a débordé"), user=crew.mayor, evidence=SEEN)
     assert Notice.objects.get().is_disputed
+
+
+@pytest.mark.parametrize("is_disputed_at_closing", [True, False])
+def test_a_denial_that_comes_true_after_closing_is_taken_back(crew, client, is_disputed_at_closing):
+    denial, witness = publish_denial(crew), "Le barrage de Sainte-Cécile a débordé, je le vois"
+    signal = receive(crew, witness) if is_disputed_at_closing else None
+    closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+    assert len(list_open_items(user=crew.mayor, kind="disputed_denial")) == is_disputed_at_closing
+    actions.confirm_signal(signal=signal or receive(crew, witness), user=crew.mayor, evidence=SEEN)
+    page = client.get(reverse("watch:notice", args=[denial.contribution.reference]))
+    assert page.context["is_wrong"] and "encore valable" not in page.text + client.get("/t/bron/checked/").text

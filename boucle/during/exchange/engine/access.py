@@ -6,6 +6,7 @@ STREET_TYPES = "rue|ruelle|avenue|av|boulevard|bd|impasse|chemin|allee|place|qua
 _CUE = r"(?:(?:faire|faites|fais) le|tape[rz]?|compose[rz]?|pour (?:entrer|ouvrir)|interphone|portail|cadenas|clavier)"
 _CODE_WITH_CUE = re.compile(
     r"\b(?:digi.?codes?|clefs?|cles?|badges?|vigik|keys?|keypad|door code|paillasson)\b"
+    r"|\b(?:le|un|mon) double\b(?! (?:de|vitrage))|\b(?:sous|derriere) (?:le|un|la) (?:pot|pierre|volet|tapis|nain)\b"
     r"|\b(?:boitier|ne ferme (?:jamais|pas a)|(?:toujours|jamais|pas) (?:ouverte?|fermee? a)|sans (?:sonner|frapper))\b"
     r"|\b(?:porte|portail|garage) (?:\w+ ){0,3}(?:ouverte?|pas fermee?)\b|\b(?:entrez|montez) directement\b"
     r"|\bcode\W+(?!postal)(?:\w+\W+){0,3}?(?:[a-z]?\d|porte|portail|entree|immeuble|acces|alarme)"

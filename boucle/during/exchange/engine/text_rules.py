@@ -35,6 +35,7 @@ _HINTS = {
         r"\b\w+(?:pril|sartan|olol|statine|azepam|azole|cilline|formine)\b(?<!\bapril)",
     ),
     "home": (
+        r"\b(?:douche|bain|(?:ma|sa|la) toilette|shower)\b|\b(?:me|le|la|l.|m.) ?(?:laver|habiller|coucher|lever)\b",
         r"\b(?:chez (?:moi|elle|lui|nous)|a domicile)\b",
         r"\b(?:(?:vi[st]|habite|suis|est) (?:toute? )?seule?|my home|lives? alone)\b",
         r"\b(?:cuisine|chambre|salon|salle de bains?|toilettes|wc|cave|grenier|frigo|placards?|kitchen|\w+room)\b",

@@ -128,6 +128,8 @@ def _decide_signal(
     notifications.notify_reporters(signal=locked, answer=answer)
     if level == VerificationLevel.CONFIRMED:
         _reopen_similar(contradictions.list_opposite_notices(locked))
+    elif locked.room.situation.is_closed:
+        notices_actions.archive_denials(situation=locked.room.situation)
     return locked
 
 

@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Recipient
 from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.exchange.register import sms as register_sms
 from boucle.during.watch import actions
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import AlertSubscriber
@@ -31,7 +32,9 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
             reporting_actions.find_matching_situation(territory or situation.territory, {"text": text}) or situation
         )
         room = actions.get_or_create_room(situation)
-        contact = calls.create_sender_contact(room, name=_describe_sender(message.number), phone=message.number)
+        contact = calls.create_sender_contact(
+            room, name=_describe_sender(message.number, text, situation.territory), phone=message.number
+        )
         draft = MessageDraft(text, Origin.SMS, external_id=str(message.pk), author=message.number, contact=contact)
         ingest_messages(room=room, drafts=[draft])
         return True
@@ -41,11 +44,13 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     return territory is not None
 
 
-def _describe_sender(number: str) -> str:
+def _describe_sender(number: str, text: str, territory: Territory) -> str:
     """Their function in the crisis cell, or else the name and address on file, which may not be where they are."""
     called = Recipient.objects.filter(sms__number=number, activation__ended_at=None).last()
     if called is not None:
-        return str(called)[:80]
+        return " ".join(filter(None, [str(called), called.contact.name if called.contact else ""]))[:80]
+    if person := register_sms.identify_sender(number=number, text=text, territory=territory):
+        return ", ".join(filter(None, [person.contact.name[:30], person.contact.street]))[:80]
     subscriber = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False).last()
     return ", ".join(filter(None, [subscriber.name[:30], subscriber.address]))[:80] if subscriber else ""
 
@@ -55,7 +60,7 @@ def _submit_for_review(territory: Territory, number: str, text: str) -> None:
     needs_actions.submit_need(
         territory=territory,
         content={"title": title, "text": text, "territory": territory.code},
-        contact=ContactDetails(name=_describe_sender(number) or _("Sender of the SMS"), phone=number),
+        contact=ContactDetails(name=_describe_sender(number, text, territory) or _("Sender of the SMS"), phone=number),
         follow=None,
         needs_review=True,
     )

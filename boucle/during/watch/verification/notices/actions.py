@@ -4,6 +4,7 @@ from datetime import datetime
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import queries, rules
@@ -162,9 +163,9 @@ def archive_expired_notices() -> int:
 
 
 def archive_denials(*, situation: Situation) -> None:
-    """Archive a closing situation's denials: nobody checks "the dam is holding" any more, so it must not stay
-    public."""
-    for row in Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True):
+    """Archive a closed situation's denials, since nobody rechecks them. A disputed one stays, with its warning."""
+    denials = Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True)
+    for row in denials.filter(Q(notice__signal=None) | Q(notice__signal__rung=VerificationLevel.DENIED)):
         lifecycle_actions.archive(contribution=row, by=SYSTEM, note=_("The situation is closed."))
 
 

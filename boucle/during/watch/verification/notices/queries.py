@@ -82,14 +82,15 @@ def list_changes(territory: Territory, situation: Situation | None) -> list[Chan
     else:
         archivals = archivals.filter(contribution__situation=situation)
     last = {
-        each.contribution_id: each for each in archivals.select_related("contribution__notice").order_by("at")[:200]
+        each.contribution_id: each
+        for each in archivals.select_related("contribution__notice__signal").order_by("at")[:200]
     }
     changes = [
         Change(
             each.contribution.title,
             each.contribution.reference,
             each.at,
-            is_wrong=each.reason == Reason.UNVERIFIABLE,
+            is_wrong=each.reason == Reason.UNVERIFIABLE or each.contribution.notice.is_disputed,
             is_over=is_over(each.contribution.notice),
         )
         for each in last.values()

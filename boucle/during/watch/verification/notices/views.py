@@ -116,7 +116,7 @@ def notice_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "own": notice,
         "exercise": is_trial,
         "left": archival,
-        "is_wrong": archival is not None and archival.reason == Reason.UNVERIFIABLE,
+        "is_wrong": archival is not None and (archival.reason == Reason.UNVERIFIABLE or notice.is_disputed),
         "is_over": queries.is_over(notice),
         "instead": queries.find_replacement(notice) if archival else None,
         "corrections": queries.list_corrections(notice),
