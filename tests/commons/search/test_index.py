@@ -131,6 +131,8 @@ def pieces() -> int:
 @pytest.mark.django_db(transaction=True)
 def test_merging_the_full_text_index_preserves_results() -> None:
     rows = [search.published(title=f"Soupe {number}").pk for number in range(3)]
+    if connection.vendor == "sqlite" and pieces() == 1:  # SQLite has just merged by itself, after earlier tests' writes
+        rows.append(search.published(title="Soupe 3").pk)
     before = found("soup")
     assert sorted(before) == sorted(rows)
     if connection.vendor == "sqlite":
