@@ -277,12 +277,12 @@ def _update_contact(entry: Entry, details: ContactDetails) -> bool:
     contact: Contact | None = entry.contact  # type: ignore[attr-defined]  # the caller checked has_contact
     if not details:
         if contact is not None:
-            entry.contact = None  # type: ignore[attr-defined]  # as above
+            entry.contact = None  # type: ignore[attr-defined]  # its type has a contact
             contact.delete()
         return contact is not None
     if contact and all(getattr(contact, name) == getattr(details, name) for name in ("name", "phone", "email")):
         return False
-    entry.contact = _save_unlinked_contact(details, contact)  # type: ignore[attr-defined]  # as above
+    entry.contact = _save_unlinked_contact(details, contact)  # type: ignore[attr-defined]  # its type has a contact
     return True
 
 
