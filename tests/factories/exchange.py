@@ -92,6 +92,11 @@ def read(client: Client, path: str, /, **data: Any) -> str:
     return " ".join(response.content.decode().split())
 
 
+def propose(request: Need, helper: Offer) -> dict[str, object]:
+    """The form data of a dispatcher who confirms the request's categories and asks this volunteer."""
+    return {"do": "propose", "offer": helper.pk, "confirms_categories": "on", "revision": request.contribution.number}
+
+
 def staff_path(request: Need) -> str:
     return f"/neighbours/{request.contribution.reference}/follow/"
 

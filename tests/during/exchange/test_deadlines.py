@@ -21,7 +21,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import exchange as exchange_factories
-from tests.factories.exchange import read, staff_path
+from tests.factories.exchange import propose, read, staff_path
 
 LANDLINE = "04 65 71 20 01"
 
@@ -201,7 +201,8 @@ def test_open_needs_outlive_their_situation_and_the_purge(place: Territory, staf
     assert "Du beurre" in read(
         Client(), f"/neighbours/need/{secret}/revise/", text="Du beurre", theme="manger", cares="none"
     )
-    assert "Bénévole sollicité" in read(staff, f"{staff_path(waiting)}do/", do="propose", offer=spare.pk)
+    waiting.contribution.refresh_from_db()
+    assert "Bénévole sollicité" in read(staff, f"{staff_path(waiting)}do/", **propose(waiting, spare))
     with clock.freeze(work_after(days=500)):
         purge_contacts()
         assert waiting.contribution.contacts.exists()

@@ -55,7 +55,7 @@ def test_an_agent_enters_a_need_and_two_neighbours_meet(place: Territory, client
     follow = f"/neighbours/{need.contribution.reference}/follow/"
     assert "rue des Canaris" in read(client, f"{follow}?who=1")
     assert ContactReading.objects.filter(reader=agent).count() == 1
-    read(client, f"{follow}do/", do="propose", offer=helper.pk)
+    read(client, f"{follow}do/", **exchange_factories.propose(need, helper))
     assert "Bénévole sollicité" in read(client, board)
     own = f"/neighbours/offer/{secret}/"
     asked = read(Client(), own)

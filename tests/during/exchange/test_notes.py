@@ -64,7 +64,7 @@ def test_an_unverified_stranger_is_matched_automatically_only_after_a_dispatcher
     Offer.objects.update(trust=TrustLevel.NEW)
     assert workflow.auto_match(need) is None
     client.force_login(accounts.coordinator(place))
-    assert "seule déclaration du demandeur" in exchange.read(client, exchange.staff_path(need))
+    assert "ne sont pas entièrement vérifiés" in exchange.read(client, exchange.staff_path(need))
     needs_actions.review_sensitivities(need=need, cares=[], user=accounts.coordinator(place))
     assert workflow.auto_match(need) is not None
 

@@ -10,11 +10,12 @@ from boucle.during.exchange.enums import MatchStatus, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates
 from boucle.during.exchange.matching.actions import erasure, periodic, reports, workflow
 from boucle.during.exchange.models import HelpRules, Match, Need, Notification, Offer
+from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.policy.queries import get_required_trust
 from boucle.during.exchange.volunteers import actions as volunteers_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import ContactReading
-from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Theme
@@ -22,7 +23,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import exchange as exchange_factories
-from tests.factories.exchange import read, staff_path
+from tests.factories.exchange import propose, read, staff_path
 
 PRIVATE = ("Brindavoine", "vit seule", "rue des Essais", "4521B", "04 65 71 20 01", "fille@example.org")
 
@@ -42,11 +43,42 @@ def record_path(offer: Offer) -> str:
     return f"/neighbours/{offer.contribution.reference}/volunteer/"
 
 
+def test_an_unverified_volunteer_is_asked_only_once_the_dispatcher_confirms_the_categories(
+    place: Territory, staff: Client
+) -> None:
+    need, _ = exchange_factories.need(place, "Surveiller Léo pendant mon rendez-vous")
+    helper, _ = exchange_factories.offer(place)
+    assert "La demande n’implique rien de tout cela" in read(staff, staff_path(need))
+    response = staff.post(f"{staff_path(need)}do/", {"do": "propose", "offer": helper.pk, "summary": "Une heure"})
+    assert response.status_code == 422 and "Une heure</textarea>" in response.content.decode()
+    read(staff, f"{staff_path(need)}do/", **propose(need, helper) | {"revision": 99})
+    assert not Match.objects.exists()
+    read(staff, f"{staff_path(need)}do/", **propose(need, helper))
+    assert Match.objects.get().need.cares_reviewed_by is not None
+
+
+def test_a_changed_request_is_hidden_from_an_unverified_volunteer_until_it_is_reviewed(
+    place: Territory, staff: Client
+) -> None:
+    (need, _), (helper, secret) = exchange_factories.need(place), exchange_factories.offer(place)
+    read(staff, f"{staff_path(need)}do/", **propose(need, helper))
+    for side in ("helper", "needy"):
+        read(staff, f"{staff_path(need)}do/", do="yes", side=side)
+    needs_actions.revise_need(
+        need=need, content={"text": "Sésame : Austerlitz"}, by=Principal(author_of=need.contribution.uid)
+    )
+    page = read(Client(), f"/neighbours/offer/{secret}/")
+    assert "N’y allez pas encore" in page and "Austerlitz" not in page
+    assert "qu’une fois les catégories enregistrées" in read(staff, staff_path(need))
+    read(staff, f"{staff_path(need)}do/", do="cares", cares="none", revision=2)
+    assert "Austerlitz" in read(Client(), f"/neighbours/offer/{secret}/")
+
+
 def test_no_free_text_crosses_before_both_consents(place: Territory, staff: Client) -> None:
     need, need_secret = exchange_factories.need(place, ", ".join(PRIVATE), title="Brindavoine")
     helper, secret = exchange_factories.offer(place, text="Appelez Sami Dupont")
     read(staff, record_path(helper), do="trust", trust=TrustLevel.REACHED)
-    read(staff, f"{staff_path(need)}do/", do="propose", offer=helper.pk, summary="Deux sacs à monter")
+    read(staff, f"{staff_path(need)}do/", **propose(need, helper), summary="Deux sacs à monter")
     match = Match.objects.get()
     messages_jobs.send_due()
     page = read(Client(), f"/neighbours/offer/{secret}/match/", match=match.pk, do="yes")
@@ -216,7 +248,7 @@ def test_a_summary_with_private_details_is_rejected_and_the_input_preserved(
     place: Territory, staff: Client, summary: str
 ) -> None:
     (need, _), (helper, _) = exchange_factories.need(place), exchange_factories.offer(place)
-    path, data = f"{staff_path(need)}do/", {"do": "propose", "offer": helper.pk}
+    path, data = f"{staff_path(need)}do/", propose(need, helper)
     response = staff.post(path, {**data, "summary": summary})
     assert response.status_code == 422 and f"{summary}</textarea>" in response.content.decode()
     assert not Notification.objects.exists()

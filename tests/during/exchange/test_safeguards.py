@@ -61,7 +61,7 @@ def test_contact_details_set_the_level(place: Territory, field: str, value: str,
 
 def test_a_summary_requires_the_trust_level_of_its_text(place: Territory) -> None:
     (need, _), (offer, _) = exchange_factories.need(place), exchange_factories.offer(place)
-    with pytest.raises(workflow.PrivateSummaryError):
+    with pytest.raises(workflow.ProposalFormError):
         workflow.propose_match(need=need, offer=offer, user=None, summary="Garder deux enfants")
 
 

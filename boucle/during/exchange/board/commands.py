@@ -8,12 +8,13 @@ from django.http import QueryDict
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import claim_need, lock_need, lower_urgency
-from boucle.during.exchange.enums import ACTIVE_STATUSES, Stage, TrustLevel
+from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates
 from boucle.during.exchange.matching.actions import notes, notifications, reports, workflow
 from boucle.during.exchange.models import Match, Need, Offer
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.needs.forms import SensitivitiesForm
+from boucle.during.exchange.policy.queries import get_required_trust, get_safe_trust, list_sensitivities
 from boucle.during.exchange.volunteers.actions import set_trust
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import parse_int
@@ -108,10 +109,28 @@ def _change_deadline(data: QueryDict, need: Need, user: User) -> None:
     needs_actions.change_deadline(need=need, day=form.cleaned_data["due_on"], time_of_day=form.cleaned_data["due_time"])
 
 
-def _review_sensitivities(data: QueryDict, need: Need, user: User) -> None:
-    form = SensitivitiesForm(data)
+def _check_revision(data: QueryDict, need: Need) -> None:
     if parse_int(data.get("revision"), 0) != need.contribution.number:
         raise NotAllowedError(_("Nothing was saved: new information has arrived. Read it first."))
+
+
+def _propose_match(data: QueryDict, need: Need, user: User) -> None:
+    """Propose a volunteer. One who is not fully verified also requires the dispatcher to confirm the categories."""
+    offer = _get_offer(data)
+    if get_required_trust(need) <= offer.trust < get_safe_trust(need):
+        if not data.get("confirms_categories"):
+            raise workflow.ProposalFormError(
+                _("Nothing was sent. This volunteer is not fully verified: confirm what the request involves first.")
+            )
+        _check_revision(data, need)
+        cares: list[str] = [*list_sensitivities(need)] or [NOT_SENSITIVE]
+        needs_actions.review_sensitivities(need=need, cares=cares, user=user)
+    workflow.propose_match(need=need, offer=offer, user=user, summary=data.get("summary", ""))
+
+
+def _review_sensitivities(data: QueryDict, need: Need, user: User) -> None:
+    form = SensitivitiesForm(data)
+    _check_revision(data, need)
     if not form.is_valid() or not form.cleaned_data["cares"]:
         raise NotAllowedError(_("Tick what the help involves, or “none of these”."))
     needs_actions.review_sensitivities(need=need, cares=form.cleaned_data["cares"], user=user)
@@ -133,9 +152,7 @@ COMMANDS: dict[str, Callable[[QueryDict, Need, User], object]] = {
     "lower": lambda data, need, user: lower_urgency(need=need, user=user),
     "cares": _review_sensitivities,
     "deadline": _change_deadline,
-    "propose": lambda data, need, user: workflow.propose_match(
-        need=need, offer=_get_offer(data), user=user, summary=data.get("summary", "")
-    ),
+    "propose": _propose_match,
     "yes": lambda data, need, user: _answer_match(data, need, agrees=True),
     "no": lambda data, need, user: _answer_match(data, need, agrees=False),
     "happened": lambda data, need, user: _record_outcome(data, need, happened=True),

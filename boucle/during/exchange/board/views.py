@@ -14,15 +14,21 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.during.exchange.board import commands, queries
 from boucle.during.exchange.board.callbacks import list_callbacks_and_log_access
-from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Stage, TrustLevel
+from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Sensitivity, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates as matching_candidates
+from boucle.during.exchange.matching import disclosure
 from boucle.during.exchange.matching.actions.notes import WithheldNoteError
-from boucle.during.exchange.matching.actions.workflow import PrivateSummaryError
+from boucle.during.exchange.matching.actions.workflow import ProposalFormError
 from boucle.during.exchange.models import Match, Need
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.needs.forms import PhoneRequestForm, SensitivitiesForm
 from boucle.during.exchange.needs.views import PAGES
-from boucle.during.exchange.policy.queries import find_help_phone, get_required_trust, list_sensitivities
+from boucle.during.exchange.policy.queries import (
+    find_help_phone,
+    get_required_trust,
+    get_safe_trust,
+    list_sensitivities,
+)
 from boucle.during.exchange.queries import annotate_warnings, get_unattended_since
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -176,6 +182,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
             initial={"cares": [] if need.are_cares_unknown and not cares else cares or [NOT_SENSITIVE]}
         ),
         "least_trust": get_required_trust(need),
+        "is_text_withheld": running is not None and disclosure.is_text_withheld(running),
         "may_claim": need.owner != user or get_unattended_since(need) is not None,
         "press": f"{reverse('exchange:press', args=[reference])}?seen={len(need.danger_text)}",
     }
@@ -186,12 +193,19 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         contacts = lifecycle_actions.access_contacts(contribution=need.contribution, reader=user)
         context |= {"shows_contacts": True, "contacts": contacts, "helpers": helper_contacts}
     if need.stage == Stage.WAITING and need.is_open:
-        candidates, unverified = (
-            matching_candidates.list_candidates(need),
-            matching_candidates.list_unverified_candidates(need),
-        )
-        context |= {"candidates": candidates, "strangers": unverified, "trusts": TrustLevel.choices}
+        context |= _build_candidate_context(need, cares)
     return context
+
+
+def _build_candidate_context(need: Need, cares: list[Sensitivity]) -> dict[str, object]:
+    candidates, safe_trust = matching_candidates.list_candidates(need), get_safe_trust(need)
+    needs_confirmation = any(candidate.offer.trust < safe_trust for candidate in candidates)
+    return {
+        "candidates": candidates,
+        "strangers": matching_candidates.list_unverified_candidates(need),
+        "trusts": TrustLevel.choices,
+        "cares_to_rule_out": [care for care in Sensitivity if care not in cares] if needs_confirmation else [],
+    }
 
 
 def _set_helper_names(matches: list[Match], reader: User) -> None:
@@ -215,8 +229,12 @@ def run_need_command(request: HttpRequest, reference: str) -> HttpResponseBase:
     seen = request.GET.get("seen", "")
     try:
         commands.run_command(name, request.POST, need, user, seen=seen)
-    except PrivateSummaryError as error:
-        context = {**_build_need_context(request, need, user), "summary": request.POST["summary"], "error": str(error)}
+    except ProposalFormError as error:
+        context = {
+            **_build_need_context(request, need, user),
+            "summary": request.POST.get("summary"),
+            "error": str(error),
+        }
         return render(request, "exchange/board/need.html", context, status=form_actions.STATUS_INVALID)
     except WithheldNoteError as error:
         messages.error(request, str(error))

@@ -9,7 +9,7 @@ from boucle.during.exchange.engine import pairing
 from boucle.during.exchange.enums import ACTIVE_STATUSES, MatchStatus, TrustLevel
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import Match, Need, Offer
-from boucle.during.exchange.policy.queries import get_auto_match_trust, get_required_trust
+from boucle.during.exchange.policy.queries import get_required_trust, get_safe_trust
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
@@ -68,7 +68,7 @@ def _select_eligible(need: Need) -> QuerySet[Offer]:
 
 def list_candidates(need: Need, *, is_automatic: bool = False) -> list[Candidate]:
     """Return the best offers first: nearby, at a suitable time, and not always the same people."""
-    required = get_auto_match_trust(need) if is_automatic else get_required_trust(need)
+    required = get_safe_trust(need) if is_automatic else get_required_trust(need)
     return _list_nearest(need, _select_eligible(need).filter(trust__gte=required))
 
 

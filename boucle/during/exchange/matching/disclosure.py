@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from boucle.during.exchange.enums import Event, MatchStatus
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import Match, Need, Note, Notification, Offer
+from boucle.during.exchange.policy.queries import get_safe_trust
 
 
 @dataclass(frozen=True)
@@ -17,6 +18,7 @@ class VisibleMatch:
     street: str = ""  # of the requester
     text: str = ""  # of the request
     notes: list[tuple[Note, Notification | None]] = field(default_factory=list)
+    is_withheld: bool = False  # see `is_text_withheld`
 
     @property
     def ended_after_agreement(self) -> bool:
@@ -56,4 +58,12 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
         return VisibleMatch(match, is_helper, name)  # the report form names the other side
     sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("letter")}
     notes = [(note, sent.get(str(note.pk))) for note in match.notes.all()]
-    return VisibleMatch(match, is_helper, name, street if is_helper else "", request.text if is_helper else "", notes)
+    is_withheld = is_text_withheld(match)
+    if is_helper and not is_withheld:
+        return VisibleMatch(match, is_helper, name, street, request.text, notes)
+    return VisibleMatch(match, is_helper, name, notes=notes, is_withheld=is_withheld)
+
+
+def is_text_withheld(match: Match) -> bool:
+    """Return whether the request changed after its review and may now be too sensitive for this volunteer."""
+    return match.need.cares_reviewed_at is not None and match.offer.trust < get_safe_trust(match.need)

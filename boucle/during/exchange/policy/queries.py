@@ -56,8 +56,11 @@ def get_required_trust(need: Need) -> TrustLevel:
     return _get_trust_for_sensitivities(need, list(Sensitivity) if need.are_cares_unknown else list_sensitivities(need))
 
 
-def get_auto_match_trust(need: Need) -> TrustLevel:
-    """Until a dispatcher has checked what a need involves, assume everything: no word list recognises every child."""
+def get_safe_trust(need: Need) -> TrustLevel:
+    """Return the required level, assuming every category until a dispatcher has reviewed the need.
+
+    The requester's answer and the word lists miss some sensitive needs.
+    """
     return (
         get_required_trust(need) if need.are_cares_reviewed else _get_trust_for_sensitivities(need, list(Sensitivity))
     )

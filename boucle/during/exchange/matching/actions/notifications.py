@@ -169,7 +169,7 @@ def _format_datetime(value: datetime) -> str:
 
 
 def _format_deadline(need: Need) -> str:
-    due, default = _format_datetime(need.next_due_at), _("by default: no date was entered")
+    due, default = _format_datetime(need.next_due_at), _("approximate date")
     return f"{due} ({default})" if need.has_default_deadline else due
 
 
@@ -249,4 +249,6 @@ def _format_for_requester(match: Match, event: Event) -> str:
     }[event]
     if event == Event.ENDED and match.is_helper_unsafe:
         template = f"{template} {_('Do not let this volunteer in.')}"
+    if event in (Event.PAUSED, Event.ENDED) and match.is_helper_unsafe:
+        template = f"{template} {_('If you gave them a door code, change it.')}"
     return template % {"trust": match.offer.get_trust_display(), "due": _format_deadline(match.need)}

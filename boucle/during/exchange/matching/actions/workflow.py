@@ -24,8 +24,8 @@ WEEKLY_REPLACEMENT_DELAY = timedelta(days=2)  # to find somebody else when the n
 BOTH_SIDES = (False, True)
 
 
-class PrivateSummaryError(NotAllowedError):
-    """The dispatcher's summary would disclose something before consent."""
+class ProposalFormError(NotAllowedError):
+    """The dispatcher must correct the proposal form; the page keeps their summary."""
 
 
 @transaction.atomic
@@ -81,9 +81,9 @@ def _check_summary(need: Need, offer: Offer, summary: str) -> None:
     )
     if detail:
         message = _("Nothing was sent. Remove “%(detail)s” and any other name, address, number, code or key.")
-        raise PrivateSummaryError(message % {"detail": detail})
+        raise ProposalFormError(message % {"detail": detail})
     if offer.trust < get_required_trust_for_text(need, summary):
-        raise PrivateSummaryError(
+        raise ProposalFormError(
             _("Nothing was sent. What the summary mentions needs a higher verification level than this volunteer has.")
         )
 
