@@ -33,7 +33,7 @@ FINAL_STAGES = (Stage.VERIFIED, Stage.REFUSED)
 
 
 class Loop(models.TextChoices):
-    """Learning loop (Argyris and Schön, 1978): questions what is done, why it is done, or how we learn."""
+    """The depth of a lesson: single-loop, double-loop or learning to learn (Argyris and Schön, 1978)."""
 
     SINGLE = "single", _("single loop: a procedure changes")
     DOUBLE = "double", _("double loop: an assumption, a goal or a rule is questioned")
@@ -55,7 +55,7 @@ class Verdict(models.TextChoices):
 
 
 class Target(models.TextChoices):
-    """What a lesson changes."""
+    """The kind of thing that is changed because of a lesson."""
 
     SECTION = "section", _("a section of a plan")
     RULE = "rule", _("a rule, an agreement")
@@ -71,7 +71,7 @@ class Method(models.TextChoices):
 
 
 class ReviewFormat(models.TextChoices):
-    """Values match the names of the printable formats."""
+    """The format of a review meeting. The values match the names in `catalogue.formats`."""
 
     DEBRIEF = "debrief", _("debrief of half a day")
     GROUP = "group", _("working group")

@@ -1,4 +1,4 @@
-"""A territory's coordinators manage its lessons; everyone can read published ones."""
+"""Permission checks: a territory's coordinators manage its lessons, and everyone can read published ones."""
 
 from django.utils.translation import gettext as _
 

@@ -1,9 +1,8 @@
-"""The library: shared articles that others can reproduce.
+"""The library of articles that share practices for others to reproduce.
 
-An article is a contribution of one of nine types: lead (piste), fieldwork (terrain), reference, portrait, article,
+An article is a contribution of one of nine types: lead (an idea to try), fieldwork, reference, portrait, article,
 method, data set, kit or session report. A reuse is fieldwork that repeats another article and says what changed. A
-session groups other articles by sub-theme; its speakers are named only with consent.
-
-An item is a bibliographic reference as CSL-JSON. A draft is a parsed report awaiting review before publication. A
-notebook gathers contributions of any kind in chapters. A check records whether an article's link still responds.
+session groups other articles by sub-theme; its speakers are named only with consent. An item is a bibliographic
+reference as CSL-JSON. A draft is a parsed report awaiting review before publication. A notebook gathers contributions
+of any kind in chapters. A check records whether an article's link still responds.
 """

@@ -42,7 +42,7 @@ class Licence(models.TextChoices):
 
     @property
     def standalone_label(self) -> str:
-        """The label to use where nothing else indicates that it is a licence."""
+        """The label, reworded where needed to make sense without a "Licence" heading."""
         return str(_("Licence not said: ask its authors") if self == Licence.NOT_GIVEN else self.label)
 
 

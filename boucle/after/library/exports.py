@@ -1,4 +1,4 @@
-"""Open data columns of articles, appended to the shared ones."""
+"""The open data columns specific to articles."""
 
 from operator import attrgetter
 from typing import Any

@@ -41,7 +41,7 @@ def _register_kinds() -> None:
             plural=_("figures contested"),
             model=Challenge,
             content=challenges_actions.serialize_challenge,
-            apply=challenges_actions.apply_challenge,
+            apply=challenges_actions.save_challenge_content,
             labels=exports.LABELS,
             columns=exports.COLUMNS,
             lookups=exports.LOOKUPS,

@@ -6,7 +6,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class Gate(models.TextChoices):
-    """How many suppliers must be up; otherwise the service draws on its reserve."""
+    """The rule for how many of a group of suppliers must be up. If too few are, the service draws on its reserve."""
 
     ALL = "all", _("all of them")
     ANY = "any", _("any one of them")

@@ -2,7 +2,7 @@ from django.apps import AppConfig
 
 REVIEW_DAYS = 3650  # a decision has its own review date
 ROUNDS_INTERVAL_SECONDS = 20
-MAPS_INTERVAL_SECONDS = 10  # starts the maps that are out of date
+MAPS_INTERVAL_SECONDS = 10  # how often stale opinion maps are recomputed
 DRAWS_INTERVAL_SECONDS = 2  # short: a user is waiting
 PURGE_INTERVAL_SECONDS = 3600
 RECOMPUTE_METHODS = ("opinions", "delphi", "budget", "sortition")

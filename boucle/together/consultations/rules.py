@@ -1,4 +1,4 @@
-"""Who may facilitate or code a consultation, and what each stage allows."""
+"""Permission checks for facilitators and coders, and checks on a consultation's stage."""
 
 from django.utils.translation import gettext as _
 
@@ -61,7 +61,7 @@ def check_accepts_votes(consultation: Consultation) -> None:
 
 
 def check_not_stopped(consultation: Consultation) -> None:
-    """Raise NotAllowedError once a Delphi's stopping rule, published beforehand, is met."""
+    """Raise NotAllowedError if a Delphi's stopping rule forbids another round."""
     stop_reason = verdicts.get_stop_reason(consultation)
     if stop_reason:
         raise NotAllowedError(_("%(why)s Close the consultation: its results are then public.") % {"why": stop_reason})

@@ -1,4 +1,4 @@
-"""Facilitated workshops, in a room or remote, leading from questions to projects with an owner.
+"""Facilitated workshops, in a room or remote, that lead from questions to projects with an owner.
 
 A `Workshop` is a sequence of `Step`s. Each has a type (write cards, group them, vote with dots, rewrite, place on two
 axes, consent, project sheets) and takes an earlier step's cards as input. A `Card` retains its text and column when

@@ -70,7 +70,7 @@ class Step(models.Model):
     help = models.TextField(max_length=2000, blank=True)  # Markdown, for the facilitator
     minutes = models.PositiveSmallIntegerField(default=15)
     lanes = models.JSONField(default=list)  # column names; empty: a single unnamed column
-    # Dots: dots per person and cards that advance; plane: the four axis labels.
+    # For a dots step, the dots per person and how many cards advance. For a plane step, the four axis labels.
     settings = models.JSONField(default=dict)
     source = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="uses"
@@ -124,10 +124,10 @@ class Step(models.Model):
 class Participant(models.Model):
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="participants")
     nickname = models.CharField(max_length=40)
-    secret_hash = models.CharField(max_length=64, unique=True)  # of the secret in their cookie
+    secret_hash = models.CharField(max_length=64, unique=True)  # hash of the secret in their cookie
     role = models.CharField(max_length=80, blank=True)  # self-described: resident, nurse, fire brigade
     is_remote = models.BooleanField(default=False)
-    # Set if they want emails.
+    # Set only if the participant asked for emails.
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     joined_at = models.DateTimeField()
     left_at = models.DateTimeField(null=True, blank=True)  # no longer counted as present
@@ -147,7 +147,7 @@ class Participant(models.Model):
 
 
 class NeedCount(models.Model):
-    """Number of people with an accessibility need. Who they are is not stored: it is health data."""
+    """The number of people with an accessibility need. Who they are is health data, so it is not stored."""
 
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="needs")
     need = models.CharField(max_length=10, choices=AccessNeed.choices)
@@ -193,7 +193,7 @@ class Availability(models.Model):
 
 
 class Card(models.Model):
-    """A card; grouping never changes its text or column."""
+    """A note written during a workshop step. Grouping it never changes its text or column."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="cards")
     text = models.TextField(max_length=2000)
@@ -224,7 +224,7 @@ class Card(models.Model):
 
 
 class Mark(models.Model):
-    """A participant's vote on a card in a step or, without a participant, the room's show of hands."""
+    """A participant's vote on a card in a step. A mark with no participant records the room's show of hands."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="marks")
     card = models.ForeignKey(Card, models.CASCADE, related_name="marks")
@@ -232,7 +232,7 @@ class Mark(models.Model):
     value = models.SmallIntegerField(default=0)  # dots, a ConsentAnswer, or a number of hands
     x = models.PositiveSmallIntegerField(null=True, blank=True)
     y = models.PositiveSmallIntegerField(null=True, blank=True)
-    reason = models.CharField(max_length=500, blank=True)  # of an objection
+    reason = models.CharField(max_length=500, blank=True)  # the reason for an objection
 
     class Meta:
         ordering = ["id"]

@@ -1,4 +1,4 @@
-"""Who may facilitate a workshop, and when a step accepts input."""
+"""Permission checks for a workshop's facilitator, and checks on whether a step accepts input."""
 
 from django.utils.translation import gettext as _
 

@@ -1,1 +1,1 @@
-"""Content hooks for testimonies and lessons; other writes are in the subject folders."""
+"""Content hooks for testimonies and lessons. The other actions are in each feature's folder, such as `steps`."""

@@ -15,8 +15,8 @@ class Step:
     """An agenda item; `questions` are asked aloud, and `lines` is the number of blank lines to print."""
 
     minutes: int
-    what: Any  # lazy
-    who: Any  # lazy
+    what: Any  # lazy translation
+    who: Any  # lazy translation
     lines: int = 0
     questions: Sequence[Any] = ()
 

@@ -1,7 +1,7 @@
-"""Debrief level from an event's novelty and severity.
+"""Choose how wide a debrief should be, from an event's novelty and severity.
 
-Three cumulative levels on a novelty and severity grid (French civil security directorate, J.-L. Wybo, guide to learning
-from experience, 2006). The level in each cell is our interpretation.
+The three cumulative levels come from a guide to learning from experience (J.-L. Wybo, French civil security
+directorate, 2006). The level in each cell of the grid is our interpretation.
 """
 
 GRID = ((1, 1, 2), (1, 2, 3), (2, 3, 3))  # rows: novelty 1 to 3; columns: severity 1 to 3

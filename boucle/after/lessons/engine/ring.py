@@ -1,4 +1,4 @@
-"""Ring chart of the learning loop: counts at six stations, delays between them and the bottleneck."""
+"""A ring chart of the learning loop, with the count at each of its six stages and the delays between them."""
 
 import math
 from collections.abc import Sequence
@@ -8,7 +8,7 @@ from xml.etree.ElementTree import Element
 from boucle.foundation.figures.engine import shapes
 
 CENTRE, RADIUS, NODE_RADIUS = (230.0, 176.0), 110.0, 23
-MAX_HALF_WIDTH, MIN_HALF_WIDTH = 15.0, 1.5  # of a band, in pixels
+MAX_HALF_WIDTH, MIN_HALF_WIDTH = 15.0, 1.5  # half the width of a band, in pixels
 DELAY_LABEL_RADIUS = 75.0
 START_ANGLE, STEP_ANGLE = -90.0, 60.0  # degrees: the first station is at the top, the others follow clockwise
 LABEL_POSITIONS = (
@@ -23,7 +23,7 @@ LABEL_POSITIONS = (
 
 @dataclass(frozen=True)
 class Station:
-    """`delay` is the formatted delay to the next station; `is_stuck` marks the bottleneck."""
+    """One stage on the ring. `delay` is the formatted time to the next one, and `is_stuck` marks the bottleneck."""
 
     label: str
     count: int
@@ -33,11 +33,11 @@ class Station:
 
 @dataclass(frozen=True)
 class RingChart:
-    """Six stations, the first at the top. A band's width is proportional to the square root of its count."""
+    """A ring of six stages, the first at the top. A band's width is proportional to the square root of its count."""
 
     stations: Sequence[Station]
-    centre: str  # "9 out of 46"
-    subtitle: str  # "went all the way round"
+    centre: str  # main text, such as "9 out of 46"
+    subtitle: str  # text under it, such as "went all the way round"
     bottleneck_label: str = ""
 
     box = "-22 6 506 350"

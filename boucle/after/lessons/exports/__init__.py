@@ -1,4 +1,4 @@
-"""Open data columns of testimonies and lessons, appended to the shared ones."""
+"""The open data columns specific to testimonies and lessons."""
 
 from collections.abc import Callable
 from operator import attrgetter

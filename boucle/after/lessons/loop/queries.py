@@ -29,7 +29,7 @@ STATION_COLUMNS = ("analysed_on", "settled_on", "acted_on", "changed_on")
 
 @dataclass(frozen=True)
 class LoopStats:
-    """`arrived` has the counts at the six stations, and `delays` the five median delays between them, in days."""
+    """A territory's loop statistics. `arrived` counts each of six stages, and `delays` has the median days between."""
 
     arrived: tuple[int, int, int, int, int, int]
     delays: tuple[float | None, ...]

@@ -28,7 +28,7 @@ MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, 
 
 @dataclass(frozen=True)
 class StalledLesson:
-    """`days` counts from the last move; `escalation_level` is how many times the stage's limit has elapsed."""
+    """A lesson stuck in a stage for `days` days. `escalation_level` is how many times the stage's limit has elapsed."""
 
     lesson: Lesson
     days: int
@@ -50,7 +50,7 @@ def list_stalled_lessons() -> Iterator[StalledLesson]:
 
 
 def list_recipients(stalled: StalledLesson) -> list[User]:
-    """Return the nearest territory's coordinators, plus those one territory further up per escalation level."""
+    """Return the coordinators to remind: the nearest ones, plus one parent territory for each further escalation."""
     place = stalled.lesson.contribution.territory_id
     scopes = Scope.objects.filter(post=Post.COORDINATOR, territory__inward__inside=place, user__is_active=True)
     rings: dict[int, dict[int, User]] = {}

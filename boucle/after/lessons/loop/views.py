@@ -49,7 +49,7 @@ def _build_example_context(place: Territory) -> dict[str, Any]:
 
 @require_safe
 def error_list(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """List a territory's published errors, and what went well."""
+    """List a territory's lessons that are published as errors or as successes."""
     place = layout.enter_territory(request, slug)
     lessons = lookups.list_public_lessons(place)
     context = {

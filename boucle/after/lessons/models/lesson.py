@@ -15,15 +15,14 @@ OPTIONAL_DEGREES = [0, *Degree.values]
 
 
 class Lesson(models.Model):
-    """Title and approved text live in its contribution.
+    """A lesson learnt. Its title and approved text are on its contribution.
 
-    The `*_on` dates feed the loop chart: each is the first time the lesson reached that stage since it was last
-    reopened. Moves hold the full history.
+    Each `*_on` date is the first time it reached that stage since it was last reopened. Moves hold the full history.
     """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="lesson")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="lessons")
-    review = models.ForeignKey(Review, models.PROTECT, null=True, blank=True, related_name="lessons")  # that raised it
+    review = models.ForeignKey(Review, models.PROTECT, null=True, blank=True, related_name="lessons")  # its origin
     stage = models.CharField(max_length=9, choices=Stage.choices, default=Stage.OBSERVED)
     raw = models.TextField(max_length=8000, blank=True)  # original notes; staff only
     expected = models.TextField(max_length=4000, blank=True)

@@ -12,7 +12,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Review(models.Model):
-    """`answers` lists the catalogue.validity questions answered yes. Participants are counted, not named."""
+    """A review meeting. `answers` lists the questions of `catalogue.validity` that were answered yes."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="reviews")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="reviews")

@@ -10,7 +10,7 @@ from boucle.foundation.situations.models import Situation
 
 
 class Testimony(models.Model):
-    """The contribution holds the publishable text; `words` is the original, for lesson managers only."""
+    """A witness's account. Its contribution holds the publishable text, and `words` the original, for staff only."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="testimony")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="testimonies")

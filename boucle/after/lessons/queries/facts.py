@@ -1,4 +1,4 @@
-"""Cached statistics of an event, gathered from all apps."""
+"""Load and cache the statistics that all apps report about an event."""
 
 from collections.abc import Sequence
 from functools import lru_cache

@@ -15,7 +15,7 @@ LESSON_FIELDS = (
 
 
 def get_testimony_content(contribution: Contribution) -> dict[str, Any]:
-    """Return a testimony's public fields, without the original text and the embargo, which never enter a revision."""
+    """Return a testimony's public fields. The original text and the embargo are left out of revisions on purpose."""
     testimony = Testimony.objects.select_related("event").filter(pk=contribution.pk).first()
     if testimony is None:
         return {}

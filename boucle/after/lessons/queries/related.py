@@ -1,4 +1,4 @@
-"""The lessons related to contributions, situations or territories, which plans show."""
+"""List the lessons related to contributions, situations or territories, for display in plans."""
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 from django.urls import reverse

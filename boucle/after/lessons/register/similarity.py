@@ -16,7 +16,7 @@ TAG_BONUS = 0.1  # for the same theme, and again for the same loop
 
 @dataclass(frozen=True)
 class SimilarLesson:
-    """A lesson and its similarity (`share`): the overlap coefficient of word stems plus tag bonuses, capped at 1."""
+    """A lesson and its similarity score, `share`: the overlap coefficient of word stems plus tag bonuses, up to 1."""
 
     lesson: Lesson
     share: float

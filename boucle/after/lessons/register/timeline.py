@@ -24,7 +24,7 @@ from boucle.foundation.tasks.models import Task
 
 @dataclass(frozen=True)
 class ChangeDisplay:
-    """A change with its section's diff; `url` is empty unless the section is public."""
+    """A change and the diff of its plan section. `url` is empty unless the section is public."""
 
     change: Change
     pieces: Sequence[moderation_engine.DiffChunk]
@@ -47,7 +47,7 @@ class LessonTimeline:
     changes: list[ChangeDisplay]
     checks: list[Check]
     moves: list[Move]
-    corrections: list[versions.Change]  # of the public text, newest first
+    corrections: list[versions.Change]  # changes to the public text, newest first
 
     @property
     def days(self) -> int | None:
@@ -85,7 +85,7 @@ def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTime
 
 
 def _list_corrections(lesson: Lesson) -> list[versions.Change]:
-    """Return the diffs between published versions, so that public text never changes without a trace."""
+    """Return the diffs between a lesson's published versions, so that readers can see every correction."""
     published = versions.list_versions(lesson.contribution) if lesson.contribution.is_public else []
     changes = [versions.build_change(before, after) for after, before in pairwise(published)]
     return [change for change in changes if change.changed]

@@ -18,9 +18,9 @@ Versions = Sequence[tuple[Contribution, Sequence[Revision]]]
 
 
 class ChangeForm(forms.Form):
-    """`versions` lists sections with their revisions; those older than `since` are not offered.
+    """Record a change caused by a lesson. Each `section` choice encodes a plan section and two revision numbers.
 
-    Each `section` choice encodes a section and two revision numbers.
+    `versions` lists the sections with their revisions. Revisions older than `since` are not offered.
     """
 
     target = forms.ChoiceField(

@@ -1,1 +1,1 @@
-"""Eyewitness testimonies, shown only as far as their authors consent."""
+"""Eyewitness testimonies, which are quoted only with their authors' consent."""

@@ -43,9 +43,9 @@ def submit_testimony(
     by: lifecycle_rules.Principal = lifecycle_rules.ANONYMOUS,
     form_key: UUID | None = None,
 ) -> lifecycle_actions.ProposalResult:
-    """Submit a testimony. Without `may_quote`, its text is stored for lesson managers and enters no public row.
+    """Submit a testimony, once per `form_key`. Unless `may_quote` is set, only lesson managers can read its text.
 
-    For phone and paper, `by` is the staff member who enters it. Idempotent on `form_key`.
+    For a testimony received by phone or on paper, `by` is the staff member who enters it.
     """
     cleaned = text.clean(words)
     if not cleaned:
@@ -98,7 +98,7 @@ def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:
 
 @transaction.atomic
 def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: date | None = None) -> Testimony:
-    """Set or lift an embargo. A public testimony is archived at once; after lifting, referents decide."""
+    """Set or lift an embargo. Setting it archives a public testimony, and lifting it does not publish it again."""
     rules.check_manage(testimony.contribution.territory_id, user)
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
     locked.is_inquired, locked.embargo_until = is_inquired, until
@@ -122,10 +122,10 @@ def correct_testimony(
     note: str = "",
     seen: int | None = None,
 ) -> Testimony:
-    """Revise a testimony. Raises if the text is empty, under embargo, or if the lifecycle forbids it.
+    """Revise a testimony. Raise NotAllowedError if the text is empty or the testimony is under embargo.
 
-    Also raises if consent is withdrawn while the text is public: a revision would await moderation, whereas withdrawal
-    is immediate.
+    Also raise if the author revokes consent to a public text. They must withdraw the testimony instead, which takes
+    effect at once, whereas a revision would await moderation.
     """
     cleaned = text.clean(words)
     if not cleaned:
@@ -146,7 +146,7 @@ def correct_testimony(
 
 
 def _redact_revisions(contribution: Contribution, public: dict[str, str]) -> None:
-    """Overwrite the text of earlier revisions, which may no longer be quoted."""
+    """Overwrite the text in a testimony's earlier revisions after its author revokes consent to be quoted."""
     for version in contribution.revisions.filter(content__may_quote=True):
         version.content = {**version.content, **public}
         version.save(update_fields=["content"])

@@ -34,10 +34,10 @@ def find_by_token(token: str) -> Testimony | None:
 
 @transaction.atomic
 def notify_witnesses(*, lesson: Lesson) -> int:
-    """Email the witnesses of an ended lesson who left an address; return the number of emails.
+    """Email a verified or refused lesson's outcome to its witnesses, and return the number of emails.
 
-    A verified lesson is announced once it is public; a refusal at once, without the title if unpublished. Deduplicated
-    per final stage, even after reopening.
+    A verified lesson is announced once it is public. A refusal is announced at once, without the title if the lesson is
+    unpublished. Each outcome is sent only once, even if the lesson is reopened.
     """
     contribution = lesson.contribution
     if lesson.stage not in FINAL_STAGES or not (contribution.is_public or lesson.stage == Stage.REFUSED):

@@ -22,7 +22,7 @@ MASK, KEEP = "mask", "keep"
 
 
 class TestimonyForm(EventChoiceForm):
-    """Flags probable personal names, which the author must choose to mask or keep."""
+    """The base testimony form. It detects probable personal names and asks the author to mask or keep them."""
 
     words = TextField(
         label=gettext_lazy("What you saw"),
@@ -102,9 +102,9 @@ class SubmitTestimonyForm(TestimonyForm, GuardedForm):
 
 
 class CorrectTestimonyForm(RevisionForm, TestimonyForm):
-    """The author's correction, starting from their last one.
+    """Let the author correct a testimony, starting from its latest revision.
 
-    `is_shown` means that the text is public, so consent can only be revoked by withdrawing the testimony.
+    If the text is public (`is_shown`), consent can only be revoked by withdrawing the testimony.
     """
 
     def __init__(self, *args: Any, testimony: Testimony, seen: int, **options: Any) -> None:

@@ -15,7 +15,7 @@ def is_embargoed(testimony: Testimony) -> bool:
 
 
 def check_embargo(contribution: Contribution, verb: str) -> None:
-    """Lifecycle hook: block publishing, restoring and revising under embargo, from any entry point."""
+    """Lifecycle hook that raises NotAllowedError when an embargoed testimony is published, restored or revised."""
     if verb not in (Verb.PUBLISH, Verb.RESTORE, Verb.REVISE):
         return
     testimony = Testimony.objects.filter(pk=contribution.pk).first()

@@ -68,7 +68,7 @@ class TestimonyPages(ContributionPages):
         actions.correct_testimony(testimony=own, by=by, **form.get_correction_fields())
 
     def get_revised_message(self, contribution: Contribution) -> str:
-        """Always say that the correction has arrived, since it may have changed only the private text."""
+        """Return the same confirmation every time, since a correction may have changed only the private text."""
         return _("Your correction has arrived.")
 
 

@@ -30,7 +30,7 @@ class FormPage:
 
 
 def get_readable_lesson(request: HttpRequest, reference: str) -> Lesson:
-    """Return the lesson, or raise Http404 if the user may not read it, to hide that a draft exists."""
+    """Return the lesson. Raise Http404 if the user may not read it, so that a draft's existence is not revealed."""
     lesson = lookups.find_lesson(reference)
     if lesson is None or not rules.can_see(lesson, request.user):
         raise Http404
@@ -43,7 +43,7 @@ def private_login_required(view: View) -> View:
 
 
 def get_managed_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
-    """Return (territory, user), even if it has no pages of its own. Raises unless the user manages its lessons."""
+    """Return (territory, user), raising unless the user manages its lessons. The territory need not be public."""
     place = territories_queries.find_by_slug(slug)
     if place is None:
         raise Http404

@@ -1,1 +1,1 @@
-"""Articles: submitted, read, listed and revised by their authors."""
+"""Submit, read, list and revise library articles."""

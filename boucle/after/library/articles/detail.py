@@ -38,7 +38,7 @@ GROUP_LABELS = {
 
 @dataclass(frozen=True)
 class LinkedContribution:
-    kind: Any  # lazy
+    kind: Any  # lazy translation
     title: str
     url: str
 
@@ -52,7 +52,7 @@ class SubTheme:
 @dataclass(frozen=True)
 class ArticleGroup:
     variety: str
-    label: Any  # lazy
+    label: Any  # lazy translation
     parts: list[SubTheme]
     count: int
 

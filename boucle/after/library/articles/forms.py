@@ -251,4 +251,4 @@ class ProposeForm(ImageForm, ArticleForm, GuardedForm):
 
 
 class ReviseForm(RevisionForm, ImageForm, ArticleForm):
-    """The author's correction, or reply to a referent."""
+    """Revise an article, on the author's initiative or at a moderator's request."""

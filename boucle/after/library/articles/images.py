@@ -89,5 +89,5 @@ def load_image_bytes(shown: Sequence[Figure]) -> dict[str, bytes]:
 
 
 def load_jpegs(booklet: Booklet) -> dict[str, bytes]:
-    """Load the figures as JPEG, by file name. This is the only place where their bytes are read."""
+    """Load a publication's images from the database and return them as JPEG bytes by file name."""
     return {name: images.convert_to_jpeg(image) for name, image in load_image_bytes(booklet.figures).items()}

@@ -24,17 +24,17 @@ def _filter_by_type(rows: Rows, value: str) -> Rows:
 
 
 def _filter_by_phase(rows: Rows, value: str) -> Rows:
-    """`phase=before`: articles for that phase or for any phase."""
+    """Filter articles by phase (`phase=before`), keeping those that apply to every phase."""
     return rows.filter(Q(sheet__phase=value) | Q(sheet__phase="")) if value in Phase.values else rows
 
 
 def _filter_by_hazard(rows: Rows, value: str) -> Rows:
-    """`alea=flood`: articles about that hazard or about all hazards."""
+    """Filter articles by hazard (`alea=flood`), keeping those that apply to every hazard."""
     return rows.filter(Q(sheet__hazard=value) | Q(sheet__hazard="")) if value in Hazard.values else rows
 
 
 def filter_by_subject(rows: Rows, value: str) -> Rows:
-    """`sujet=eau`: articles whose main or secondary theme is that theme or a descendant."""
+    """Filter articles by main or secondary theme (`sujet=eau`), including its subthemes."""
     theme = Theme.objects.filter(slug=value).first()
     if theme is None:
         return rows
@@ -53,7 +53,7 @@ FILTERS: dict[str, Callable[[Rows, str], Rows]] = {
 @dataclass(frozen=True)
 class TypeCount:
     variety: ArticleType
-    label: Any  # lazy
+    label: Any  # lazy translation
     count: int
     url: str
     is_chosen: bool
@@ -92,7 +92,7 @@ def _count_reuses(ids: list[int]) -> dict[int, int]:
 
 
 def _get_summary(row: projection.ListRow) -> str:
-    """Return "" if the summary only repeats the title, as it does for short leads."""
+    """Return the article's summary, or "" if it only repeats the title."""
     summary = row.summary.rstrip(" :.")
     return "" if summary == row.title.rstrip(" :.") else row.summary.rstrip(" :")
 

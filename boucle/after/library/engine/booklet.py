@@ -1,4 +1,4 @@
-"""A publication as plain data, with Markdown chapters: the source of every output format."""
+"""Data classes for a booklet, a publication with Markdown chapters from which every output format is rendered."""
 
 import re
 from collections.abc import Sequence
@@ -18,7 +18,7 @@ class Chapter:
 
     @property
     def is_long(self) -> bool:
-        """True if longer than about a page, in which case it starts on a new page."""
+        """Whether the chapter is longer than about a page, in which case it starts on a new page."""
         return len(self.text) > CHARACTERS_PER_PAGE
 
 
@@ -32,7 +32,7 @@ class Figure:
     image_id: int  # key of the stored bytes
     name: str
     description: str
-    address: str  # on the site
+    address: str  # its URL on the site
     width: int  # pixels
     height: int
 
@@ -45,7 +45,7 @@ class Figure:
 class Booklet:
     title: str
     subtitle: str
-    address: str  # of the live page
+    address: str  # URL of the live page
     licence: str
     language: str
     chapters: Sequence[Chapter]
@@ -57,7 +57,7 @@ class Booklet:
 
 
 def rewrite_image_refs(text: str, figures: Sequence[Figure]) -> str:
-    """Give an article's images their publication-wide names and default alt text; unknown ones become plain text."""
+    """Rewrite `image:1` references to the figures' publication-wide names. Unknown ones become plain text."""
 
     def replace(match: re.Match[str]) -> str:
         number = int(match[2]) - 1
@@ -69,9 +69,9 @@ def rewrite_image_refs(text: str, figures: Sequence[Figure]) -> str:
     return IMAGE_PATTERN.sub(replace, text)
 
 
-def namespace_footnotes(text: str, replace: str) -> str:
+def namespace_footnotes(text: str, prefix: str) -> str:
     """Prefix footnote labels so that articles do not collide: `[^1]` becomes `[^7Q4K2ZB-1]`."""
-    return FOOTNOTE_PATTERN.sub(lambda match: f"[^{replace}-{match[1]}]", text)
+    return FOOTNOTE_PATTERN.sub(lambda match: f"[^{prefix}-{match[1]}]", text)
 
 
 def list_unreferenced_images(texts: Sequence[str], figures: Sequence[Figure]) -> list[str]:

@@ -60,7 +60,7 @@ def _sanitize_citation(rendered: str) -> str:
 
 
 def build_coins(item: Item, referrer: str = "") -> str:
-    """Return the query string for the title of an empty element of class Z3988."""
+    """Return the item's COinS query string, which goes in the `title` of an empty element of class Z3988."""
     family, genre = GENRES.get(item["type"], ("dc", item["type"]))
     title = {"article": "rft.atitle", "bookitem": "rft.atitle", "proceeding": "rft.atitle"}.get(
         genre, "rft.btitle" if family == "book" else "rft.title"

@@ -57,7 +57,7 @@ class ParseResult:
         return [entry.item for entry in self.entries]
 
     def add(self, line: int, item: Item, words: str) -> None:
-        """Accept a reference, unless it has no title or is a duplicate."""
+        """Add a reference to `entries`, or to `rejected` if it has no title or is a duplicate."""
         cleaned = normalize_item(item)
         if not cleaned.get("title"):
             self.reject(line, words, "title", str(cleaned.get("id", "")))
@@ -76,7 +76,7 @@ def _build_excerpt(value: str) -> str:
 
 
 def normalize_item(item: Item) -> Item:
-    """Keep and clean the known fields; an unknown type becomes "document".
+    """Return a cleaned copy of the item with only its known fields. An unknown type becomes "document".
 
     The language defaults to French, because styles would otherwise apply English title case.
     """
@@ -136,8 +136,7 @@ def parse_date(value: str) -> list[int]:
 
 
 def parse_name(name: str) -> Item:
-    """Parse `Family, Given[, Suffix]` or an organisation, which ends with a comma if it contains one (as in
-    EndNote)."""
+    """Parse `Family, Given[, Suffix]` into a CSL name. With no comma, or a final one, it is an organisation."""
     if name.rstrip().endswith(","):
         return {"literal": name.rstrip()[:-1].strip()}
     family, comma, rest = (part.strip() for part in name.partition(","))
@@ -157,7 +156,7 @@ def get_year(item: Item) -> str:
 
 
 def _is_duplicate(item: Item, other: Item) -> bool:
-    """Compare DOIs if both have one, otherwise title, year, first author and URL."""
+    """Return whether two items share a DOI or, if either has none, their title, year, first author and URL."""
     if item.get("DOI") and other.get("DOI"):
         return str(item["DOI"]).lower() == str(other["DOI"]).lower()
     return get_fingerprint(item) == get_fingerprint(other)

@@ -37,7 +37,7 @@ ESCAPED_PATTERN = re.compile(r"\\([%&$#_~^{}])(?:\{\})?")
 
 
 class LatexDecoder(middlewares.LatexDecodingMiddleware):
-    """Preserves braces, which group an organisation's name, and leaves URLs and DOIs undecoded."""
+    """A LaTeX decoder that skips URLs and DOIs and keeps braces, which mark an organisation's name."""
 
     def __init__(self) -> None:
         super().__init__(keep_braced_groups=True)

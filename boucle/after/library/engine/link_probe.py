@@ -12,7 +12,7 @@ BLOCKED_STATUSES = frozenset({401, 403, 429})  # the page exists but refuses bot
 
 @dataclass(frozen=True)
 class ProbeResult:
-    """`state` is an enums.LinkState value; `detail` is the status code, final URL or error."""
+    """The result of probing a URL. `state` is a LinkState value, and `answer` the status code, final URL or error."""
 
     state: str
     answer: str
@@ -23,7 +23,7 @@ def probe_url(
     allows: http_client.AddressFilter = http_client.is_public_ip,
     timeout: float = http_client.TIMEOUT_SECONDS,
 ) -> ProbeResult:
-    """Try HEAD, then GET if HEAD is refused. `allows` restricts which network addresses may be contacted."""
+    """Probe a URL with HEAD, then GET if HEAD is refused. `allows` restricts the IP addresses that may be contacted."""
     first = _send_probe(address, "HEAD", allows, timeout)
     code = int(first.answer) if first.answer.isdigit() else 0
     return _send_probe(address, "GET", allows, timeout) if code in RETRY_WITH_GET_STATUSES else first

@@ -57,7 +57,7 @@ class ImportPlan:
 
 
 def assign_keys(report: ReportData) -> ReportData:
-    """Add the report's original name and the deduplication keys, in place, preserving existing ones."""
+    """Add the report's original name and its deduplication keys in place, keeping any that are already set."""
     name = str(report.setdefault("name", report["title"]))
     days = [session["date"] for session in report["sessions"]]
     report.setdefault("key", _hash_texts(name, *days))
@@ -86,7 +86,7 @@ def _count_session_articles(session: ReportData) -> int:
 
 
 def build_import_plan(report: ReportData, placeholders: Placeholders) -> ImportPlan:
-    """Plan all articles in text order. Sessions need a date, and pieces a key; see `assign_keys`."""
+    """Plan the articles to create from a report, in text order. Call `assign_keys` on the report first."""
     planner = ArticlePlanner(report, placeholders)
     return ImportPlan(planner.plan_report(), [planner.plan_session(index) for index in range(len(report["sessions"]))])
 

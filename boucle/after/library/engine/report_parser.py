@@ -1,7 +1,7 @@
 """Parse the text report of a day of sessions into sessions, speakers, leads, fieldwork and references.
 
-No line is dropped: each goes to the preface, the table of contents, a session or a piece. Anomalies are reported as a
-`Notice`.
+Every line goes to the preface, the table of contents, a session or a piece (a future article). Anomalies are reported
+as a `Notice`.
 """
 
 import re
@@ -99,7 +99,7 @@ def parse_report(text: str) -> Report:
 
 
 class ReportParser:
-    """Line-by-line state machine: preface, table of contents, or a part of a session."""
+    """A line-by-line state machine whose state is the preface, the table of contents or a part of a session."""
 
     def __init__(self, report: Report) -> None:
         self.report = report
@@ -171,7 +171,7 @@ class ReportParser:
 
     def handle_body_line(self, number: int, line: str) -> None:
         section = _detect_section(line) if self.report.sessions else ""
-        label, introduced = report_people.parse_introduction(line) if self.report.sessions else ("", [])
+        label, introduced = report_people.parse_speaker_line(line) if self.report.sessions else ("", [])
         if introduced:  # inline speakers need the same consent check as the others
             self.report.sessions[-1].speakers += [_parse_speaker(each, label) for each in introduced]
         elif section:

@@ -20,10 +20,10 @@ HONORIFICS = r"(?:MM?\.|Mr|Mmes?|Mlle|Monsieur|Madame|Dr\.?|Docteure?|[A-ZÀ-Ö�
 MIN_SURNAME_LENGTH = 3
 
 
-def parse_introduction(line: str) -> tuple[str, list[str]]:
-    """Split “Intervenante : Awa Diallo, infirmière, et Luc Prévôt” into its label and people with their roles.
+def parse_speaker_line(line: str) -> tuple[str, list[str]]:
+    """Split a line such as “Intervenante : Awa Diallo, infirmière, et Luc Prévôt” into its label and its speakers.
 
-    Returns no people if what follows the colon does not start with a name.
+    Return ("", []) if the text after the colon does not start with a name.
     """
     match = INTRODUCTION_PATTERN.match(line.strip())
     if match is None or not NAME_PATTERN.match(match["who"]):

@@ -1,4 +1,4 @@
-"""Parse a part of a session into pieces: leads by sub-theme, fieldwork and references."""
+"""Parse one part of a session into pieces, each of which becomes a lead, fieldwork or reference article."""
 
 import re
 from collections.abc import Sequence
@@ -31,7 +31,7 @@ METADATA_PATTERNS = {
 
 @dataclass
 class Piece:
-    """A future article: `text` is Markdown, and `item` its CSL reference."""
+    """A passage of a report that will become an article. `text` is Markdown, and `item` is its CSL reference."""
 
     variety: str
     part: str
@@ -51,12 +51,12 @@ class PendingPiece:
     is_arrow: bool
 
     def takes_bullets(self) -> bool:
-        """An arrow line that ends with a colon introduces the list below it."""
+        """Return whether the next bullets belong to this piece, as they do after an arrow line ending in a colon."""
         return self.is_arrow and self.lines[0].rstrip().endswith(":")
 
 
 def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
-    """Split a part into pieces. Each line joins a piece, or becomes the sub-theme of the following pieces."""
+    """Split the lines of a session's part into pieces. A heading sets the sub-theme of the pieces after it."""
     pieces: list[tuple[str, PendingPiece]] = []
     part = ["", ""]  # an upper-case heading, and its subheading
     following = _list_next_non_blank_lines(body)
@@ -110,7 +110,7 @@ def _format_sub_theme(part: list[str]) -> str:
 
 
 def _stop_taking_bullets(last: PendingPiece | None) -> None:
-    """End the bullet list that an arrow line introduced, when a heading follows it."""
+    """Stop the last piece from collecting further bullets, because a heading has ended its list."""
     if last is not None:
         last.is_arrow = False
 
@@ -155,7 +155,7 @@ def _truncate_title(text: str) -> str:
 
 
 def _parse_reference(text: str, urls: Sequence[str]) -> Item:
-    """Guess CSL-JSON from a line: a title in guillemets or italics, authors before it, journal after, and year."""
+    """Guess a CSL item from free text, taking the part in guillemets or italics as the title."""
     line = links.strip_links(text)
     quoted, italics = QUOTED.search(line), ITALIC.search(line)
     chosen = quoted or italics

@@ -58,7 +58,7 @@ MIN_ISBN_DIGITS = 10  # an ISSN has eight
 
 
 class Writer(rispy.RisWriter):  # type: ignore[misc]  # rispy carries no types
-    """Omits the counter that rispy writes above each record."""
+    """A RIS writer that omits the counter that rispy puts above each record."""
 
     def set_header(self, count: int) -> str:
         return ""
@@ -126,7 +126,7 @@ def _parse_notes(data: Item, notes: list[str]) -> None:
 
 
 def _detect_isbn_or_issn(number: str) -> str:
-    """Tell an ISBN from an ISSN by its length, because RIS has one tag for both."""
+    """Return "ISBN" or "ISSN" according to the number of digits, because RIS has one tag for both."""
     return "ISBN" if sum(char.isdigit() for char in number) >= MIN_ISBN_DIGITS else "ISSN"
 
 
@@ -166,7 +166,7 @@ def _item_to_record(item: Item) -> dict[str, Any]:
 
 
 def _format_people(item: Item, role: str) -> list[str]:
-    """Append a comma to organisations that contain one, or the rest would be parsed as a given name."""
+    """Format the item's names for RIS. An organisation that contains a comma gets a final one, as in EndNote."""
     return [
         f"{each['literal']}," if "," in each.get("literal", "") else names.format_name(each)
         for each in item.get(role, [])

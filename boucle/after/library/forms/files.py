@@ -11,11 +11,11 @@ from boucle.foundation.files.engine import documents
 
 
 class TextFileForm(forms.Form):
-    """Subclasses define the `file` and `text` fields; the content ends up in `text` either way."""
+    """A base form that puts uploaded or pasted text in `text`. Subclasses define the `file` and `text` fields."""
 
     max_bytes: ClassVar[int]
-    too_large_message: ClassVar[Any]  # lazy
-    empty_message: ClassVar[Any]  # lazy
+    too_large_message: ClassVar[Any]  # lazy translation
+    empty_message: ClassVar[Any]  # lazy translation
 
     key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid.uuid4, required=False)
 

@@ -15,7 +15,7 @@ DEFAULT_REVIEW_MONTHS, MAX_REVIEW_MONTHS = 12, 60
 
 
 class Article(models.Model):
-    """Title and text live in its contribution."""
+    """A library article. Its title and text are on its contribution."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="sheet")
     variety = models.CharField(max_length=9, choices=ArticleType.choices, default=ArticleType.LEAD)
@@ -29,9 +29,9 @@ class Article(models.Model):
     link = models.URLField(max_length=1000, blank=True)  # the resource itself
     archived_link = models.URLField(max_length=1000, blank=True)  # archived copy of `link`
     licence = models.CharField(max_length=12, choices=Licence.choices, default=Licence.ETALAB)
-    held_on = models.DateField(null=True, blank=True)  # of a session, of fieldwork
+    held_on = models.DateField(null=True, blank=True)  # date of a session or of fieldwork
     review_months = models.PositiveSmallIntegerField(default=DEFAULT_REVIEW_MONTHS)
-    item = models.JSONField(default=dict, blank=True)  # of a reference: CSL-JSON
+    item = models.JSONField(default=dict, blank=True)  # CSL-JSON, for a reference article
     pictures = models.JSONField(default=list, blank=True)  # keys; the text refers to the first as `image:1`
     speakers = models.JSONField(default=list, blank=True)  # of a session: name (empty without consent) and role
     session = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="parts")
@@ -96,7 +96,7 @@ def _format_display_name(name: dict[str, str]) -> str:
 
 
 class Subject(models.Model):
-    """A secondary theme of an article: `Article.themes` as rows, for filtering."""
+    """A secondary theme of an article. These rows mirror `Article.themes` so that lists can filter on it."""
 
     sheet = models.ForeignKey(Article, models.CASCADE, related_name="subjects")
     theme = models.ForeignKey(Theme, models.PROTECT, related_name="+")
@@ -110,10 +110,7 @@ class Subject(models.Model):
 
 
 class Picture(models.Model):
-    """An image keyed by its hash.
-
-    The article's content lists the keys, so a new image is moderated with its revision.
-    """
+    """An article's image, keyed by its hash. Revisions list the keys, so a new image is moderated with its revision."""
 
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="pictures")
     image = models.BinaryField()  # WebP, at most 1,600 pixels on its longer side

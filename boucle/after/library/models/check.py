@@ -8,7 +8,7 @@ from boucle.after.library.enums import LinkState
 
 
 class Check(models.Model):
-    """One row per URL, however many articles link to it."""
+    """The latest result of checking a URL, shared by all the articles that link to it."""
 
     address = models.CharField(max_length=1000, unique=True)
     state = models.CharField(max_length=7, choices=LinkState.choices)

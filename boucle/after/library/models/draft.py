@@ -12,7 +12,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Draft(models.Model):
-    """Visible to the territory's coordinators only, since it holds personal names. Deleted after `keep_until`."""
+    """A parsed report awaiting review. It holds personal names, so only coordinators see it, until `keep_until`."""
 
     key = models.CharField(max_length=8, unique=True, default=ids.generate_reference, editable=False)
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")

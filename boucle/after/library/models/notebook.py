@@ -1,4 +1,4 @@
-"""Watch notebooks: curated contributions of any kind, arranged in chapters."""
+"""Notebooks, which are curated collections of contributions arranged in chapters."""
 
 from django.conf import settings
 from django.db import models
@@ -34,7 +34,7 @@ class Notebook(models.Model):
 
 
 class Entry(models.Model):
-    """A contribution in a notebook, by reference, so it follows later revisions."""
+    """A contribution's place in a notebook. It is not a copy, so the notebook shows later revisions."""
 
     notebook = models.ForeignKey(Notebook, models.CASCADE, related_name="entries")
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="notebook_entries")

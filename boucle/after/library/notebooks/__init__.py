@@ -1,1 +1,1 @@
-"""Watch notebooks: contributions curated by editors, in chapters."""
+"""Notebooks, which are curated collections of contributions arranged in chapters."""

@@ -19,7 +19,7 @@ from boucle.foundation.territories.models import Territory
 
 @transaction.atomic
 def create_notebook(*, territory: Territory, user: User, title: str, introduction: str = "") -> Notebook:
-    """Create an empty, private notebook. Raises PermissionDenied unless the user coordinates the territory."""
+    """Create an empty, private notebook. Raise PermissionDenied unless the user coordinates the territory."""
     accounts_rules.check_coordinate(user, territory.pk)
     title = text.clean_line(title)
     if not title:

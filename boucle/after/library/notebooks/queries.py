@@ -27,7 +27,7 @@ from boucle.foundation.territories.models import Territory
 @dataclass(frozen=True)
 class EntryDisplay:
     entry: Entry
-    kind: Any  # lazy
+    kind: Any  # lazy translation
     url: str
 
 
@@ -154,9 +154,9 @@ def _render_chapter(
     *,
     is_mixed: bool,
 ) -> str:
-    """Render each entry in full as Markdown, with the editor's comment and, for a session, its pieces.
+    """Render a notebook chapter as Markdown, with each entry in full and the editor's comment on it.
 
-    With `is_mixed`, each entry also states its own licence.
+    If the entries have different licences (`is_mixed`), each states its own.
     """
     blocks: list[str] = []
     for entry in part.entries:

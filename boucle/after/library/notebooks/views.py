@@ -99,7 +99,7 @@ def download_notebook(request: HttpRequest, slug: str, name: str) -> HttpRespons
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
 def create_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Create a notebook, visible to its editors only until they open it."""
+    """Create a notebook, which only its editors can see until they publish it."""
     place = layout.enter_territory(request, slug)
     accounts_rules.check_coordinate(request.user, place.pk)
     form = NewNotebookForm(form_actions.get_post_data(request))

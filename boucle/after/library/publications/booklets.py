@@ -100,7 +100,7 @@ def render_full_article(article: Article, figures: Figures) -> list[str]:
 
 
 def render_session(session: Article, pieces: list[Article], figures: Figures, level: int = 3) -> str:
-    """Render a whole session; `level` is that of its top headings."""
+    """Render a session and its articles as Markdown, with top headings at `level`."""
     blocks = [_render_article_text(session, figures), *_render_speakers(session, level)]
     for chapter in _build_chapters(_group_pieces(pieces), figures, level + 1):
         blocks += [booklet.format_heading(chapter.title, level), chapter.text]
@@ -129,7 +129,7 @@ def _group_pieces(pieces: Iterable[Article]) -> Groups:
 
 
 def _build_chapters(groups: Groups, figures: Figures, level: int = 3) -> list[Chapter]:
-    """Build one chapter per piece type; `level` is that of the sub-theme headings."""
+    """Build one chapter per article type, with sub-theme headings at `level`."""
     return [
         Chapter(str(detail.GROUP_LABELS[variety]), _render_sub_themes(groups[variety], figures, level))
         for variety in TYPE_ORDER

@@ -37,9 +37,9 @@ class ImportedReference:
 
 @transaction.atomic
 def import_reference(*, territory: Territory, user: User, item: Item) -> ImportedReference:
-    """Propose a reference, and publish it if the user may. Idempotent.
+    """Import a CSL item as an article unless it is already imported, and publish it if the user may.
 
-    Raises PermissionDenied unless the user coordinates the territory.
+    Raise PermissionDenied unless the user coordinates the territory.
     """
     accounts_rules.check_coordinate(user, territory.pk)
     key = _build_source_key(territory, item)
@@ -60,7 +60,7 @@ def import_reference(*, territory: Territory, user: User, item: Item) -> Importe
 
 
 def publish_if_allowed(contribution: Contribution, by: lifecycle_rules.Principal) -> Contribution:
-    """Publish at once if the importer may moderate it; otherwise it awaits a referent."""
+    """Publish the contribution if `by` may moderate it, and otherwise leave it in the moderation queue."""
     if not lifecycle_rules.can_move(contribution, Verb.PUBLISH, by):
         return contribution
     return lifecycle_actions.publish(contribution=contribution, by=by)
@@ -72,7 +72,7 @@ def _build_source_key(territory: Territory, item: Item) -> str:
 
 
 def _build_reference_content(territory: Territory, item: Item) -> dict[str, object]:
-    """Build the public content, without `note`, where reference managers store private comments."""
+    """Build an article's content from a CSL item. `note` is dropped because it may hold private comments."""
     title = str(item["title"])
     short = title if len(title) <= MAX_TITLE_LENGTH else title[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0] + "…"
     return {
@@ -112,7 +112,7 @@ def check_links(*, limit: int, visit: Callable[[str], link_probe.ProbeResult] = 
 
 
 def _list_due_links(limit: int) -> list[str]:
-    """Return due URLs, never-checked ones first, at most one per host."""
+    """Return the URLs that are due for a check, at most one per host and those never checked first."""
     now = clock.now()
     checks = {each.address: each for each in Check.objects.all()}
     linked = Article.objects.published().exclude(link="")
@@ -127,7 +127,7 @@ def _list_due_links(limit: int) -> list[str]:
 
 
 def _record_check(url: str, visit: link_probe.ProbeResult) -> Check:
-    """Record a result. A link is marked gone only after several consecutive failures."""
+    """Save the result of probing a URL. A link is marked as gone only after several consecutive failures."""
     check = Check.objects.filter(address=url).first() or Check(address=url, state=LinkState.ANSWERS)
     check.failures = check.failures + 1 if visit.state == LinkState.GONE else 0
     if visit.state != LinkState.GONE or check.failures >= FAILURES_BEFORE_DEAD:

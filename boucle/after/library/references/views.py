@@ -54,7 +54,7 @@ MAX_EXPORTED_REFERENCES = 1000
 
 @require_safe
 def download_citation(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
-    """Download an article's citation; for a session, with the references given there."""
+    """Download an article's citation. For a session, the file also has the references cited in that session."""
     article = base.get_readable_article(request, reference)
     articles = [article, *detail.list_session_references(article)]
     return layout.cache_if_anonymous(

@@ -32,7 +32,7 @@ def list_drafts(place: Territory) -> QuerySet[Draft]:
 
 
 def _select_drafts_without_text() -> QuerySet[Draft]:
-    """Defer `text` and `found`, which can be hundreds of kilobytes."""
+    """Select drafts without `text` and `found`, which can be hundreds of kilobytes."""
     return Draft.objects.defer("text", "found")
 
 

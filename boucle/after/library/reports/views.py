@@ -148,7 +148,7 @@ def import_report(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _get_draft_or_404(request: HttpRequest, key: str) -> Draft:
-    """Return the draft. Raises Http404 unless the user coordinates its territory, since drafts hold personal names."""
+    """Return the draft. Raise Http404 unless the user coordinates its territory, since drafts hold personal names."""
     draft = queries.find_draft(key)
     if draft is None or not accounts_rules.can_coordinate(request.user, draft.territory_id):
         raise Http404

@@ -1,1 +1,1 @@
-"""Public challenges to an inventory's figures."""
+"""Challenges, in which a member of the public disputes a figure in an inventory."""

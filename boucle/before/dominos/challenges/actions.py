@@ -1,4 +1,4 @@
-"""Anyone submits a challenge, referents publish it, and the inventory's coordinators answer it."""
+"""Submit, answer and save challenges to an inventory's figures."""
 
 from typing import Any
 from uuid import UUID
@@ -37,10 +37,9 @@ def submit_challenge(
     source: str = "",
     form_key: UUID | None = None,
 ) -> lifecycle_actions.ProposalResult:
-    """Submit a challenge to a public figure; idempotent on `form_key`.
+    """Submit a challenge to a public figure of a service or dependency, once per `form_key`.
 
-    `value` uses the history's format (see queries.figures). Raises NotAllowedError if the figure is private or the text
-    empty.
+    `value` is in the format of `figures.serialize_figures`. Raise NotAllowedError for a private figure or empty text.
     """
     service = row if isinstance(row, Service) else row.service
     supplier = None if isinstance(row, Service) else row.supplier
@@ -86,9 +85,9 @@ def _build_title(service: Service, figure: str) -> str:
 
 @transaction.atomic
 def answer_challenge(*, challenge: Challenge, user: User, fate: str, reason: str, value: str = "") -> Challenge:
-    """Record the decision and its reason; an accepted value replaces the figure, citing the challenge.
+    """Accept or decline a published challenge. If it is accepted, the proposed value replaces the figure.
 
-    Raises NotAllowedError if unpublished, without a reason, or if the figure is gone or the value invalid.
+    Raise NotAllowedError if it is unpublished, the reason is empty, the figure is gone or the value is invalid.
     """
     inventory = challenge.service.inventory
     rules.check_manage(inventory, user)
@@ -126,8 +125,8 @@ def _change_figure(challenge: Challenge, value: str, user: User) -> None:
     record_provenance(row, previous, FigureSource(source, Confidence.DECLARED, clock.today()), user)
 
 
-def apply_challenge(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save a revision's content; the challenged figure itself never changes."""
+def save_challenge_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    """Copy a revision's content to the Challenge row. Which figure is challenged is set once, on creation."""
     challenge = Challenge.objects.filter(pk=contribution.pk).first() or Challenge(contribution=contribution)
     if challenge._state.adding:
         challenge.service = Service.objects.get(inventory__slug=content["inventory"], code=content["service"])

@@ -37,7 +37,7 @@ MAX_CHALLENGES_SHOWN = 200
 
 
 class ChallengeForm(GuardedForm):
-    """The value fields depend on the figure and are optional: one may doubt a figure without proposing another."""
+    """Challenge a figure. The fields for a replacement value depend on the figure, and are optional."""
 
     text = forms.CharField(
         label=gettext_lazy("What you know"),

@@ -1,4 +1,4 @@
-"""The domino engine, on plain values and arrays: no database, no page. Exact in whole minutes.
+"""Simulate cascading failures on plain values and arrays, without Django. Results are exact to the minute.
 
 From files to results::
 
@@ -17,38 +17,36 @@ From files to results::
     equity.of_outages(town, plan.outages, horizon)
     schedule.belgian(days), schedule.french(feeders, days), schedule.outages(services, cuts)
 
-Services, suppliers and outages are rows, counted from 0; `services.ids[row]` names one. `draws` and `ranking` take
-`workers=` (processes) or `cluster=` (a Dask client), which change nothing of what is found. `reach` gives the outages
-of a network in which supply comes by a path; `inoperability` is the input-output model, beside.
+Services, suppliers and outages are identified by their row, counted from 0, and `services.ids[row]` is a service's id.
+`draws` and `ranking` take `workers=` (processes) or `cluster=` (a Dask client), which never change the results. `reach`
+finds the outages in a network where supply follows a path. `inoperability` is a separate input-output model.
 
 What a run computes
 -------------------
 
-*Time* is whole minutes from the start; a state holds from its minute to the next, so that an outage from 18:00 to
-20:00 is over at 20:00. Everybody is up before minute 0, every reserve is full.
+*Time* is in whole minutes from the start. Intervals are half-open, so an outage from 18:00 to 20:00 is over at 20:00.
+Before minute 0, every service is up and every reserve is full.
 
-*Gates.* A service needs every one of its gates. A gate holds when enough of its suppliers are up: all, any, k of n;
-"one in each network" is an "any" for each network among the suppliers. An "all" whose rows have no group is one gate
-for each row, each with its own reserve.
+*Gates.* A service needs all of its gates. A gate holds when enough of its suppliers are up: all, any or k of n. "One in
+each network" becomes one "any" gate per network. An "all" row without a group is a gate of its own, with its own
+reserve.
 
-*Reserves.* While its gate does not hold, a reserve of `autonomy` minutes is drawn; when it is empty the gate is shut,
-and the service is lost. Supply that is back before that costs nothing but what was drawn. While the gate holds the
-reserve fills again: at once, or a minute for each `refill` minutes of supply, so that a cut each evening may find it
-less full each time. A supplier that takes the place of another in the same minute leaves no gap.
+*Reserves.* While a gate does not hold, it drains a reserve of `autonomy` minutes. When the reserve is empty, the gate
+shuts and the service is lost. While the gate holds, the reserve refills, either at once or by one hour per `refill`
+minutes of supply, so repeated cuts may find it emptier each time. A supplier that replaces another in the same minute
+leaves no gap.
 
-*Services.* A service is lost when an outage hits it or a gate is shut. Once neither keeps it out, it is up again after
-its `restart` minutes, if nothing keeps it out meanwhile; what is left of its reserves may cover them.
+*Services.* A service is lost when an outage hits it or one of its gates is shut. It is up again once it has been free
+of both for its `restart` minutes. Its remaining reserves may cover that time.
 
-*Later.* A measure may begin on the way (`later`): a reserve that arrives is full from its minute, and opens a gate that
-was shut; what is sheltered is out no longer.
+*Mid-run changes.* A measure may start during the run (`later`). A new reserve starts full and reopens its gate if it
+was shut. A service that becomes sheltered is no longer hit by outages.
 
-*Loops.* Among all that may be said of one minute, this is taken: the greatest set of services that were up and can stay
-so, together with the least set of returns that this set proves. No loss without a proved cause: services that feed one
-another stay up while something else feeds them or nobody fails. No return without a proved supplier: services that wait
-for one another stay down (`deadlocks`). The set is unique: more supply never shuts a gate.
+*Cycles.* In each minute, the services that stay up are a greatest fixed point, and those that recover are a least fixed
+point. So services that supply one another stay up until something makes one of them fail, and services that wait for
+one another stay down (see `deadlocks`). The result is unique, because more supply never shuts a gate.
 
-*Wave* 0 is what an outage hit, n + 1 what was lost because of a loss of wave n; of several suppliers that fail in the
-same minute the cause is the one of the least wave, then the first row. The *cause* of a loss is the supplier whose loss
-broke the gate, at that minute: the one after which too few were left. *Person-hours* are people times hours, service by
-service, within the horizon.
+*Causes.* The cause of a loss is the supplier whose failure left its gate with too few. If several fail in the same
+minute, it is the one with the lowest wave, then the lowest row. A service hit by an outage is in *wave* 0, and one lost
+because of a wave n loss is in wave n + 1. *Person-hours* add up each service's people × hours down, within the horizon.
 """

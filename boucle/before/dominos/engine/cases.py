@@ -1,4 +1,4 @@
-"""Batch many small runs as side-by-side copies of one territory, as many as memory allows."""
+"""Simulate many small outage cases in batches, each case in its own copy of the territory."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ MAX_BATCH_CELLS = 20_000_000  # services plus gates over all copies; most are ne
 
 @dataclass(frozen=True)
 class SharedInput:
-    """Input sent to every process: outages last `length` minutes in a run of `horizon`."""
+    """The input sent to every worker process. Outages last `length` minutes in a run of `horizon` minutes."""
 
     model: Model
     length: int
@@ -23,7 +23,7 @@ class SharedInput:
 
 
 def compute_costs(model: Model, lost: Sequence[Longs] | Longs, length: int, horizon: int, **how: Any) -> Floats:
-    """Return the person-hours of each case; a row of `lost` lists the services out for the first `length` minutes."""
+    """Return the person-hours lost in each case. A row of `lost` lists the services cut for `length` minutes."""
     parts = list(_iter_chunks(np.asarray(lost, np.int64), model))
     found = parallel.parallel_map(_compute_chunk_costs, SharedInput(model, length, horizon), parts, **how)
     return np.concatenate([np.empty(0), *found])

@@ -15,9 +15,9 @@ MISSING, INVALID = math.nan, math.inf
 
 
 def parse_numbers(column: Sequence[str], *, is_whole: bool = False) -> Floats:
-    """Accept a decimal point or comma; MISSING if empty, INVALID if not a finite number.
+    """Parse numbers with a decimal point or comma, giving MISSING for an empty cell and INVALID for a bad one.
 
-    With `is_whole` (counts), `1.200` is 1200 unless the column shows otherwise.
+    With `is_whole`, `1.200` is read as 1200 unless the column's other cells show that the point is decimal.
     """
     distinct = set(column)
     decimal_mark = numbers.detect_decimal_separator(distinct)
@@ -25,7 +25,7 @@ def parse_numbers(column: Sequence[str], *, is_whole: bool = False) -> Floats:
 
 
 def parse_hours(column: Sequence[str]) -> Floats:
-    """As `parse_numbers`, also reading `1:30` as 1.5; values over MAX_HOURS are INVALID."""
+    """Parse hours like `parse_numbers`, also reading `1:30` as 1.5. Values over MAX_HOURS are INVALID."""
     decimal_mark = numbers.detect_decimal_separator(set(column))
     return map_distinct(column, lambda cell: _reject_over_max(_to_float(numbers.parse_hours(cell, decimal_mark))))
 
@@ -60,7 +60,7 @@ def normalize_kinds(column: Sequence[str], names: Mapping[str, str]) -> list[str
 
 
 def to_minutes(found: Floats) -> Ints:
-    """Round hours to minutes; MISSING and INVALID become 0, so report them first."""
+    """Convert hours to whole minutes. MISSING and INVALID become 0, so the caller must report them first."""
     rounded: Ints = np.rint(np.where(np.isfinite(found), found, 0) * 60).astype(np.int32)
     return rounded
 

@@ -1,7 +1,7 @@
-"""Black start: find the services that cannot restart once all outages end, because they wait for one another.
+"""Find the services that cannot restart after all outages end, because they wait for one another.
 
-A service restarts when all its gates hold. The least fixed point leaves the cycles and whatever depends on them.
-Reserves are empty by then.
+Reserves are taken as empty, and every service whose suppliers are up is restarted until nothing changes. The services
+still down are the cycles and whatever depends on them.
 """
 
 from dataclasses import dataclass
@@ -15,25 +15,25 @@ from boucle.before.dominos.engine.state import State
 
 @dataclass(frozen=True)
 class Deadlock:
-    """In `loop`, each service waits for the next; `held` counts the services blocked, the loop included."""
+    """A cycle (`loop`) of services that each wait for the next. `held` counts them plus the services they block."""
 
     loop: tuple[int, ...]
     held: int
 
 
 def after(model: Model, is_down: Flags) -> list[Deadlock]:
-    """Return the deadlocks among the down services once every outage is over, largest first."""
+    """Return the deadlocks that remain among the `is_down` services after every outage has ended, largest first."""
     stuck = np.flatnonzero(_find_stuck(model, is_down))
     return _find_cycles(stuck, _pick_blockers(model, stuck)) if len(stuck) else []
 
 
 def black_start(model: Model) -> list[Deadlock]:
-    """Return the deadlocks after a total blackout: they need an outside reserve or a restart order."""
+    """Return the deadlocks that would prevent a restart after a total blackout."""
     return after(model, np.ones(len(model), bool))
 
 
 def _find_stuck(model: Model, is_down: Flags) -> Flags:
-    """Flag the down services that never restart, with all others up and no outage."""
+    """Return a mask of the down services that cannot restart even when no outage remains."""
     state = State(model, 1, np.zeros_like(model.autonomy))
     state.mark_down(np.flatnonzero(is_down), 0)
     waiting = np.flatnonzero(is_down)
@@ -56,10 +56,7 @@ def _pick_blockers(model: Model, stuck: Longs) -> Longs:
 
 
 def _find_cycles(stuck: Longs, following: Longs) -> list[Deadlock]:
-    """Find the cycles of waiting services.
-
-    Each service waits for exactly one other, so each component has one cycle.
-    """
+    """Return the deadlocks, as the strongly connected components of the graph of which service waits for which."""
     count = len(stuck)
     graph = scipy.sparse.coo_array((np.ones(count, np.int8), (np.arange(count), following)), (count, count)).tocsr()
     _, strong = scipy.sparse.csgraph.connected_components(graph, connection="strong")

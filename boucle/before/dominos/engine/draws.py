@@ -1,7 +1,7 @@
-"""Monte Carlo simulation: repeat the same outages with random autonomies.
+"""Monte Carlo simulation, which repeats the same outages with random autonomies.
 
-Each gate's autonomy follows a triangular distribution (low, likely, high), rounded to the minute; with probability
-`failure` its backup does not start. Draw i is seeded from (seed, i) alone.
+Each gate's autonomy follows a triangular distribution (low, likely, high), and its backup fails to start with
+probability `failure`. Draw i is seeded from (seed, i) alone.
 """
 
 from dataclasses import dataclass
@@ -20,9 +20,9 @@ QUANTILES = (0.05, 0.5, 0.95)
 
 @dataclass(frozen=True)
 class Draws:
-    """One row per draw: person-hours by place and vulnerability, and each vital kind's first loss (minute, or NEVER).
+    """Monte Carlo results, one row per draw. `breaks` has the minute of each vital kind's first loss, or NEVER.
 
-    `lost[service]` counts the draws in which the service is lost.
+    `by_place` and `by_vulnerability` are in person-hours. `lost` counts, per service, the draws in which it is lost.
     """
 
     by_place: Floats
@@ -58,7 +58,7 @@ class SharedInput:
 def draw(
     model: Model, outages: Outages, horizon: int, draws: int, seed: int, *, later: TimedChanges = NO_CHANGES, **how: Any
 ) -> Draws:
-    """Run Monte Carlo draws. `later` holds mid-run changes; `workers` and `cluster` never change the result."""
+    """Simulate the outages `draws` times with random autonomies. `later` holds the changes made during a run."""
     count = min(draws, -(-draws * (len(model) + model.gates + 1) // MAX_BATCH_CELLS))
     parts = [range(draws * part // count, draws * (part + 1) // count) for part in range(count)]
     found = parallel.parallel_map(_run_draws, SharedInput(model, outages, horizon, seed, later), parts, **how)
@@ -92,7 +92,7 @@ def _run_draws(work: SharedInput, numbers: range) -> Draws:
 
 
 def _sample_batch(work: SharedInput, numbers: range) -> tuple[Ints, TimedChanges]:
-    """Return every gate's autonomy in each of these draws, and their mid-run changes."""
+    """Sample every gate's autonomy for the draws in `numbers`, and expand the mid-run changes to those draws."""
     model = work.model
     reserves, variates = (
         np.stack(arrays) for arrays in zip(*(sample_gates(model, work.seed, number) for number in numbers), strict=True)
@@ -114,7 +114,7 @@ def sample_gates(model: Model, seed: int, number: int) -> tuple[Ints, Floats]:
 
 
 def _triangular_quantile(model: Model, level: Floats) -> Ints:
-    """Inverse CDF of each gate's triangular distribution."""
+    """Return the quantile at `level` of each gate's triangular distribution of autonomy, in whole minutes."""
     low, middle, high = (values.astype(float) for values in (model.low, model.autonomy, model.high))
     rising, falling, width = middle - low, high - middle, high - low
     is_low = level * width < rising

@@ -1,7 +1,7 @@
-"""Fairness of a rotation's outage hours across people, each counted once.
+"""Measure how evenly outage hours are spread over people, with the Gini coefficient and Jain's index.
 
-Gini: half the relative mean absolute difference, 0 when all are cut equally. Jain, Chiu and Hawe (1984): (Σx)² /
-(n·Σx²), 1 when all are cut equally, 1/n when one bears everything.
+Gini is 0 when everyone is cut equally. Jain's index (Jain, Chiu and Hawe 1984), (Σx)² / (n·Σx²), is 1 when everyone is
+cut equally and 1/n when only one person is cut.
 """
 
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from boucle.before.dominos.engine.timeline import Outages, merge_outages
 
 @dataclass(frozen=True)
 class Equity:
-    """`mean` hours cut per person; `never`: share of people not cut. Fields are None where undefined."""
+    """Fairness measures. `mean` is the hours cut per person, and `never` is the share of people who are never cut."""
 
     mean: float
     never: float | None
@@ -24,7 +24,7 @@ class Equity:
 
 
 def of_outages(model: Model, outages: Outages, horizon: int) -> Equity:
-    """Compute the fairness of outages among the people served by services that have a tranche or are cut."""
+    """Compute how fairly the outages are spread, over the people whose service is cut or belongs to a tranche."""
     hours = np.zeros(len(model))
     outages = merge_outages(outages)
     durations = np.minimum(outages.end, horizon) - np.minimum(outages.start, horizon)
@@ -49,7 +49,7 @@ def compute_equity(hours: Floats, people: Longs) -> Equity:
 
 
 def _compute_gini(hours: Floats, weight: Floats) -> float:
-    """One minus twice the area under the Lorenz curve."""
+    """Return the weighted Gini coefficient, which is one minus twice the area under the Lorenz curve."""
     order = np.argsort(hours)
     people = np.concatenate(([0.0], np.cumsum(weight[order]))) / weight.sum()
     borne = np.concatenate(([0.0], np.cumsum((hours * weight)[order]))) / (hours * weight).sum()

@@ -18,7 +18,7 @@ Times: TypeAlias = NDArray[np.integer[Any]]
 
 
 class EventQueue:
-    """Holds arrays of indexes by event kind, dropping events from minute `horizon` on.
+    """A priority queue of events, held as arrays of indexes by kind. Events from minute `horizon` on are dropped.
 
     Distant events wait in hourly buckets, split by minute only when due, to avoid many tiny arrays.
     """
@@ -53,7 +53,7 @@ class EventQueue:
             self.waiting[minute][kind].append(group)
 
     def pop(self) -> tuple[int, dict[str, Longs]] | None:
-        """Return the next minute that has events and its items by kind (empty by default), or None."""
+        """Remove and return the next minute that has events, with its indexes by kind. Return None if there is none."""
         while not self.minutes and self.hours:
             hour = heapq.heappop(self.hours)
             self.near = (hour + 1) * BUCKET_MINUTES

@@ -1,6 +1,7 @@
-"""Input-output inoperability model (Haimes and Jiang 2001): q = A·q + c, each sector's share out of service.
+"""The input-output inoperability model (Haimes and Jiang 2001): q = A·q + c.
 
-A[i, j] is what sector i loses when sector j is fully out; c is the external loss.
+q is the share of each sector that is out of service, and c the share lost to external causes. A[i, j] is the share that
+sector i loses when sector j is fully out.
 """
 
 from typing import Any
@@ -17,9 +18,9 @@ SHAPE_MESSAGE = _("%(sectors)s sectors have a matrix of %(sectors)s by %(sectors
 
 
 def at_rest(matrix: NDArray[Any], lost: NDArray[Any]) -> Floats:
-    """Return the equilibrium (I - A)⁻¹·c, uncapped: callers cap it at 1.
+    """Return the equilibrium inoperability (I - A)⁻¹·c. Values may exceed 1, so callers must cap them.
 
-    Raises a ValueError if the spectral radius is 1 or more, as losses then grow without bound.
+    Raise a ValueError if the spectral radius is 1 or more, as losses then grow without bound.
     """
     matrix, lost = _validate_shapes(matrix, lost)
     if max(abs(np.linalg.eigvals(matrix)), default=0.0) >= 1:
@@ -28,7 +29,7 @@ def at_rest(matrix: NDArray[Any], lost: NDArray[Any]) -> Floats:
 
 
 def over_time(matrix: NDArray[Any], lost: NDArray[Any], speed: NDArray[Any], steps: int) -> Floats:
-    """q(t + 1) = q(t) + K·(A·q(t) + c - q(t)), capped; `speed` is the diagonal of K, 0 to 1. One row for each t."""
+    """Iterate q(t + 1) = q(t) + K·(A·q(t) + c - q(t)) and return one row per step. `speed` is the diagonal of K."""
     matrix, lost = _validate_shapes(matrix, lost)
     shares = np.zeros((steps + 1, len(lost)))
     for step in range(steps):

@@ -16,9 +16,9 @@ ALL_GATES = -1
 
 @dataclass(frozen=True)
 class Part:
-    """One change to one service, from minute `start`; `supplier` selects the gate, ALL_GATES for all.
+    """One change that a measure makes to a service from minute `start`. `supplier` selects a gate, or is ALL_GATES.
 
-    `value` is minutes for an autonomy or restart, sixtieths for a refill, or a failure probability.
+    `value` is a probability for a failure, and otherwise minutes (per hour of autonomy restored, for a refill).
     """
 
     service: int
@@ -37,7 +37,7 @@ class Measure:
 
 @dataclass(frozen=True)
 class Benefit:
-    """Person-hours before and after a measure, and those saved by place."""
+    """The person-hours lost without (`before`) and with (`after`) a measure, and the saving by place."""
 
     measure: Measure
     before: float
@@ -60,7 +60,7 @@ def compare(model: Model, outages: Outages, horizon: int, measures: Sequence[Mea
 
 
 def apply_measure(model: Model, outages: Outages, measure: Measure) -> tuple[Model, Outages, TimedChanges]:
-    """Return the changed model, the remaining outages and the mid-run changes."""
+    """Apply a measure, and return the changed model, the remaining outages and the changes to make mid-run."""
     rows: list[tuple[Change, int, int, float]] = []
     for part in measure.parts:
         if part.what == Change.SHELTERED:

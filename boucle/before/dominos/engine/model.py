@@ -27,7 +27,7 @@ class Column:
 
 @dataclass(frozen=True)
 class Services:
-    """One row per service: `people` served (0 or more), `restart` in minutes once supply is back."""
+    """The services as parallel arrays. `people` is the number served, and `restart` the restart delay in minutes."""
 
     ids: list[str]
     names: list[str]
@@ -107,7 +107,7 @@ class Model:
 
 
 def compile(services: Services, given: Dependencies) -> Model:  # noqa: A001  # public API name
-    """Build the model from rows in any order.
+    """Compile services and dependencies, in any order, into the graph that the simulation runs on.
 
     A gate takes the autonomy of its first row. An "all" row without a group is a gate of its own.
     """

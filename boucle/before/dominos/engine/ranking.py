@@ -12,7 +12,7 @@ from boucle.before.dominos.engine.model import Longs, Model
 
 @dataclass(frozen=True)
 class Case:
-    """Services lost together and their cost in person-hours; `more` is the excess over their separate costs."""
+    """A set of services cut together and the person-hours lost. `more` is the excess over cutting each alone."""
 
     services: tuple[int, ...]
     person_hours: float
@@ -22,9 +22,9 @@ class Case:
 def single(
     model: Model, horizon: int, *, length: int | None = None, among: Longs | None = None, **how: Any
 ) -> list[Case]:
-    """Lose each service alone for `length` minutes (default: the horizon); costliest first.
+    """Rank services by the person-hours lost when each is cut alone (N-1 analysis), costliest first.
 
-    `among` restricts the services; `how` takes `workers` or `cluster`.
+    The cut lasts `length` minutes, by default the horizon. `how` takes `workers` or `cluster`.
     """
     rows = np.arange(len(model)) if among is None else among
     costs = cases.compute_costs(model, rows[:, None], length or horizon, horizon, **how)
@@ -33,7 +33,7 @@ def single(
 
 
 def pairs(model: Model, horizon: int, *, length: int | None = None, among: Longs, **how: Any) -> list[Case]:
-    """Lose every pair of these services; costliest first. A positive `more` reveals mutual redundancy."""
+    """Rank pairs of services by the person-hours lost when both are cut (N-2 analysis), costliest first."""
     found = single(model, horizon, length=length, among=among, **how)
     alone = {case.services[0]: case.person_hours for case in found}
     both = np.array(list(combinations(sorted(alone), 2)), np.int64).reshape(-1, 2)

@@ -13,7 +13,7 @@ from boucle.before.dominos.engine.model import Flags, Longs
 
 
 def unsupplied(count: int, links: Longs, in_service: Flags, sources: Sequence[int]) -> Flags:
-    """Return a boolean mask of the nodes that no source reaches. Each row of `links` joins two nodes, both ways."""
+    """Return a mask of the nodes that no source can reach. Each row of `links` is an undirected edge."""
     used = links[in_service]
     graph = scipy.sparse.coo_array((np.ones(len(used), np.int8), (used[:, 0], used[:, 1])), (count, count))
     _, component = scipy.sparse.csgraph.connected_components(graph, directed=False)

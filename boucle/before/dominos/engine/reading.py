@@ -38,7 +38,7 @@ MAX_PEOPLE = 10**10
 
 @dataclass(frozen=True)
 class Territory:
-    """`problems` is keyed by file: "services", "dependencies"."""
+    """The parsed services and dependencies, and the problems found in each file ("services" or "dependencies")."""
 
     services: Services
     dependencies: Dependencies
@@ -46,7 +46,7 @@ class Territory:
 
 
 def territory(services_file: BinaryIO, dependencies_file: BinaryIO) -> Territory:
-    """Parse a services file and a dependencies file. Raises a ValueError if one has no header or lacks a column."""
+    """Parse a services file and a dependencies file. Raise a ValueError if one has no header or lacks a column."""
     problems: dict[str, list[Problem]] = {"services": [], "dependencies": []}
     found, lines = parse_services(services_file, problems["services"])
     dependencies = dependency_parser.parse_dependencies(dependencies_file, found, problems["dependencies"])

@@ -45,7 +45,7 @@ INVALID_PRICE = _("“%(value)s” is no price, 0 or more.")
 
 @dataclass(frozen=True)
 class Plan:
-    """`events[row]` and `lines[row]` give each outage's event name and file line."""
+    """A parsed outage schedule. `events` and `lines` give each outage's event name and line in the file."""
 
     outages: Outages
     events: list[str]
@@ -54,7 +54,7 @@ class Plan:
 
 
 def schedule(file: BinaryIO, services: Services) -> Plan:
-    """Parse an outage schedule. Raises a ValueError if the file has no header or lacks a column."""
+    """Parse an outage schedule. Raise a ValueError if the file has no header or lacks a column."""
     rows, tranches = {service_id: row for row, service_id in enumerate(services.ids)}, group_by_tranche(services)
     problems: list[Problem] = []
     service_rows, targets, parts, events = (
@@ -104,9 +104,9 @@ def _parse_times(
 
 
 def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:
-    """Return a mask of the rows to keep. A row is rejected if it starts during another cut of its service or tranche.
+    """Return a mask of the rows to keep, rejecting those that overlap an earlier cut of the same target.
 
-    A service cut both by itself and with its tranche is out while either lasts.
+    A cut of a service may overlap a cut of its tranche. The service is then out while either lasts.
     """
     valid = np.ones(len(table), bool)
     while True:
@@ -122,7 +122,7 @@ def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:
 
 
 def read_measures(file: BinaryIO, services: Services) -> tuple[list[Measure], list[Problem]]:
-    """Rows with the same name form one measure. Raises a ValueError if a column is missing."""
+    """Parse a measures file, in which rows with the same name form one measure. A missing column is a ValueError."""
     rows = {service_id: row for row, service_id in enumerate(services.ids)}
     problems: list[Problem] = []
     parts: dict[str, list[Part]] = {}

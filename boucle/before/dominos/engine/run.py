@@ -21,11 +21,11 @@ def run(
     explains: bool = True,
     later: TimedChanges = NO_CHANGES,
 ) -> Losses:
-    """Return every loss before minute `horizon`.
+    """Simulate the outages and return every loss before minute `horizon`.
 
-    `copies` simulates that many territories side by side, each with its own outages (service s * copies + c).
-    `autonomy` is in minutes, per gate or per gate and copy; it defaults to the likely one. `explains=False` skips waves
-    and causes and leaves losses unsorted. `later` uses the same gate and service numbering.
+    `copies` simulates that many territories side by side, with service s of copy c numbered s * copies + c. `autonomy`
+    overrides the likely autonomies, in minutes per gate or per gate and copy. `later` holds mid-run changes.
+    `explains=False` skips waves and causes and leaves the losses unsorted.
     """
     autonomy = model.autonomy if autonomy is None else autonomy
     simulation = Simulation(outages, horizon, State(model, copies, autonomy, explains=explains, later=later))
@@ -45,10 +45,10 @@ class Simulation:
         self.found: list[tuple[Longs | Ints, ...]] = []
 
     def step(self, minute: int, events: dict[str, Longs]) -> None:
-        """Simulate one minute. A service changes state only if its loss or recovery is proved.
+        """Process the events of one minute.
 
-        Recoveries come first, so that nothing fails between two feeders that take turns; then losses; then recoveries
-        that relied on something just lost are undone.
+        Recoveries come first, so that a service does not fail when one supplier takes over from another. Losses come
+        next. Finally, recoveries that relied on a supplier just lost are undone.
         """
         state, started, ended, ready = self.state, events["start"], events["end"], events["service"]
         renewed, held = self.apply_changes(events["change"], minute) if len(events["change"]) else (EMPTY, EMPTY)
@@ -78,7 +78,7 @@ class Simulation:
         self.queue.add("gate", draining, minute + state.minutes_left(draining, minute))
 
     def apply_changes(self, changes: Longs, minute: int) -> tuple[Longs, Longs]:
-        """Apply mid-run changes; return the gates whose reserve changed and the services that may now recover."""
+        """Apply mid-run changes. Return the gates whose reserve changed and the services that may now recover."""
         state, later = self.state, self.state.later
         opened, gates = state.apply_changes(changes, minute)
         restarts = changes[later.what[changes] == KINDS.index(RESTART)]
@@ -94,7 +94,7 @@ class Simulation:
         return gates, np.concatenate((state.service_of(opened), waiting[is_ready]))
 
     def apply_outages(self, started: Longs, ended: Longs, minute: int) -> Longs:
-        """Start and end outages; return the gates that shut as a result."""
+        """Start and end outages. Return the gates that shut as a result."""
         state = self.state
         np.subtract.at(state.hits, self.outages.service[ended], ONE)
         np.add.at(state.hits, self.outages.service[started], ONE)
@@ -106,7 +106,7 @@ class Simulation:
         return state.mark_down(state.unique_services(services), minute)
 
     def propagate_recoveries(self, asked: Longs, minute: int) -> tuple[Longs, list[Longs]]:
-        """Return the least set of services that recover, starting from `candidates`, and the gates opened."""
+        """Restart the services in `asked` that can restart, then their dependants. Return them and the gates opened."""
         state, returned = self.state, [EMPTY]
         opened: list[Longs] = []
         while len(asked):
@@ -122,7 +122,7 @@ class Simulation:
         return np.concatenate(returned), opened
 
     def propagate_losses(self, gates: Longs, minute: int) -> tuple[Longs, list[Longs]]:
-        """Return the services lost behind these gates, and the gates that shut in each wave."""
+        """Cascade losses from these gates. Return the services lost and the gates that shut in each wave."""
         state, fallen = self.state, [EMPTY]
         shut: list[Longs] = []
         while True:
@@ -154,10 +154,10 @@ class Simulation:
         state.outage[services] = NOBODY
 
     def has_unsupported_recovery(self, returned: Longs, fallen: Longs) -> bool:
-        """Return whether a recovery of this minute may now rest on a cycle alone.
+        """Return whether a service that recovered this minute may now be supplied only by its own cycle.
 
-        The first member of a cycle to recover had a supplier, which may have failed since. Outside cycles, a recovery
-        either stays proved or its gate shuts.
+        This happens when the supplier that restarted the cycle fails in the same minute. Outside cycles, a failed
+        supplier simply shuts the gate.
         """
         state = self.state
         if not len(returned) or not len(fallen):
@@ -170,7 +170,7 @@ class Simulation:
         return bool((~state.is_down[behind] & (state.lost_at[behind] > 0)).any())
 
     def close(self, services: Longs, minute: int) -> None:
-        """Record finished losses, and schedule reserve expiries and restarts."""
+        """End the minute by recording finished losses and scheduling reserve expiries and restarts."""
         state = self.state
         self.queue.add("gate", *state.settle(minute))
         services = state.unique_services(services)

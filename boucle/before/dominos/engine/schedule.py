@@ -30,13 +30,13 @@ def _build_rotation(tranches: Sequence[str], windows: Iterable[tuple[int, int]])
 
 
 def belgian(days: int, order: Sequence[str] = BELGIAN_ORDER) -> list[Cut]:
-    """Cut one tranche each evening, 17 to 20 h; minute 0 is the first day's midnight."""
+    """Return the Belgian rotation, which cuts one tranche each evening from 17:00 to 20:00. Minute 0 is midnight."""
     start, end = BELGIAN_WINDOW
     return _build_rotation(order, ((day * DAY + start, day * DAY + end) for day in range(days)))
 
 
 def french(feeders: Sequence[str], days: int) -> list[Cut]:
-    """Cut one group of feeders per two-hour window; minute 0 is the first day's midnight."""
+    """Return the French rotation, which cuts one group of feeders per two-hour window. Minute 0 is midnight."""
     windows = ((day * DAY + start, day * DAY + end) for day in range(days) for start, end in FRENCH_WINDOWS)
     return _build_rotation(feeders, windows)
 

@@ -17,7 +17,7 @@ ONE = np.int32(1)  # same dtype as the arrays: ten times faster
 
 
 class State:
-    """`copies` of one territory, interleaved: service s of copy c is s * copies + c, and likewise gates.
+    """The state of a run over `copies` copies of one territory. Service or gate s of copy c is at s * copies + c.
 
     Interleaving keeps a service's copies adjacent in memory, which halves the run time. `lost_at` and `ready_at` store
     the minute plus one, so that 0 means none.
@@ -49,8 +49,6 @@ class State:
         self.crossed: list[Longs] = []
         self.service_marks, self.gate_marks = np.zeros(services, np.int32), np.zeros(gates, np.int32)
 
-    # Indexing.
-
     def service_of(self, gates: Longs) -> Longs:
         if self.copies == 1:
             return self.model.gate_service[gates].astype(np.int64)
@@ -59,15 +57,15 @@ class State:
         return found
 
     def get_gate_values(self, values: NDArray[np.int32], gates: Longs) -> Ints:
-        """Index an array that is either per copy or shared by all copies."""
+        """Return the values of these gates, whether `values` has an entry per copy or one shared by all copies."""
         return values[gates] if len(values) == len(self.over) else values[gates // self.copies]
 
     def get_service_values(self, values: NDArray[Any], services: Longs) -> NDArray[Any]:
-        """Index an array that is either per copy or shared by all copies."""
+        """Return the values of these services, whether `values` has an entry per copy or one shared by all copies."""
         return values[services] if len(values) == len(self.is_down) else values[services // self.copies]
 
     def list_fed_gates(self, services: Longs) -> tuple[Longs, Longs]:
-        """Return the gates that these services feed, and how many each feeds."""
+        """Return the gates that these services supply, and the number of gates for each service."""
         local, copy = np.divmod(services, self.copies) if self.copies > 1 else (services, None)
         first = self.model.feeds_from[local]
         counts = self.model.feeds_from[local + 1] - first
@@ -82,7 +80,7 @@ class State:
     def unique_gates(self, gates: Longs) -> Longs:
         return _deduplicate(gates, self.gate_marks)
 
-    # Transitions. Each returns the gates that shut or opened; those whose supply flipped go in `crossed`.
+    # State transitions. Each returns the gates that shut or opened, and adds to `crossed` those whose supply changed.
 
     def mark_down(self, services: Longs, minute: int) -> Longs:
         if self.explains:
@@ -97,7 +95,7 @@ class State:
         return self.set_shut(broken[is_shut], ONE)
 
     def blame(self, edges: Longs, gates: Longs, suppliers: Longs) -> None:
-        """Record the supplier that broke each gate that held until now; of several, the last wins."""
+        """Record which supplier broke each newly failed gate. If several did at once, the last in `edges` is kept."""
         edges = edges[~self.was_unmet[gates[edges]]]
         self.breaker[gates[edges]] = suppliers[edges]
         self.breaker_wave[gates[edges]] = self.wave[suppliers[edges]]
@@ -109,25 +107,25 @@ class State:
         return self.set_shut(met[self.is_shut[met]], -ONE)
 
     def expire_reserves(self, gates: Longs, minute: int) -> Longs:
-        """Shut those of these gates whose reserve is now empty."""
+        """Shut the given gates whose reserve has run out, and return them."""
         gates = self.unique_gates(gates[~self.is_shut[gates]])
         gates = gates[self.is_unmet(gates)]
         return self.set_shut(gates[self.minutes_left(gates, minute) < 1], ONE)
 
     def count_missing(self, gates: Longs, change: np.int32) -> Longs:
-        """Add `change` to the missing suppliers of each listed gate; return the positions whose supply flipped."""
+        """Add `change` to each gate's missing suppliers. Return the positions where supply is lost or regained."""
         was_unmet = self.over[gates] > 0
         np.add.at(self.over, gates, change)
         return np.flatnonzero(was_unmet != (self.over[gates] > 0))
 
     def track_flipped(self, gates: Longs) -> Longs:
-        """Deduplicate these gates and remember them until `settle`."""
+        """Return the distinct gates, and remember them for `settle` to process at the end of the minute."""
         found = self.unique_gates(gates)
         self.crossed.append(found)
         return found
 
     def set_shut(self, gates: Longs, change: np.int32) -> Longs:
-        """Shut (`change` 1) or open (-1) these distinct gates."""
+        """Shut the gates if `change` is 1, or open them if it is -1. `gates` must have no duplicates."""
         self.is_shut[gates] = change > 0
         np.add.at(self.blocked, self.service_of(gates), change)
         return gates
@@ -146,7 +144,7 @@ class State:
         return left
 
     def compute_used(self, gates: Longs, minute: int) -> Longs:
-        """Return each reserve's consumption in minutes × refill, an integer, so that nothing is rounded."""
+        """Return how much of each reserve is used, in minutes multiplied by the refill rate to keep it an integer."""
         refill = self.get_gate_values(self.refill, gates).astype(np.int64)
         rate = np.maximum(refill, 1)
         full = self.get_gate_values(self.autonomy, gates) * rate
@@ -160,7 +158,7 @@ class State:
         return np.maximum(self.changed[gates], self.renewed[gates]) if len(self.renewed) else self.changed[gates]
 
     def apply_changes(self, changes: Longs, minute: int) -> tuple[Longs, Longs]:
-        """Apply these rows of `later`; return the gates that open and those whose reserve changed."""
+        """Apply the mid-run changes at these indexes. Return the gates that open and those whose reserve changed."""
         for change in changes.tolist():
             what, row, value = (column[change] for column in (self.later.what, self.later.row, self.later.value))
             if KINDS[what] == REFILL:
@@ -179,10 +177,7 @@ class State:
         return self.set_shut(opened[self.minutes_left(opened, minute) >= 1], -ONE), gates
 
     def settle(self, minute: int) -> tuple[Longs, Longs]:
-        """End the minute: flipped gates start draining or refilling.
-
-        Return the draining ones and their expiry times.
-        """
+        """Start draining or refilling the reserves whose supply changed. Return draining gates and expiry times."""
         gates = self.unique_gates(np.concatenate(self.crossed))
         self.crossed.clear()
         changed = gates[self.is_unmet(gates) != self.was_unmet[gates]]

@@ -1,4 +1,4 @@
-"""Read spreadsheets, and machine-written CSV of a million rows, as blocks of columns."""
+"""Read a spreadsheet or CSV file in blocks of columns, with a fast path for very large plain CSV files."""
 
 import csv
 import os
@@ -27,7 +27,7 @@ UNCLOSED_QUOTE = _("A quotation mark that is not closed.")
 
 @dataclass(frozen=True)
 class Problem:
-    """Why a row was skipped or, if `is_kept`, accepted with a warning; the header is line 1."""
+    """An error in a file's row, which is skipped unless `is_kept` makes it a warning. The header is line 1."""
 
     line: int
     sentence: str
@@ -40,7 +40,7 @@ class Problem:
 
 @dataclass(frozen=True)
 class Block:
-    """Stripped cells by column; columns missing from the file are absent."""
+    """A block of rows, as stripped cells by column name. Columns that the file lacks are absent."""
 
     columns: dict[str, Sequence[str]]
     lines: Longs
@@ -93,7 +93,7 @@ def note_ambiguous_numbers(block: Block, column: str, problems: list[Problem]) -
 def reject_rows(
     is_valid: Flags, is_bad: Flags, message: str, block: Block, column: str, problems: list[Problem]
 ) -> None:
-    """Clear `is_valid` for bad rows, reporting each for its first error only.
+    """Mark the `is_bad` rows as invalid and add a problem for each, unless the row is already invalid.
 
     The message may use the `column` and `value` placeholders.
     """

@@ -26,7 +26,7 @@ class Tally:
 
 @dataclass(frozen=True)
 class Break:
-    """A vital function's first loss; `kind` indexes the kind names."""
+    """The first loss among the vital services of one kind. `kind` is an index into the kind names."""
 
     kind: int
     service: int
@@ -48,7 +48,7 @@ def compute_person_minutes(model: Model, losses: Losses) -> Longs:
 
 
 def sum_by_column(column: Column, model: Model, losses: Losses) -> Floats:
-    """Return person-hours by copy (rows) and by the column's names."""
+    """Return the person-hours lost, with one row per copy of the territory and one column per value of `column`."""
     copies, width = _count_copies(model, losses), len(column.names)
     service, copy = np.divmod(losses.service, copies)
     found = np.bincount(copy * width + column.codes[service], compute_person_minutes(model, losses), copies * width)
@@ -66,7 +66,7 @@ def _count_copies(model: Model, losses: Losses) -> int:
 
 
 def breaks(model: Model, losses: Losses) -> list[Break]:
-    """Return each vital function's first loss, earliest first."""
+    """Return the first loss of each kind of vital service, earliest first."""
     rows = np.flatnonzero(model.services.is_vital[losses.service])
     rows = rows[np.lexsort((losses.service[rows], losses.wave[rows], losses.start[rows]))]
     kinds, firsts = np.unique(model.services.kind.codes[losses.service[rows]], return_index=True)

@@ -18,10 +18,9 @@ AUTONOMY, REFILL, FAILURE, RESTART = KINDS = (Change.AUTONOMY, Change.REFILL, Ch
 
 @dataclass(frozen=True)
 class TimedChanges:
-    """One row per change, in order.
+    """Mid-run changes as parallel arrays. `what` indexes KINDS, and `row` is a gate (or a service, for a restart).
 
-    `what` indexes KINDS; `row` is a gate, or a service for a restart; `value` is minutes, sixtieths for a refill, or a
-    failure probability.
+    `value` is a probability for a failure, and otherwise minutes (per hour of autonomy restored, for a refill).
     """
 
     what: NDArray[np.int8]

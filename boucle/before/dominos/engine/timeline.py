@@ -1,4 +1,4 @@
-"""A run's input outages and resulting losses, as arrays."""
+"""A run's input outages and the resulting losses, as arrays."""
 
 from dataclasses import dataclass
 
@@ -12,7 +12,7 @@ NOBODY = -1
 
 @dataclass(frozen=True)
 class Outages:
-    """External cuts: `service` is out from minute `start` to minute `end` (NEVER if permanent)."""
+    """Outages as parallel arrays. `service` is cut from minute `start` to minute `end` (NEVER if permanent)."""
 
     service: Longs
     start: Ints
@@ -27,7 +27,7 @@ class Outages:
 
 
 def merge_outages(outages: Outages) -> Outages:
-    """Merge a service's overlapping or touching outages; sorted by service, then start."""
+    """Merge each service's overlapping or adjacent outages, and return them sorted by service, then start."""
     order = np.lexsort((outages.start, outages.service))
     service, start = outages.service[order], outages.start[order]
     base = service.astype(np.int64) << 32
@@ -40,13 +40,12 @@ def merge_outages(outages: Outages) -> Outages:
 
 @dataclass(frozen=True)
 class Losses:
-    """One row per loss, sorted by service, then start; times are in minutes.
+    """The periods in which services are down, as parallel arrays sorted by service, then start.
 
     `end` is NEVER if the service is not back before the `horizon`. `wave` is 0 for a direct outage. `because` is the
-    supplier whose loss broke the gate at minute `since`; if it is NOBODY, `outage` is the outage's row.
-
-    With `explains=False`, only `service`, `start` and `end` are filled, unsorted. With several copies, service s of
-    copy c is s * copies + c.
+    supplier whose loss broke the gate at minute `since`. If it is NOBODY, `outage` is the outage's row. With
+    `explains=False`, only `service`, `start` and `end` are filled, unsorted. With several copies, service s of copy c
+    is s * copies + c.
     """
 
     services: int

@@ -16,7 +16,7 @@ MAX_BATCH_GATES = 4_000_000  # over all copies run together
 
 @dataclass(frozen=True)
 class Bar:
-    """Person-hours at a family's `least` and `most` autonomy; kinds index the kind names."""
+    """The person-hours lost with one family of gates at its lowest (`least`) and highest (`most`) autonomy."""
 
     kind: int
     supplier_kind: int
@@ -29,7 +29,7 @@ class Bar:
 
 
 def tornado(model: Model, outages: Outages, horizon: int) -> list[Bar]:
-    """Return a bar per family with an uncertain autonomy, widest first."""
+    """Return the bars of a tornado chart, one per family of gates whose autonomy is uncertain, widest first."""
     kinds = model.services.kind
     count = len(kinds.names)
     supplier = model.suppliers[model.fed_from[:-1]]

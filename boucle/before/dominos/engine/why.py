@@ -7,7 +7,7 @@ from boucle.before.dominos.engine.timeline import NOBODY, Losses
 
 @dataclass(frozen=True)
 class Step:
-    """`service` was lost at minute `start`; `outage` is the outage's row, or NOBODY if a supplier caused it."""
+    """One loss in a causal chain. `outage` is the row of the outage that caused it, or NOBODY if a supplier did."""
 
     service: int
     start: int
@@ -16,10 +16,9 @@ class Step:
 
 
 def chain(losses: Losses, service: int, minute: int | None = None) -> list[Step]:
-    """Return the causal chain from the service's loss at `minute` (default: its first) to the outage; [] if it is up.
+    """Return the chain of losses from a service back to the outage that caused it, or [] if the service is up.
 
-    Each step is the supplier that broke the previous step's gate. Mutually dependent services may recur, each time
-    earlier.
+    It starts from the loss at `minute`, by default the first. In a cycle, a service may appear more than once.
     """
     rows = losses.of(service)
     row = losses.at(service, minute) if minute is not None else rows.start if rows.start < rows.stop else NOBODY

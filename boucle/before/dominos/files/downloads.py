@@ -1,6 +1,6 @@
 """CSV downloads from which a run can be recomputed, and GeoJSON for the animated map.
 
-Public files hold public services only, and everything that the public page is computed from. Hours are written `1:30`.
+Public files omit private services, but hold everything needed to recompute the public page. Hours are written `1:30`.
 """
 
 from collections.abc import Iterable, Sequence
@@ -151,7 +151,7 @@ def _render_csv(header: Sequence[str], rows: Iterable[Sequence[Any]]) -> str:
 
 
 def _render_timeline_csv(run: Run) -> str:
-    """One row per period lost or on reserve, in hours from the schedule's first midnight."""
+    """Return a CSV with a row for each period in which a service is down or on reserve, in hours from midnight."""
     rows = []
     for affected in losses.list_affected(run):
         spans = [(*span, "reserve") for span in affected.reserve] + [(*span, "lost") for span in affected.lost]
@@ -215,7 +215,7 @@ def download_dependencies(request: HttpRequest, slug: str, is_whole: bool) -> Ht
 
 @require_safe
 def download_outline(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Borders of the inventory's communes, as JSON."""
+    """Download the borders of the inventory's communes as JSON."""
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
     return access.set_cache_policy(
         request, JsonResponse(background.serialize_background(inventory.territory)), inventory, is_whole=False

@@ -44,7 +44,7 @@ class NewDependency:
 
 @dataclass(frozen=True)
 class NewCut:
-    """A tranche, or a service by code, cut from minute `start` to minute `end`."""
+    """An imported cut of a tranche or of a service (by code), from minute `start` to minute `end`."""
 
     tranche: str
     service: str
@@ -54,7 +54,7 @@ class NewCut:
 
 @dataclass(frozen=True)
 class NewSchedule:
-    """Cuts to add to the schedule with this `pk`, or to a new one."""
+    """Imported cuts to add to the schedule `pk`, or to a new schedule if `pk` is None."""
 
     name: str
     day: date
@@ -65,7 +65,7 @@ class NewSchedule:
 
 @dataclass
 class ParsedFiles:
-    """`former` holds the previous figures of the changed services, by code."""
+    """The unsaved content of uploaded files. `former` holds the previous figures of changed services, by code."""
 
     source: str
     services: list[Service] = field(default_factory=list)

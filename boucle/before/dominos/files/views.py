@@ -35,7 +35,7 @@ MAX_ROWS_SHOWN = 200  # in the preview
 
 @dataclass
 class InventoryImport(ImportWizard[ParsedFiles]):
-    """Holds the files in the cache, under a `token` that only their uploader can use."""
+    """The import wizard of an inventory. It caches the files under a `token` that only the uploader can use."""
 
     inventory: Inventory
     user: User

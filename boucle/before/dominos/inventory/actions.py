@@ -37,7 +37,7 @@ DEPENDENCY_FIELDS = ("gate", "need", "group", "low", "likely", "high", "failure"
 def create_inventory(
     *, territory: Territory, user: User, name: str, introduction: str = "", form_key: UUID | None = None
 ) -> Inventory:
-    """Create an empty, unpublished inventory; idempotent on `form_key`.
+    """Create an empty, unpublished inventory, once per `form_key`.
 
     Raises PermissionDenied for non-coordinators, NotAllowedError without a name.
     """
@@ -206,7 +206,7 @@ def validate_row(row: Service | Dependency) -> None:
 def record_provenance(
     row: Service | Dependency, previous: dict[str, str] | None, figure_source: FigureSource, user: User | None
 ) -> None:
-    """Add a Provenance for each new or changed figure; those that the source does not give are marked assumed."""
+    """Record the source of each new or changed figure. Figures that the source does not cover are marked as assumed."""
     holder: dict[str, Any] = {"service": row} if isinstance(row, Service) else {"dependency": row}
     default_source = FigureSource(_("nobody said it: what the platform takes without a figure"), Confidence.ASSUMED)
     figure_sources = {
@@ -252,7 +252,7 @@ def delete_dependency(*, dependency: Dependency, user: User) -> None:
 
 @transaction.atomic
 def apply_rules(*, inventory: Inventory, user: User, codes: Collection[str]) -> int:
-    """Save what these rules would add and return the row count; idempotent."""
+    """Create or update the dependencies that the chosen library rules suggest, and return how many."""
     rules.check_manage(inventory, user)
     chosen = [rule for rule in list_rules() if rule.code in codes]
     additions = preview_rules(inventory, chosen)

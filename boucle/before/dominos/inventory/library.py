@@ -63,10 +63,9 @@ def get_typical_values(kind: str) -> dict[str, Any]:
 
 
 def preview_rules(inventory: Inventory, chosen: Sequence[Rule]) -> list[Addition]:
-    """Return what these rules would add, in order.
+    """Return the dependencies that the chosen library rules would create or update, without saving them.
 
-    A service that already has a supplier of that kind is skipped, unless this rule created the dependency and has since
-    changed.
+    A service that already has a supplier of the rule's kind is skipped, unless an older version of the rule added it.
     """
     services = list(inventory.services.select_related("place"))
     by_kind: dict[str, list[Service]] = {}
@@ -109,7 +108,7 @@ def _is_outdated(dependency: Dependency, rule: Rule) -> bool:
 
 
 def _pick_supplier(service: Service, suppliers: Sequence[Service]) -> Service | None:
-    """Pick a supplier: one in the same tranche, else the nearest located one, else the commune's only one."""
+    """Pick the likeliest supplier, preferring the same tranche, then the nearest, then the only one in the commune."""
     others = [supplier for supplier in suppliers if supplier.pk != service.pk]
     same = [other for other in others if service.tranche and other.tranche == service.tranche]
     placed = [

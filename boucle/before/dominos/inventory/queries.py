@@ -1,4 +1,4 @@
-"""Inventory reads: rows, their compiled engine model, and figure provenance."""
+"""Queries on an inventory's services, dependencies and sources, and its cached model for the engine."""
 
 from collections import Counter, OrderedDict
 from collections.abc import Sequence
@@ -58,7 +58,7 @@ def list_tranches(inventory: Inventory) -> list[str]:
 
 @dataclass(frozen=True)
 class Town:
-    """An inventory compiled for the engine; `services[row]` and `needs[model.row[entry]]` match its arrays."""
+    """An inventory compiled for the engine, with the Service and Dependency objects in the order of its rows."""
 
     model: Model
     services: list[Service]
@@ -103,10 +103,7 @@ def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
 
 
 def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Dependency]:
-    """List the dependencies whose two ends are in `rows`.
-
-    An "at least k" gate needs at most its remaining suppliers.
-    """
+    """List the dependencies between the services in `rows`, lowering a gate's `need` if too few suppliers remain."""
     dependencies = Dependency.objects.filter(service__inventory=inventory).order_by("service__code", "pk")
     remaining = [
         dependency for dependency in dependencies if dependency.service_id in rows and dependency.supplier_id in rows

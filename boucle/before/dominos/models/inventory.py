@@ -8,7 +8,7 @@ from boucle.foundation.territories.models import Territory
 
 
 class Inventory(models.Model):
-    """`revision` increases with every write, invalidating computed results."""
+    """A territory's services and their dependencies. Every write increases `revision`, which invalidates results."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="inventories")
     slug = models.SlugField(max_length=60, unique=True)

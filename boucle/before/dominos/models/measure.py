@@ -35,14 +35,14 @@ class Measure(models.Model):
 
 
 class Part(models.Model):
-    """One change to one service; `supplier` selects the gate, None for all."""
+    """One change that a measure makes to a service. `supplier` selects the gate to change, and None means all."""
 
     measure = models.ForeignKey(Measure, models.CASCADE, related_name="parts")
     service = models.ForeignKey(Service, models.CASCADE, related_name="+")
     supplier = models.ForeignKey(Service, models.CASCADE, null=True, blank=True, related_name="+")
     change = models.CharField(max_length=10, choices=Change.choices)
     start = models.PositiveIntegerField(default=0)  # takes effect this many minutes after the schedule's midnight
-    value = models.FloatField(default=0)  # hours, or a failure probability; unused if sheltered
+    value = models.FloatField(default=0)  # hours, or a failure probability; unused for an exemption from cuts
 
     class Meta:
         ordering = ["measure", "id"]

@@ -27,10 +27,10 @@ MUST_BE_PRIVATE = (IS_HOME & ~IS_GROUP) | IS_SMALL_FRAIL_GROUP  # mirrored by `S
 
 
 class Service(models.Model):
-    """A node of the graph.
+    """A facility or group of homes that serves people or other services, and can be cut.
 
-    A private one (`is_open` false: a priority site, people on a device at home) is never shown, located, named or
-    exported to the public: order of 5 July 1990, L121-6-1 of the code of social action.
+    A private one (`is_open` false), such as a priority site or people on a medical device at home, is never disclosed
+    to the public (French order of 5 July 1990; article L121-6-1 of the code of social action).
     """
 
     inventory = models.ForeignKey(Inventory, models.CASCADE, related_name="services")
@@ -113,10 +113,10 @@ class Service(models.Model):
 
 
 class Dependency(models.Model):
-    """`service` needs `supplier`.
+    """A dependency of `service` on `supplier`, with the reserve that covers a cut. Autonomies are in minutes.
 
-    Autonomies are in minutes. `refill` is the minutes of supply that restore an hour of autonomy (0: instant);
-    `failure` is the probability that the backup does not start.
+    `refill` is the minutes of supply that restore an hour of autonomy (0: instant). `failure` is the probability that
+    the backup does not start.
     """
 
     service = models.ForeignKey(Service, models.CASCADE, related_name="needs")

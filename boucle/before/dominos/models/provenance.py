@@ -10,7 +10,7 @@ from boucle.before.dominos.models.nodes import Dependency, Service
 
 
 class Figure(models.TextChoices):
-    """The figures that can be sourced and challenged: two of a service, three of a dependency."""
+    """The numeric fields of a service or dependency that have a source and can be challenged."""
 
     PEOPLE = "people", _("people served")
     RESTART = "restart", _("time to restart")
@@ -24,7 +24,7 @@ DEPENDENCY_FIGURES = (Figure.AUTONOMY, Figure.FAILURE, Figure.REFILL)
 
 
 class Provenance(models.Model):
-    """One row per value given to a figure; the latest is current, the others are its history."""
+    """A value given to a figure, with its source. The latest row is the current value, and the others its history."""
 
     service = models.ForeignKey(Service, models.CASCADE, null=True, blank=True, related_name="provenances")
     dependency = models.ForeignKey(Dependency, models.CASCADE, null=True, blank=True, related_name="provenances")

@@ -9,7 +9,7 @@ from boucle.before.dominos.models.nodes import Service
 
 
 class Schedule(models.Model):
-    """Minutes count from `day`'s midnight, in wall-clock time. Fairness is measured over a whole `season`."""
+    """A set of outages, timed in minutes from midnight on `day`. Schedules with the same `season` form a series."""
 
     inventory = models.ForeignKey(Inventory, models.CASCADE, related_name="schedules")
     slug = models.SlugField(max_length=60)
@@ -33,7 +33,7 @@ class Schedule(models.Model):
 
 
 class Cut(models.Model):
-    """A tranche, or one service, is out from minute `start` to minute `end`."""
+    """An outage of a tranche or of one service, from minute `start` to minute `end`."""
 
     schedule = models.ForeignKey(Schedule, models.CASCADE, related_name="cuts")
     tranche = models.CharField(max_length=40, blank=True)

@@ -14,7 +14,7 @@ from boucle.before.dominos.queries import formatting
 
 @dataclass(frozen=True)
 class FigureSource:
-    """`figures` lists those that the source gives (None: all); any other is a platform default."""
+    """The source of some figures. `figures` lists the ones that it covers, and None means all of them."""
 
     source: str
     confidence: str = Confidence.DECLARED
@@ -31,7 +31,7 @@ class SourcedFigure:
 
 
 def serialize_figures(row: Service | Dependency) -> dict[str, str]:
-    """Return each figure as Provenance stores it: minutes, people or a probability."""
+    """Return the figures of a service or dependency as strings, in the format that Provenance stores."""
     if isinstance(row, Service):
         return {Figure.PEOPLE: str(row.people), Figure.RESTART: str(row.restart)}
     return {

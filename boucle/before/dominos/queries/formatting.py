@@ -30,7 +30,7 @@ def format_percent(share: float) -> str:
 
 
 def format_clock(minute: int) -> str:
-    """Wall-clock time of a schedule minute: `18 h 30`, `2 h le lendemain`; in English `18:30`."""
+    """Format a schedule's minute as a time of day: `18 h 30` or `2 h le lendemain` in French, `18:30` in English."""
     day, rest = divmod(minute, DAY)
     hour, left = divmod(rest, HOUR)
     if (translation.get_language() or "fr").startswith("fr"):

@@ -27,7 +27,7 @@ MAX_SEED = 2**31 - 1
 
 
 def start_computations() -> int:
-    """Queue missing computations and start the pending ones, unless one is running; return how many."""
+    """Queue missing computations, start the pending ones in the background, and return how many were started."""
     if background.is_running(TASK_NAME):
         return 0
     queue_missing_computations()
@@ -92,7 +92,7 @@ def run_computation(pk: int) -> None:
 
 @transaction.atomic
 def _claim_computation(pk: int) -> Computed | None:
-    """Lock the row and mark it running; None if it is finished or its inventory has changed."""
+    """Mark a computation as running and return it, or return None if it is finished or its inventory has changed."""
     computations = Computed.objects.select_for_update(of=("self",)).select_related("schedule__inventory__territory")
     computation = computations.filter(pk=pk).first()
     if computation is None or computation.stage in (Stage.DONE, Stage.FAILED):
@@ -106,7 +106,7 @@ def _claim_computation(pk: int) -> Computed | None:
 
 
 def _save_results(computation: Computed, result: dict[str, object]) -> None:
-    """Replace the results of other revisions and invalidate the cached pages."""
+    """Save the result, delete the computations of other revisions and invalidate the cached pages."""
 
     from boucle.foundation.territories import actions as territories_actions
 

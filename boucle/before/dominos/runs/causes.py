@@ -61,7 +61,7 @@ def explain_loss(run: Run, affected_services: list[AffectedService], code: str =
 
 
 def _find_branch(run: Run, affected_services: list[AffectedService], main: list[Step]) -> tuple[list[Step], int]:
-    """Return the steps of the costliest loss that forks off the chain, and the fork's index."""
+    """Return the costliest side branch of the causal chain `main`, and the index at which it forks."""
     in_main = [step.service for step in main]
     others = sorted(
         (affected for affected in affected_services if affected.wave > 0),

@@ -1,4 +1,4 @@
-"""Comparison charts: measures, loss breakdowns, rankings and tornado."""
+"""Charts that compare a run's measures, losses by group, costliest services and uncertain autonomies."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -125,7 +125,7 @@ def _format_band(band: tuple[float, float] | None) -> str:
 
 
 def format_vital_caution(run: Run, stored: Results) -> str:
-    """Warn that the ranking undervalues measures that save a vital service for few people."""
+    """Return a warning that ranking by person-hours undervalues measures that protect a small vital service."""
     effects = [effect for effect in _list_effects(run, stored) if effect.vital] if stored.result else []
     services = {service.code: service for service in run.town.services}
     last = min(effects, key=lambda effect: effect.amount, default=None)
@@ -143,7 +143,7 @@ def format_vital_caution(run: Run, stored: Results) -> str:
 
 
 def build_breakdown_chart(key: str, rows: Sequence[tuple[str, float]]) -> Figure | None:
-    """Chart indirect losses: `key` is "places" (by commune) or "people" (by vulnerability)."""
+    """Chart the indirect losses by commune if `key` is "places", or by vulnerability if it is "people"."""
     if not rows:
         return None
     total = sum(amount for _name, amount in rows)

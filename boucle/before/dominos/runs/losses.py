@@ -22,13 +22,13 @@ MAX_LOSSES = 2
 
 @dataclass(frozen=True)
 class AffectedService:
-    """A service's periods lost and on reserve, and the person-hours of its losses."""
+    """A service that a run affects, with the periods when it is down or on reserve and the person-hours lost."""
 
     row: int
     service: Service
     lost: list[Span]
     reserve: list[Span]
-    wave: int  # of its first loss; -1 if never lost
+    wave: int  # wave of its first loss; -1 if never lost
     person_hours: float
 
 
@@ -72,7 +72,7 @@ def _pick_chart_rows(affected_services: list[AffectedService]) -> list[AffectedS
 
 
 def build_timeline_chart(run: Run, affected_services: list[AffectedService], minute: int) -> Figure:
-    start, end = simulation.find_window(run)
+    start, end = simulation.compute_chart_window(run)
     shown = _pick_chart_rows(affected_services)
     chart = TimelineChart(
         [_build_timeline_row(affected, _merge_cuts(run)) for affected in shown],
@@ -116,7 +116,7 @@ def _format_downtime(affected: AffectedService) -> str:
 
 
 def _compute_ticks(start: int, end: int) -> list[tuple[float, str]]:
-    """Whole hours, few enough to stay legible on a phone."""
+    """Return (minute, label) ticks on whole hours, few enough to stay legible on a phone."""
     hours = (end - start) // 60
     step = 60 * max(1, -(-hours // MAX_TICKS))
     first = start + (-start % step)
@@ -136,7 +136,7 @@ def _format_timeline_headline(run: Run, affected_services: list[AffectedService]
 
 
 def _format_timeline_caption(run: Run, affected_services: list[AffectedService], shown: list[AffectedService]) -> str:
-    start, end = simulation.find_window(run)
+    start, end = simulation.compute_chart_window(run)
     values = {
         "shown": formatting.format_number(len(shown)),
         "moved": formatting.format_number(len(affected_services)),
@@ -251,7 +251,7 @@ def _format_first_break(run: Run) -> str:
 
 
 def format_cost(run: Run, band: tuple[float, float] | None) -> str:
-    """State indirect person-hours, with their band if computed, apart from the direct ones."""
+    """Return a sentence giving the indirect and direct person-hours lost, with the 90% interval if there is one."""
     values = {"count": formatting.format_number(run.ricochet), "direct": formatting.format_number(run.direct)}
     if band is None:
         message = _(

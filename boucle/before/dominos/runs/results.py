@@ -1,4 +1,4 @@
-"""Compute and load a schedule's stored results: bands, measures, rankings and tornado.
+"""Compute and load a schedule's stored results: 90% intervals (bands), measures, rankings and tornado chart.
 
 The JSON has services by code, times in minutes and amounts in person-hours. It depends only on the inventory, schedule,
 seed and number of draws.
@@ -66,7 +66,7 @@ def _compute_steps(schedule_run: Run, computation: Computed) -> Iterator[tuple[s
 
 
 def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
-    """Compute the 90% bands of total and indirect losses. Direct losses are the same in every draw."""
+    """Return the 90% intervals of total and indirect losses, and of the time at which each vital kind first fails."""
     low, high = np.quantile(samples.total, QUANTILES).tolist() if len(samples.total) else (0.0, 0.0)
     kinds = schedule_run.town.model.services.kind.names
     breaks = {
@@ -91,7 +91,7 @@ def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
 
 
 def _compare_measures(schedule_run: Run, computation: Computed, before: draws.Draws) -> list[dict[str, Any]]:
-    """Return each measure's saving at likely autonomies, with a 90% band from paired draws."""
+    """Return the person-hours that each measure saves, with a 90% interval from paired Monte Carlo draws."""
     inventory = computation.schedule.inventory
     given = {measure.name: measure for measure in inventory.measures.prefetch_related("parts")}
     engine_measures = [to_engine_measure(schedule_run.town, measure) for measure in given.values()]
@@ -179,7 +179,7 @@ def _serialize_deadlocks(town: Town, found: list[deadlocks.Deadlock]) -> list[di
 
 @dataclass(frozen=True)
 class Results:
-    """`row` is the latest finished computation of the current revision; `waiting` a newer unfinished one."""
+    """A schedule's computations. `row` is the latest finished one, and `waiting` a newer one that is unfinished."""
 
     row: Computed | None
     waiting: Computed | None

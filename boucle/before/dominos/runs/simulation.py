@@ -1,4 +1,4 @@
-"""Simulate a schedule, and derive each service's periods lost and on reserve."""
+"""Simulate a schedule, and derive the periods in which each service is down or on reserve."""
 
 import time
 from collections.abc import Iterable, Sequence
@@ -73,7 +73,7 @@ def _list_cut_rows(town: Town, members: dict[str, list[int]], cut: Cut) -> list[
     return [town.rows[cut.service_id]] if cut.service_id in town.rows else []
 
 
-def find_window(schedule_run: Run) -> tuple[int, int]:
+def compute_chart_window(schedule_run: Run) -> tuple[int, int]:
     """Return the chart's first and last minutes, from before the first cut to after the last recovery."""
     starts, ends = [cut.start for cut in schedule_run.cuts], [cut.end for cut in schedule_run.cuts]
     back = schedule_run.losses.end[schedule_run.losses.end != NEVER]
@@ -108,7 +108,7 @@ def list_loss_spans(schedule_run: Run, row: int) -> list[Span]:
 
 
 def list_reserve_spans(schedule_run: Run, row: int) -> list[Span]:
-    """Return the spans when a gate lacks supply but the service is not lost."""
+    """Return the periods in which the service at `row` runs on a reserve."""
     graph = schedule_run.town.model
     short: list[Span] = []
     for gate in range(int(graph.gate_from[row]), int(graph.gate_from[row + 1])):
@@ -119,7 +119,7 @@ def list_reserve_spans(schedule_run: Run, row: int) -> list[Span]:
 
 
 def _find_overlaps(spans: Iterable[Span], slack: int) -> list[Span]:
-    """Return the spans when more than `slack` of the given ones overlap."""
+    """Return the periods covered by more than `slack` of the given spans."""
     events = sorted([(start, 1) for start, _ in spans] + [(end, -1) for _, end in spans])
     overlaps, count, began = [], 0, 0
     for minute, step in events:

@@ -130,7 +130,7 @@ class MapMark:
 
     @property
     def shape(self) -> str:
-        """A square if stopped, a diamond if on reserve, so that state does not rely on colour."""
+        """The mark's SVG path: a square if stopped and a diamond if on reserve, so that colour is not the only cue."""
         if self.state == "lost":
             return f"M{self.x - 11} {self.y - 11}h22v22h-22z"
         return f"M{self.x} {self.y - 14}l14 14-14 14-14-14z"

@@ -44,7 +44,7 @@ def run_detail(request: HttpRequest, slug: str, schedule: str, is_whole: bool) -
 
 
 def build_slider(run: Run, requested: str) -> Slider:
-    first, last = simulation.find_window(run)
+    first, last = simulation.compute_chart_window(run)
     default = run.cuts[0].start + (run.cuts[0].end - run.cuts[0].start) // 2 if run.cuts else first
     minute = min(max(parse_int(requested, default, max_digits=6), first), last)
     return Slider(first, last, minute - minute % simulation.SLIDER_STEP_MINUTES)

@@ -96,7 +96,7 @@ def add_rotation(
 
 
 def _order_belgian_tranches(names: list[str]) -> list[str]:
-    """Order tranches from 8 down to 2 if they have those numbers (1 is for automatic shedding), else as given."""
+    """Return the tranches from 8 down to 2 (1 is kept for automatic shedding), or as given if they are not numbered."""
     numbered = [name for name in dominos_schedule.BELGIAN_ORDER if name in names]
     return numbered or names
 

@@ -26,7 +26,7 @@ NOTE_KEY_NAMESPACE = UUID("0198c7a2-5e0f-7c31-9d54-6a1b2f8e4d70")
 
 @transaction.atomic
 def attach_run(*, schedule: Schedule, section: Section, user: User) -> Attachment:
-    """Attach a run to a section, once. Raises NotAllowedError if the inventory is unpublished: sections are public."""
+    """Attach a run to a plan section. The inventory must be published, because sections are public."""
     rules.check_write(section, user)
     if not schedule.inventory.is_open:
         raise NotAllowedError(_("Open the inventory to the public first: the section shows its figures to everybody."))
@@ -58,10 +58,9 @@ def copy_measure_to_plan(*, section: Section, measure: Measure, user: User, role
 
 @transaction.atomic
 def create_risk_note(*, attachment: Attachment, section: Section, user: User, risk: str, text: str) -> Contribution:
-    """Add a secondary risk as a note on a section; idempotent.
+    """Add a note about a knock-on risk to a section, once. It is published at once if the user manages the plan.
 
-    It is published at once if the user manages the plan, else moderated. Raises NotAllowedError if the section is not
-    public or belongs to another plan.
+    Raise NotAllowedError if the section is not public or belongs to another plan.
     """
     rules.check_write(attachment.section, user)
     if section.plan_id != attachment.section.plan_id:
@@ -84,7 +83,7 @@ def build_note_key(attachment: Attachment, section: Section, risk: str) -> UUID:
 
 @transaction.atomic
 def create_risk_section(*, section: Section, user: User, risk: str) -> Section:
-    """Add a secondary risk as a draft subsection, for the plan's staff to write."""
+    """Create a draft subsection about a knock-on risk for the plan's staff to write, unless it exists."""
     rules.check_manage(section.plan, user)
     existing = section.children.filter(contribution__title=risk[:120]).first()
     if existing is not None:

@@ -66,7 +66,7 @@ def attach_to_section(request: HttpRequest, slug: str, schedule: str) -> HttpRes
 
 
 def _load_schedule(request: HttpRequest, slug: str, schedule: str) -> tuple[Inventory, Schedule, User]:
-    """Return (inventory, schedule, user). Read access is enough: the right to write comes from the section."""
+    """Return (inventory, schedule, user), checking only read access. Write access is checked on the plan section."""
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
     return inventory, access.get_schedule_or_404(inventory, schedule), current_user.get_member(request)
 
@@ -89,7 +89,7 @@ def _list_writable_sections(inventory: Inventory, user: User) -> list[Section]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def attachment_detail(request: HttpRequest, slug: str, schedule: str, pk: int) -> HttpResponseBase:
-    """Carry an attached run's secondary risks and measures into the plan, or detach it."""
+    """Copy an attached run's knock-on risks and measures into the plan, or detach the run."""
     inventory, row, user = _load_schedule(request, slug, schedule)
     attachment = get_object_or_404(
         row.attachments.select_related("section__plan__territory", "section__contribution"), pk=pk

@@ -1,4 +1,4 @@
-"""Public routes, their crisis staff variants with private services, and challenges."""
+"""Public routes, and their variants for crisis staff, which include private services."""
 
 from django.urls import URLPattern, path
 

@@ -1,1 +1,1 @@
-"""Content hooks for consultations and statements, and rate limits. Other writes are in the subject folders."""
+"""Content hooks and rate limits. The other actions are in each feature's folder, such as `ballots`."""

@@ -17,7 +17,7 @@ def save_consultation_content(contribution: Contribution, content: dict[str, Any
 
 
 def create_statement_if_missing(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Attach a new statement to its consultation, which never changes afterwards."""
+    """Create the Statement row if it is missing. A statement never moves to another consultation."""
     if not Statement.objects.filter(pk=contribution.pk).exists():
         consultation = Consultation.objects.get(contribution__reference=content["consultation"])
         Statement.objects.create(contribution=contribution, consultation=consultation)

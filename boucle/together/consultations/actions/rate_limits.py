@@ -1,4 +1,4 @@
-"""Hourly limits per IP address, high enough for a full hall behind one router."""
+"""Hourly rate limits per IP address, high enough for a crowded hall that shares one connection."""
 
 from django.http import HttpRequest
 
@@ -9,10 +9,10 @@ MAX_STATEMENTS = 1000
 
 
 def consume_join_quota(request: HttpRequest) -> bool:
-    """Count one join against the visitor's address; return False once over the limit."""
+    """Count one join against the visitor's IP address, and return False if it is over the limit."""
     return guard_actions.is_within_limit(request, scope="joins", limit=MAX_JOINS)
 
 
 def consume_statement_quota(request: HttpRequest) -> bool:
-    """Count one statement against the visitor's address; return False once over the limit."""
+    """Count one statement against the visitor's IP address, and return False if it is over the limit."""
     return guard_actions.is_within_limit(request, scope="statements", limit=MAX_STATEMENTS)

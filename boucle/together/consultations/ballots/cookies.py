@@ -17,7 +17,7 @@ LAST_CODE_COOKIE, JOINED_COOKIE = "boucle_part", "boucle_joined"
 
 
 def find_former_code(request: HttpRequest, code: str) -> str:
-    """Return this device's previous code for the same consultation, or "" if there is none or it is the same."""
+    """Return a different access code that this device used earlier for the same consultation, or ""."""
     stored = [value for name, value in request.COOKIES.items() if name.startswith(LAST_CODE_COOKIE)]
     if not stored or codes.format_code(codes.normalize_code(code)) in stored:
         return ""
@@ -32,7 +32,7 @@ def find_joined_code(request: HttpRequest, consultation: Consultation) -> str:
 
 
 def set_code_cookies(request: HttpRequest, response: HttpResponseBase, consultation: Consultation, code: str) -> None:
-    """Set the cookies, scoped to the participant pages and to the consultation's join page."""
+    """Store the access code in cookies limited to the participant pages and the consultation's join page."""
     formatted = codes.format_code(codes.normalize_code(code))
     if request.COOKIES.get(_get_cookie_name(LAST_CODE_COOKIE, consultation)) == formatted:
         return

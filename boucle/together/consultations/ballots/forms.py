@@ -18,7 +18,7 @@ CONFLICTING_ANSWER_ERROR = gettext_lazy("You answered and chose “No opinion”
 
 
 class AnswerForm(forms.Form):
-    """Base answer form; `cleaned_data["value"]` is ready for `save_answer`, None for no opinion."""
+    """Base answer form. `cleaned_data["value"]` is the value for `save_answer`, or None for "no opinion"."""
 
     fragment = "consultations/participate/open.html"
     error_field = "value"  # the field that shows value errors
@@ -162,7 +162,7 @@ class ListRadioSelect(forms.RadioSelect):
 
 
 class RankingForm(AnswerForm):
-    """A rank per option: selects without JavaScript, up and down buttons with it."""
+    """Ask for a rank per option, with a select for each. JavaScript replaces the selects with up and down buttons."""
 
     fragment = "consultations/participate/ranking.html"
     error_field = "rank_0"

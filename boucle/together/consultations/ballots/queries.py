@@ -9,7 +9,7 @@ from boucle.together.consultations.queries import lookups
 
 @dataclass(frozen=True)
 class BallotLine:
-    """An item and its answer, if any; `place` counts from 1 within the lines or the options."""
+    """An item of a ballot and its answer, if any. `place` is its position, counted from 1."""
 
     item: Item
     place: int
@@ -22,7 +22,7 @@ class BallotLine:
 
 @dataclass(frozen=True)
 class BallotProgress:
-    """State of a ballot: `lines` are answered one by one, `options` together on one page."""
+    """The state of a ballot. `lines` are answered one per page, and `options` all together on one page."""
 
     round: Round
     ballot: Ballot | None
@@ -39,7 +39,7 @@ class BallotProgress:
 
     @property
     def has_single_question(self) -> bool:
-        """Whether only one thing is asked, in which case answering also submits."""
+        """Whether the ballot has only one page, in which case answering also submits it."""
         return self.total == 1
 
     @property
@@ -85,7 +85,7 @@ def find_previous_answer(participant: Participant, item: Item, round_: Round) ->
 
 
 def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
-    """Return the participant's open answers that were coded with one of the item's source codes."""
+    """Return the participant's own open answers among those from which the item was derived."""
     answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 

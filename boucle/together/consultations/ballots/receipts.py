@@ -26,7 +26,7 @@ def list_receipts(consultation: Consultation) -> list[RoundReceipts]:
 
 
 def compute_receipt(salt: str, answers: dict[int, Any]) -> str:
-    """Return the SHA-256 of the salt and the canonical answers: a commitment that only its owner can open."""
+    """Return the SHA-256 of the salt and the canonical answers. Checking it requires the owner's salt."""
     return hashlib.sha256(salt.encode() + _serialize_canonical(answers)).hexdigest()
 
 
@@ -35,7 +35,7 @@ def _serialize_canonical(answers: dict[int, Any]) -> bytes:
 
 
 def get_canonical_answers(ballot: Ballot) -> str:
-    """Return the exact text that the ballot's receipt commits to."""
+    """Return the ballot's answers as the exact text that is hashed into its receipt."""
     return _serialize_canonical(
         {answer.item.number: answer.value for answer in ballot.answers.select_related("item")}
     ).decode()

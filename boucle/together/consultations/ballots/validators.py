@@ -17,7 +17,7 @@ MAX_NUMBER = 10**12  # absolute value
 
 
 def require_open_round(round_: Round | None) -> Round:
-    """Return the round if it still accepts answers; raise NotAllowedError otherwise."""
+    """Return the round if it still accepts answers. Raise NotAllowedError otherwise."""
     if round_ is None or not round_.is_open:
         raise NotAllowedError(_("No round is open: answers are no longer taken, those that were sent are kept."))
     if round_.closes_at is not None and clock.now() >= round_.closes_at:
@@ -101,7 +101,7 @@ def _clean_vote(item: Item, value: Any) -> int:
 
 
 def _clean_amount(item: Item, value: Any) -> int:
-    """Return dots, points or a tick; totals are checked by `check_option_totals`."""
+    """Return the value as a non-negative integer. `check_option_totals` checks the ballot's total."""
     number = _parse_number(value)
     if number < 0 or number != int(number):
         raise NotAllowedError(_("Give a whole number of dots, zero or more."))
@@ -109,7 +109,7 @@ def _clean_amount(item: Item, value: Any) -> int:
 
 
 def check_option_totals(consultation: Consultation, answers: Sequence[Answer]) -> None:
-    """Raise NotAllowedError if the dots, points, ranks or basket break the rule's limits."""
+    """Raise NotAllowedError if the ballot's dots, points, ranks or total cost break the limits of the rule."""
     rule = consultation.rule
     amounts = [int(answer.value or 0) for answer in answers if answer.item.type == ItemType.OPTION]
     ballot, points, per_item = rule.get("ballot"), rule.get("points"), rule.get("per_item")

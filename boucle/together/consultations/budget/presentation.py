@@ -167,7 +167,7 @@ def _explain_tie(budget_results: results.BudgetResults, reason: Reason) -> str:
 
 
 def build_paper_online_legend(budget_results: results.BudgetResults, minimum: int) -> StackedBarChart | None:
-    """Return the chart legend, or None if paper or online ballots are too few to be shown apart."""
+    """Return the chart legend, or None if there are too few paper or online ballots to show them separately."""
     if min(budget_results.box.paper_count, budget_results.box.online_count) < minimum:
         return None
     return StackedBarChart(
@@ -178,7 +178,7 @@ def build_paper_online_legend(budget_results: results.BudgetResults, minimum: in
 
 
 def list_wins_by_rule(budget_results: results.BudgetResults) -> list[ComparedOption]:
-    """Return each option that wins under some rule, with whether it wins under each."""
+    """Return the options that win under at least one rule, each with one win flag per rule."""
     return [
         ComparedOption(
             f"{line.item.number}. {line.item.text}", [rule in line.winning_rules for rule in budget_results.rules]
@@ -189,7 +189,7 @@ def list_wins_by_rule(budget_results: results.BudgetResults) -> list[ComparedOpt
 
 
 def list_rule_summaries(budget_results: results.BudgetResults) -> list[tuple[str, bool, str, str]]:
-    """Return (label, is declared, amount spent, share of satisfied voters) per rule."""
+    """Return (label, whether it is the official rule, amount spent, share of satisfied voters) for each rule."""
     return [
         (
             get_rule_label(rule),

@@ -24,9 +24,9 @@ class CastBallot:
 
 @dataclass(frozen=True)
 class BallotBox:
-    """The ballots, and the options in the order asked, without those withdrawn by moderation.
+    """The submitted ballots of a vote, and its options except those withdrawn by moderation.
 
-    Ballots are sorted by content, so that neither time nor the list of receipts identifies their authors.
+    Ballots are sorted by content, so that their order cannot identify their authors.
     """
 
     rule: dict[str, Any]
@@ -46,7 +46,7 @@ class BallotBox:
 
     @property
     def has_money(self) -> bool:
-        """Whether options have a cost in money, rather than each taking one of a fixed number of places."""
+        """Whether options cost money, as opposed to competing for a fixed number of winning places."""
         return self.rule.get("allocation") != "most-votes" and any(item.cost for item in self.options)
 
     def costs(self) -> dict[str, int]:

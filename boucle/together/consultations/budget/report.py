@@ -16,7 +16,7 @@ from boucle.together.consultations.results.sections import describe_turnout
 
 
 def build_budget_report(consultation: Consultation) -> Report:
-    """Build the report, without figures if so few voted that they would reveal a ballot."""
+    """Build the report, omitting the figures if there are so few voters that they would reveal a ballot."""
     budget_results = results.compute_budget(consultation)
     participation = public.get_public_turnout(consultation)
     is_few = budget_results.voters < consultation.minimum_cell

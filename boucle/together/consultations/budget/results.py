@@ -58,7 +58,7 @@ class BudgetResults:
 
     @property
     def places_left(self) -> int:
-        """How many of the tied options there is room for."""
+        """The number of tied options that can still win."""
         return sum(1 for line in self.tied if line.reason.reason in allocation.WINNING)
 
     @property
@@ -156,7 +156,7 @@ def build_recompute_command(consultation: Consultation, budget_results: BudgetRe
 
 @dataclass(frozen=True)
 class GroupVotes:
-    """A stakeholder group's number of voters, and of supporters per option; None if suppressed."""
+    """A stakeholder group's number of voters and of supporters per option. Both are None if the group is too small."""
 
     group_id: int | None
     voters: int | None

@@ -31,7 +31,7 @@ MAX_LABEL_LENGTH, MAX_DEFINITION_LENGTH, MAX_FACET_LENGTH, MAX_QUOTE_LENGTH = 12
 
 @dataclass(frozen=True)
 class QuotedPassage:
-    """An answer's text, edited to be unidentifiable; `count` is how many people said the same."""
+    """An anonymized excerpt of an answer. `count` is the number of people who expressed the same idea."""
 
     answer: UUID
     text: str
@@ -41,7 +41,7 @@ class QuotedPassage:
 
 @transaction.atomic
 def add_code(*, consultation: Consultation, user: User, label: str, definition: str = "", facet: str = "") -> Code:
-    """Add a code to the codebook. Raises for an empty or duplicate label."""
+    """Add a code to the codebook. Raise for an empty or duplicate label."""
     locked = setup_consultation.lock_consultation(consultation)
     rules.check_code_answers(locked, user)
     fields = _clean_code_fields(locked, label, definition, facet)
@@ -60,7 +60,7 @@ def update_code(*, code: Code, user: User, label: str, definition: str = "", fac
 
 @transaction.atomic
 def remove_code(*, code: Code, user: User) -> None:
-    """Delete a code. Raises if it is applied to an answer, or if an item was derived from it."""
+    """Delete a code. Raise if it is applied to an answer, or if an item was derived from it."""
     rules.check_code_answers(code.consultation, user)
     if code.codings.exists() or code.items.exists():
         raise NotAllowedError(_("This code is in use: take it off the answers first, or change its words."))
@@ -91,9 +91,10 @@ def _clean_code_fields(
 
 @transaction.atomic
 def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID, Collection[int]]) -> int:
-    """Replace one coder's codes on these answers and return their number. No codes means read, with nothing to code.
+    """Replace the user's codes on the answers in `ticks`, and return the number of answers.
 
-    Other coders' codings are untouched. Raises for an answer that cannot be coded, or a code from another codebook.
+    An empty list of codes marks an answer as read. Raise NotAllowedError for an answer that cannot be coded, or for a
+    code from another codebook.
     """
     locked = setup_consultation.lock_consultation(consultation)
     rules.check_code_answers(locked, user)
@@ -130,7 +131,7 @@ def create_item_from_codes(
     type: ItemType = ItemType.SCALE,  # noqa: A002  # same name as the model field
     settings: dict[str, Any] | None = None,
 ) -> Item:
-    """Create an item for a later round, linked to its source codes. Raises without a code."""
+    """Create an item for a later round, linked to the codes it derives from. At least one code is required."""
     origins = list(codes)
     if not origins:
         raise NotAllowedError(_("Choose the codes that the item comes from."))
@@ -176,9 +177,9 @@ def _save_quote(item: Item, passages: QuotedPassage) -> Quote:
 
 @transaction.atomic
 def add_coder(*, consultation: Consultation, user: User, email: str) -> Coder:
-    """Invite a coder by email, creating an account with sign-in by emailed code if needed. Idempotent.
+    """Invite a coder by email, creating their account if needed. Inviting them again has no effect.
 
-    Raises for an invalid address or a closed account.
+    Raise NotAllowedError for an invalid address or a closed account.
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)

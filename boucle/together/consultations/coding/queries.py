@@ -1,4 +1,4 @@
-"""Query open answers and their codes for coders: anonymous, and in an order that hides who answered first."""
+"""Queries on open answers and their codes. Answers are anonymous, and their order hides who answered first."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ from boucle.together.consultations.engine import coding as consultations_coding
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
 
-EMPTY_CODE_LABEL = "–"  # read, with nothing to code
+EMPTY_CODE_LABEL = "–"  # marks an answer that was read but needs no code
 
 
 @dataclass(frozen=True)
@@ -29,7 +29,7 @@ class CodingProgress:
 
 @dataclass(frozen=True)
 class CodedText:
-    """An open answer with this coder's codes; `is_read` without codes means nothing to code."""
+    """An open answer and the codes that one coder gave it. An answer can be read and still have no codes."""
 
     answer: Answer
     codes: frozenset[int]
@@ -38,7 +38,7 @@ class CodedText:
 
 @dataclass(frozen=True)
 class QuoteCandidate:
-    """A quotable answer; `quote` is its current quote, if any.
+    """An answer that may be quoted, and its current quote if it has one.
 
     `group` is empty if the group is small enough to identify the author, even for the facilitator.
     """
@@ -101,13 +101,13 @@ def measure_agreement(consultation: Consultation) -> consultations_coding.Coding
 
 
 def assign_coder_letters(coding: consultations_coding.CodingAgreement, coder: User) -> Mapping[str, str]:
-    """Label coders with letters, to focus on the codes rather than the people; the current user is "A"."""
+    """Map each coder to a letter, "A" for the current user, so that discussion is about codes and not people."""
     others = [key for key in coding.coders if key != str(coder.pk)]
     return {key: chr(ord("A") + index) for index, key in enumerate([str(coder.pk), *others]) if key in coding.coders}
 
 
 def list_quote_candidates(item: Item) -> list[QuoteCandidate]:
-    """Return, with their authors' consent, open answers coded with the item's codes and reasons given for the item."""
+    """Return the quotable reasons given for the item, and the quotable open answers from which it was derived."""
     allowed = Answer.objects.filter(may_quote=True, sheet__is_sent=True, sheet__round__closed_at__isnull=False)
     coded = Q(pk__in=Coding.objects.filter(code__items=item).values("answer"))
     answers = allowed.filter(coded | (Q(item=item) & ~Q(reason=""))).select_related("item", "sheet__voice__group")

@@ -1,1 +1,1 @@
-"""Consent decisions: a proposal is clarified, objected to, amended, and decided once no objection stands."""
+"""Decisions by consent: a proposal is clarified and amended until no objection remains."""

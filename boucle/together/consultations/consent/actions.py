@@ -37,7 +37,7 @@ MAX_REMARK_LENGTH, MAX_AMENDMENT_LENGTH, MAX_TEXT_LENGTH, MAX_NOTE_LENGTH = 1000
 
 @transaction.atomic
 def save_proposal(*, consultation: Consultation, user: User, text: str) -> Version:
-    """Create or overwrite the first version until the consultation opens; afterwards, see `amend_proposal`."""
+    """Create or overwrite the proposal's first version. Once the consultation is open, use `amend_proposal`."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     consent_rules.check_consent_method(locked)
@@ -55,7 +55,7 @@ def save_proposal(*, consultation: Consultation, user: User, text: str) -> Versi
 
 @transaction.atomic
 def start_consent(*, consultation: Consultation, user: User) -> Round:
-    """Open the process at its first step. Raises if there is no proposal."""
+    """Open the process at its first step. Raise if there is no proposal."""
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     consent_rules.check_consent_method(locked)
@@ -69,9 +69,9 @@ def start_consent(*, consultation: Consultation, user: User) -> Round:
 
 @transaction.atomic
 def ask_question(*, participant: Participant, text: str, code: str = "") -> Remark:
-    """Record a clarifying question. Idempotent per participant and text.
+    """Record a clarifying question, unless the participant already asked the same one.
 
-    Here and below, `code` is an invitee's access code. It is used to record attendance, which stops their reminders.
+    `code` is the participant's access code. It is used to record their attendance, which stops their reminders.
     """
     return _save_remark(participant, text, code, RemarkType.QUESTION, ConsentStep.CLARIFY, _("Write your question."))
 
@@ -110,9 +110,9 @@ def answer_question(*, remark: Remark, user: User, text: str) -> Remark:
 
 @transaction.atomic
 def raise_objection(*, participant: Participant, reason: str, amendment: str = "", code: str = "") -> Objection:
-    """Record why the current version would do harm, and an optional amendment. Idempotent per reason.
+    """Record an objection to the current version, with an optional amendment. A repeated reason is saved once.
 
-    Like `declare_no_objection`, raises if the person already responded to this version with another code.
+    Raise NotAllowedError if the person already responded to this version with another access code.
     """
     consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, ConsentStep.OBJECT)
@@ -132,7 +132,7 @@ def raise_objection(*, participant: Participant, reason: str, amendment: str = "
 
 @transaction.atomic
 def declare_no_objection(*, participant: Participant, code: str = "") -> Remark:
-    """Record an explicit lack of objection, since silence does not count. The remark's text is the version number."""
+    """Record that the participant has no objection, as a Remark whose text is the current version number."""
     consultation = lock_consultation(participant.consultation)
     consent_rules.check_step(consultation, ConsentStep.OBJECT)
     version = consultation.versions.last()
@@ -152,7 +152,7 @@ def _record_attendance(consultation: Consultation, code: str, *, is_again: bool)
 
 @transaction.atomic
 def lift_objection(*, objection: Objection, participant: Participant, resolution: str) -> Objection:
-    """Let an objection's author withdraw it, with a reason. Raises for anyone else."""
+    """Let an objection's author withdraw it, with a reason. Raise for anyone else."""
     if objection.voice_id != participant.pk:
         raise lifecycle_rules.ForbiddenError(_("Only whoever raised an objection lifts it."))
     consent_rules.check_step(lock_consultation(participant.consultation), ConsentStep.OBJECT, ConsentStep.INTEGRATE)
@@ -224,7 +224,8 @@ def cast_final_vote(*, participant: Participant, code: str, value: int) -> Ballo
 def go_to_next_step(*, consultation: Consultation, user: User, despite_silence: bool = False) -> Consultation:
     """Advance to the next step and notify participants.
 
-    Raises while something is unresolved, or if too few responded at the objections step, unless `despite_silence`.
+    Raise NotAllowedError while a question or objection is unresolved. Also raise if too few people responded at the
+    objections step, unless `despite_silence` is set.
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)

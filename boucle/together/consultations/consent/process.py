@@ -64,7 +64,7 @@ class ProposalHistory:
 
 @dataclass(frozen=True)
 class ConsentResult:
-    """The final votes under three rules. `is_shown` is False below the minimum group size."""
+    """The final votes judged by consent, consensus and majority. `is_shown` is False if too few people voted."""
 
     compared: tally.Comparison
     answered: int
@@ -108,10 +108,7 @@ def load_proposal_history(consultation: Consultation, participant: Participant |
 
 
 def _assign_pseudonym_numbers(consultation: Consultation, rows: list[Remark | Objection]) -> dict[str, int]:
-    """Map participant ids to display numbers.
-
-    Pass remarks before objections, as they were made, to keep the numbers stable.
-    """
+    """Map participant ids to pseudonym numbers. Pass remarks, then objections, oldest first, for stable numbers."""
     salt = f"{consultation.contribution.uid}"
     return dict(pseudonyms.assign_pseudonyms(salt, (str(row.voice_id) for row in rows)))
 
@@ -130,7 +127,7 @@ def compute_result(consultation: Consultation) -> ConsentResult:
     values = _select_final_votes(consultation).values_list("value", flat=True)
     votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
     poll = tally.poll(votes, (tally.YES, tally.NO, tally.ABSTAIN), consultation.panel.filter(left_on=None).count())
-    quorate = results.compute_quorum(consultation, poll.cast, quorum.count_expected(consultation))
+    quorate = results.compute_quorum(consultation, poll.cast, quorum.count_expected_panellists(consultation))
     upheld = Counter(consultation.objections.values_list("fate", flat=True))[ObjectionOutcome.UPHELD]
     return ConsentResult(
         compared=tally.compare(poll, quorate=quorate),
@@ -147,7 +144,7 @@ def _select_final_votes(consultation: Consultation) -> QuerySet[Answer]:
 
 
 def count_final_votes(consultation: Consultation) -> int:
-    """Count who cast a final vote, without revealing how."""
+    """Count the participants who cast a final vote."""
     return _select_final_votes(consultation).values("sheet__voice").distinct().count()
 
 

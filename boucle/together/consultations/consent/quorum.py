@@ -9,7 +9,7 @@ from boucle.together.consultations.vote import results
 
 @dataclass(frozen=True)
 class ResponseCounts:
-    """`needed` is the quorum, 0 if nobody was invited by name."""
+    """Response counts at the objections step. `needed` is the quorum, or 0 if there is no invited panel."""
 
     responded: int
     panel: int
@@ -32,7 +32,7 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
         consultation.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).values_list("voice", flat=True)
     )
     objecting = set(consultation.objections.filter(version=version).values_list("voice", flat=True))
-    people = count_expected(consultation)
+    people = count_expected_panellists(consultation)
     return ResponseCounts(len(harmless | objecting), people, results.compute_quorum(consultation, 0, people).needed)
 
 
@@ -48,6 +48,6 @@ def has_declared_no_objection(participant: Participant) -> bool:
     return participant.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).exists()
 
 
-def count_expected(consultation: Consultation) -> int:
-    """Count active panellists; 0 with open access, where nobody can be missing."""
+def count_expected_panellists(consultation: Consultation) -> int:
+    """Return the number of active panellists, or 0 if the consultation is not limited to an invited panel."""
     return consultation.panel.filter(left_on=None).count() if consultation.access == Access.PANEL else 0

@@ -20,7 +20,7 @@ from boucle.together.consultations.vote import results
 
 
 def build_consent_report(consultation: Consultation) -> Report:
-    """Build the report, with vote counts only if enough people answered."""
+    """Build the report, omitting the vote counts if too few people answered."""
     history = process.load_proposal_history(consultation)
     result = process.compute_result(consultation) if consultation.is_over else None
     participation = public.get_public_turnout(consultation)
@@ -192,7 +192,7 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
     harm = _("A reason why the proposal would do harm, and, if its owner knows, what would lift it.")
     yield Line(_("What an objection is"), harm)
     yield Line(_("Who judged that an objection is upheld, and how"), "")
-    needed = results.compute_quorum(consultation, 0, quorum.count_expected(consultation)).needed
+    needed = results.compute_quorum(consultation, 0, quorum.count_expected_panellists(consultation)).needed
     least = _("%(count)s people must answer.") % {"count": formatting.format_integer(needed)}
     yield Line(_("Quorum"), least if needed else _("No quorum."))
 

@@ -1,4 +1,4 @@
-"""What each step of a consent process allows, and when it may advance."""
+"""Check which actions each step of a consent process allows, and when the process may advance."""
 
 from django.utils.translation import gettext as _
 
@@ -21,7 +21,7 @@ def check_consent_method(consultation: Consultation) -> None:
 
 
 def check_step(consultation: Consultation, *steps: ConsentStep) -> None:
-    """Raise, naming the current step, unless the process is open and at one of `steps`."""
+    """Raise NotAllowedError unless the consent process is open and at one of `steps`."""
     check_consent_method(consultation)
     if consultation.stage != Stage.OPEN:
         raise NotAllowedError(_("This proposal takes nothing now: it has not opened, or it is closed."))
@@ -33,7 +33,7 @@ def check_step(consultation: Consultation, *steps: ConsentStep) -> None:
 
 
 def expects_responses(consultation: Consultation) -> bool:
-    """Return whether participants have something to answer, which they do not while a proposal is being amended."""
+    """Return False while a consent proposal is being amended, when participants have nothing to answer."""
     return consultation.method != Method.CONSENT or consultation.step != ConsentStep.INTEGRATE
 
 
@@ -50,7 +50,7 @@ def find_next_step(consultation: Consultation) -> ConsentStep | None:
 
 
 def require_next_step(consultation: Consultation) -> ConsentStep:
-    """Return the next step; raise NotAllowedError if the process cannot advance yet."""
+    """Return the next step. Raise NotAllowedError if the process cannot advance yet."""
     check_step(consultation, *ConsentStep)
     next_step = find_next_step(consultation)
     if next_step is None:
@@ -78,7 +78,7 @@ def _check_objections_settled(consultation: Consultation) -> None:
 
 
 def check_enough_responses(consultation: Consultation) -> None:
-    """Raise at the objections step if too few people have responded."""
+    """Raise NotAllowedError if the process is at the objections step and too few people have responded."""
     if consultation.step != ConsentStep.OBJECT:
         return
     counts = quorum.count_responses(consultation)

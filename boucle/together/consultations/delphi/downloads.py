@@ -17,7 +17,7 @@ COLUMNS = ("participant", "round", "item", "value", "group")
 
 
 def render_answers_csv(answers: DelphiAnswers) -> str:
-    """Return one row per rating on the rule's scale; an empty value means "no opinion"."""
+    """Return a CSV with one row per rating on the rule's scale. An empty value means "no opinion"."""
     rows = (
         (
             answer.participant,
@@ -94,7 +94,7 @@ def _serialize_quotes(answers: DelphiAnswers) -> list[dict[str, Any]]:
 
 
 def _get_published_answers(request: HttpRequest, reference: str) -> DelphiAnswers:
-    """Return the answers. Raise a permission error if results are hidden, or if a row would identify someone."""
+    """Load the answers, raising a permission error if the results are hidden or too few people answered."""
     consultation = access.get_published_or_404(request, reference, Method.DELPHI)
     answers = queries.load_answers(consultation)
     access.check_min_respondents(consultation, 0 if answers.is_hidden else answers.participant_count)

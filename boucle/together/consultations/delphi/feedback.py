@@ -1,6 +1,7 @@
-"""Feedback shown to a participant before they answer again, from the item's last closed round.
+"""Build the group feedback that a participant sees before answering an item again.
 
-There is none in round one or for open questions, and no statistics below the minimum cell size.
+It comes from the item's last closed round. Round one and open questions have none, and statistics are omitted if too
+few people answered.
 """
 
 from dataclasses import dataclass, replace
@@ -95,7 +96,7 @@ class Origin:
 
 @dataclass(frozen=True)
 class Lineage:
-    """Provenance of an item; `answers` counts the open answers that carry one of its codes."""
+    """The codes and items that an item derives from, and its children. `answers` counts the source open answers."""
 
     origins: tuple[Origin, ...]
     answers: int
@@ -118,7 +119,7 @@ def get_lineage(item: Item) -> Lineage:
 
 
 def list_quotes(answers: DelphiAnswers, item: Item) -> list[PublicQuote]:
-    """Return the anonymized quotes that their authors allowed, with the group if it is large enough."""
+    """Return the item's quotes whose authors consented. A quote names its author's group only if it is large."""
     named = list_nameable_groups(answers.consultation, answers.rule.minimum_cell)
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "text")
     return [

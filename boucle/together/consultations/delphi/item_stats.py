@@ -13,7 +13,7 @@ from boucle.together.consultations.models import Item, Round
 
 @dataclass(frozen=True)
 class GroupStats:
-    """Quartiles of a group, or of one part of an estimate; the numbers are None if hidden."""
+    """The quartiles of a stakeholder group, or of an estimate's low, best or high value. They are None if hidden."""
 
     name: str
     n: int | None
@@ -25,7 +25,7 @@ class GroupStats:
 
 @dataclass(frozen=True)
 class PublicQuote:
-    """A quote; `said` counts the people who expressed it, and `group` is empty if too small to name."""
+    """A quote. `said` is the number of people who expressed it, and `group` is empty if too small to name."""
 
     text: str
     said: int
@@ -36,8 +36,8 @@ class PublicQuote:
 class Feedback:
     """Statistics of an item in a round, as shown to a participant.
 
-    `distribution` holds (rating, people), (option, people) or (option, mean rank) by item type; for a placement it is
-    empty and `cloud` holds (x, y, people). `n` counts opinions, `no_opinion` the rest. `is_hidden`: too few answers.
+    `distribution` holds (rating, people), (option, people) or (option, mean rank), depending on the item type. A
+    placement uses `cloud` instead, with (x, y, people). `n` excludes "no opinion". `is_hidden` means too few answers.
     """
 
     type: str
@@ -56,7 +56,7 @@ class Feedback:
     median: float | None = None
     q3: float | None = None
     groups: tuple[GroupStats, ...] = ()
-    parts: tuple[GroupStats, ...] = ()  # of an estimate: low, best, high
+    parts: tuple[GroupStats, ...] = ()  # for an estimate: its low, best and high values
     concordance: float | None = None  # Kendall's W of a ranking
     quotes_for: tuple[PublicQuote, ...] = ()
     quotes_against: tuple[PublicQuote, ...] = ()
@@ -64,8 +64,8 @@ class Feedback:
     number: int = 0  # item number
     options: tuple[str, ...] = ()
     axes: tuple[tuple[str, str], ...] = ()
-    unit: str = ""  # of an estimate
-    is_born: bool = False  # derived from open answers: quotes, no statistics
+    unit: str = ""  # used by estimates only
+    is_born: bool = False  # derived from open answers, so it has quotes but no statistics yet
 
     def as_json(self) -> dict[str, Any]:
         return {name: value for name, value in asdict(self).items() if value not in (None, ()) or name == "own"}

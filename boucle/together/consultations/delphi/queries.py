@@ -48,7 +48,7 @@ def _does_rule_apply(item: Item, rule: Rule) -> bool:
 
 
 def adapt_rule_to_item(item: Item, rule: Rule, values: Sequence[float]) -> Rule:
-    """Adapt the rule to the item's scale, for statistics on items that get no verdict."""
+    """Return a copy of the rule on the item's own scale, to compute statistics for items that get no verdict."""
     scale = _get_scale(item)
     if scale == rule.scale:
         return rule
@@ -70,7 +70,7 @@ def get_rating(item: Item, value: Any) -> float | None:
 
 @dataclass(frozen=True)
 class SubmittedAnswer:
-    """An answer under a pseudonym; `item` is the item number, and `group` is empty if too small to show."""
+    """A submitted answer under a pseudonym. `item` is the item's number, and `group` is empty if too small to show."""
 
     pseudonym: int
     round: int
@@ -87,12 +87,12 @@ class DelphiAnswers:
     rule: Rule
     rounds: tuple[Round, ...]
     items: tuple[Item, ...]
-    asked: dict[int, tuple[int, ...]]  # item number: rounds in which it was asked and answered
+    asked: dict[int, tuple[int, ...]]  # by item number, the rounds in which it was asked and answered
     submitted: tuple[SubmittedAnswer, ...]
 
     @cached_property
     def participant_count(self) -> int:
-        """Participants in the largest round; across rounds, one person may have two participant rows."""
+        """The number of participants in the largest round. A count across rounds could include a person twice."""
         rounds = Counter(number for _who, number in {(line.pseudonym, line.round) for line in self.submitted})
         return max(rounds.values(), default=0)
 
@@ -116,7 +116,7 @@ class DelphiAnswers:
 
     @cached_property
     def judged(self) -> frozenset[int]:
-        """Numbers of the items that the rule applies to; only these are exported as CSV."""
+        """The numbers of the items that the rule applies to. Only these are exported as CSV."""
         return frozenset(item.number for item in self.items if self.is_on_scale(item))
 
     def is_on_scale(self, item: Item) -> bool:
@@ -128,7 +128,7 @@ class DelphiAnswers:
         return all(rating is None or low <= rating <= high for rating in ratings)
 
     def to_engine_answers(self) -> list[delphi_rounds.Answer]:
-        """Return the input of `boucle recompute delphi`."""
+        """Return the ratings of the judged items, in the form that the Delphi engine takes."""
         items_by_number = {item.number: item for item in self.items}
         return [
             delphi_rounds.Answer(
@@ -155,7 +155,7 @@ def load_answers(consultation: Consultation) -> DelphiAnswers:
 def _drop_unanswered_rounds(
     rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
 ) -> dict[int, tuple[int, ...]]:
-    """Drop each item's unanswered rounds, which would hide an earlier result. An item never answered keeps them all."""
+    """Remove from each item's rounds those in which it got no answer, unless that would leave none."""
     answered = {(line.item, line.round) for line in lines}
     return {
         item: tuple(number for number in numbers if (item, number) in answered) or numbers
@@ -193,7 +193,7 @@ def _list_submitted_answers(consultation: Consultation, rounds: Sequence[Round],
 
 @dataclass(frozen=True)
 class GroupTurnout:
-    """Turnout of a group, or of everybody if `group` is None; `sent` is per closed round, None if hidden."""
+    """The turnout of a group, or of everybody if `group` is None. `sent` counts the ballots of each closed round."""
 
     group: Group | None
     population: int | None

@@ -1,4 +1,4 @@
-"""Verdict of each item by round, and whether it depends on dropouts."""
+"""Compute each item's verdict by round, and whether counting the dropouts would change it."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -21,10 +21,9 @@ DECISIVE_VERDICTS = (Verdict.AGREED, Verdict.REJECTED)
 
 @dataclass(frozen=True)
 class DropoutImpact:
-    """The verdict if dropouts were counted.
+    """The verdict that an item would get if the people who dropped out were counted.
 
-    If they are too few to show, assume the worst case, all at the opposite end of the scale, which reveals nothing
-    about them.
+    If they are too few to stay anonymous, they are assumed to be at the opposite end of the scale (`is_worst`).
     """
 
     left: int
@@ -36,7 +35,7 @@ class DropoutImpact:
 
 @dataclass(frozen=True)
 class JudgedItem:
-    """An item in the last round that asked it; `rounds` holds all its rounds by number."""
+    """An item and its results by round number. `round` is the last round that asked it."""
 
     item: Item
     round: int
@@ -93,7 +92,7 @@ def _build_judged_item(answers: DelphiAnswers, item: Item, rounds: dict[int, Ite
 
 
 def _compute_agreeing_share(ratings: Sequence[float | None], rule: Rule) -> float | None:
-    """Return the share of opinions that agree; None without opinions or without an agreement threshold."""
+    """Return the share of opinions that agree, or None without opinions or without an agreement threshold."""
     opinions = [rating for rating in ratings if rating is not None]
     threshold = stability.get_agreement_threshold(rule)
     if threshold is None or not opinions:
@@ -146,7 +145,7 @@ def compute_verdict(answers: DelphiAnswers, item: Item, round_: int) -> Verdict 
 
 
 def _compute_choice_verdict(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | None:
-    """Return a single-choice item's verdict; None for multiple choice, where the rule's share does not apply."""
+    """Return a single-choice item's verdict, or None for multiple choice, where the rule's share does not apply."""
     if int(item.settings.get("most", 1)) > 1:
         return None
     options = [str(index) for index in range(len(item.settings.get("options", ())))]

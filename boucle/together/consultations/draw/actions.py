@@ -17,13 +17,13 @@ from boucle.together.consultations.engine import errors, sortition
 from boucle.together.consultations.enums import DrawState
 from boucle.together.consultations.models import Consultation, Draw
 
-LEASE = timedelta(seconds=60)  # a draw is claimed again after this long without a heartbeat
+LEASE = timedelta(seconds=60)  # another worker may claim a draw after this long without a heartbeat
 NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
 
 
 @transaction.atomic
 def queue_draw(*, consultation: Consultation, user: User, files: draw_files.DrawFiles, seed: int) -> Draw:
-    """Queue a draw, or return the existing one for the same files and seed, restoring its names if purged."""
+    """Queue a draw, or return the existing draw with the same files and seed after restoring any purged names."""
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     fields = {"seed": seed, **draw_files.to_model_fields(files), "asked_by": user, "asked_at": clock.now()}
@@ -72,7 +72,7 @@ def _fail_draw(*, draw: Draw, error: errors.TranslatableError) -> None:
 
 
 def _finish_if_running(draw: Draw, **fields: object) -> None:
-    """Save the outcome only if the draw is still running: after a lease expires, two workers may finish it."""
+    """Save the outcome only if the draw is still running, since two workers may run it after a lease expires."""
     running = Draw.objects.filter(pk=draw.pk, state=DrawState.RUNNING)
     running.update(pool={}, finished_at=clock.now(), **fields)
 
@@ -87,7 +87,7 @@ THREAD_NAME = "draws"
 
 
 def start_draw_thread() -> int:
-    """Run the pending draws in a background thread, unless one is running; return how many are pending."""
+    """Run the pending draws in a background thread, unless one is running. Return how many are pending."""
     if background.is_running(THREAD_NAME) or not (waiting := draw_files.list_pending_draws().count()):
         return 0
     background.start(THREAD_NAME, run_pending_draws)

@@ -26,7 +26,7 @@ class InvalidDrawFilesError(Exception):
 
 @dataclass(frozen=True)
 class DrawFiles:
-    """Validated pool and quotas; `people` maps an id to [name, email, group], and `size` is the panel size."""
+    """A validated pool and its quotas. `people` maps an id to [name, email, group], and `size` is the panel size."""
 
     pool: quotas.Pool
     quota_list: tuple[quotas.Quota, ...]
@@ -44,7 +44,7 @@ class QuotaSeat:
 
 @dataclass(frozen=True)
 class DrawResult:
-    """A finished draw; `people` is a name, email, group CSV of those drawn, empty once purged."""
+    """A finished draw. `people` is a CSV (name, email, group) of those drawn, empty once their names are purged."""
 
     draw: Draw
     found: sortition.DrawnPanel
@@ -57,14 +57,14 @@ class DrawResult:
 
     @property
     def probabilities(self) -> list[tuple[str, float, bool]]:
-        """(id, selection probability, was drawn) for everyone, lowest probability first."""
+        """List (id, selection probability, was drawn) for everyone in the pool, lowest probability first."""
         drawn = set(self.found.panel)
         rows = [(name, probability, name in drawn) for name, probability in self.found.probabilities.items()]
         return sorted(rows, key=lambda row: (row[1], row[0]))
 
 
 def parse_draw_files(pool_file: BinaryIO, quotas_file: BinaryIO, *, size: int | None) -> DrawFiles:
-    """Parse the pool and quotas. Raise InvalidDrawFilesError for a malformed file or a size that they exclude.
+    """Parse the pool and quota files. Raise InvalidDrawFilesError if one is malformed or `size` breaks the quotas.
 
     Whether all quotas can be met together is only known when the draw runs.
     """
@@ -113,7 +113,7 @@ def hash_files(files: DrawFiles, seed: int) -> str:
 
 
 def run_sortition(draw: Draw) -> sortition.DrawnPanel:
-    """Draw the panel from the stored pool and quotas; raise TranslatableError if the quotas are infeasible."""
+    """Draw the panel from the stored pool and quotas. Raise TranslatableError if the quotas are infeasible."""
     return sortition.draw(_load_pool(draw), _load_quotas(draw), draw.seed, draw.size)
 
 

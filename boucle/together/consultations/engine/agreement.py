@@ -20,8 +20,8 @@ def rank_with_ties(rows: NDArray[np.float64]) -> NDArray[np.float64]:
 def kendall(ranks: NDArray[np.float64]) -> float | None:
     """Return Kendall's coefficient of concordance W (0 to 1), tie-corrected, for complete (people, options) ranks.
 
-    W = χ² / (m (n − 1)) with Friedman's χ², m people and n options (Kendall & Babington Smith 1939; Legendre 2005).
-    None with fewer than two people or options, or if every ranking is fully tied.
+    W = χ² / (m (n − 1)) with Friedman's χ², m people and n options (Kendall & Babington Smith 1939; Legendre 2005). It
+    is None with fewer than two people or options, or if every ranking is fully tied.
     """
     people, options = map(int, ranks.shape)
     if people < 2 or options < 2 or bool((ranks == ranks[:, :1]).all()):
@@ -57,9 +57,9 @@ def kappa(
 
 
 def percent_agreement(units: Iterable[Sequence[Hashable | None]]) -> float | None:
-    """Return the share (0 to 1) of agreeing coder pairs over units coded at least twice, or None.
+    """Return the share (0 to 1) of coder pairs that agree, or None if no unit was coded twice.
 
-    A unit holds each coder's value, None if the coder did not see it.
+    A unit is the list of the coders' values for one answer, with None for a coder who did not see it.
     """
     agreeing = pairs = 0
     for counts in _count_pairable_values(units):

@@ -1,14 +1,11 @@
 """Greedy budget allocation, with the reason why each project is funded or not.
 
-*City greedy* goes through projects from the most voted and skips those that exceed the remaining budget; *without skip*
-it stops at the first such project. See `equal_shares` for the Method of Equal Shares.
+The default rule ("city greedy") goes through projects from the most voted and skips those that exceed the remaining
+budget. The variant without skipping stops at the first such project. Projects are ordered by most points, then most
+voters, then lowest cost, then id (9 before 10). Amounts are integers, so results are exact.
 
-Order: more points, more voters, lower cost, then id (numeric: 9 before 10). For approval ballots, points equal voters.
-Amounts are integers, so results are exact.
-
-A project with no votes or below the threshold is excluded beforehand: it is never funded and never stops the count. A
-free project with votes is always funded unless the count has stopped. Of two incompatible projects, the first funded
-wins and the other's reason names it.
+A project with no votes or below the threshold is never funded and never stops the count. A free project with votes is
+always funded unless the count has stopped. Of two incompatible projects, the first one funded wins.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -26,14 +23,15 @@ WINNING = (FUNDED, COMPLETED)
 
 @dataclass(frozen=True)
 class Reason:
-    """Why a project is funded or not; fields that do not apply are None.
+    """Why a project is funded or not. Fields that do not apply are None.
 
-    `reason`: funded (by the rule), completed (from what equal shares left), no_votes, below_threshold, over_budget
-    (exceeds the whole budget), over_left (exceeds the remainder), stopped (`because` names the project that did not
-    fit), incompatible (`because` names the one funded earlier), supporters_short (equal shares without completion).
+    `reason` is one of: funded, completed (funded with the money that equal shares left), no_votes, below_threshold,
+    over_budget (costs more than the whole budget), over_left (costs more than the remainder), stopped (`because` names
+    the project that did not fit), incompatible (`because` names the one funded earlier) and supporters_short (its
+    supporters cannot afford it under equal shares).
 
-    `place`: 1 for the most voted. `left_before`: budget remaining at its turn. For equal shares: `supporters` who paid,
-    `paid_most` the largest payment, and for a losing project `supporters_have`, their final balance.
+    `place` is 1 for the most voted project, and `left_before` is the budget that remained at its turn. Under equal
+    shares, `paid_most` is the largest payment and `supporters_have` is the final balance of a loser's supporters.
     """
 
     id: str
@@ -55,7 +53,7 @@ class Reason:
 
 @dataclass(frozen=True)
 class Allocation:
-    """`winners` is in funding order; `explained` has every project, in vote order."""
+    """The result of an allocation. `winners` is in funding order, and `explained` has every project in vote order."""
 
     winners: tuple[str, ...]
     spent: int
@@ -64,7 +62,7 @@ class Allocation:
 
 @dataclass(frozen=True)
 class Problem:
-    """Projects, the budget and the points `given` (sparse voters × projects matrix, no stored zeros)."""
+    """The projects, budget and votes to allocate. `given` is a sparse (voters, projects) matrix of non-zero points."""
 
     ids: tuple[str, ...]
     costs: tuple[int, ...]
@@ -156,7 +154,7 @@ def find_exclusion(asked: Problem, index: int) -> Reason | None:
 
 
 def greedy(asked: Problem, *, skips: bool = True) -> Allocation:
-    """Run city greedy; without `skips`, stop at the first project that exceeds the remaining budget."""
+    """Fund projects from the most voted, skipping those that do not fit. If `skips` is false, stop at the first."""
     explained = fund_in_order(asked, {}, asked.budget, code=FUNDED, skips=skips)
     return build_allocation(asked, explained)
 
@@ -164,7 +162,7 @@ def greedy(asked: Problem, *, skips: bool = True) -> Allocation:
 def fund_in_order(
     asked: Problem, funded: dict[int, Reason], left: int, *, code: str, skips: bool = True
 ) -> dict[int, Reason]:
-    """Return `funded` plus the reason for each other project, considered in priority order."""
+    """Spend `left` greedily on the projects not yet in `funded`, and return every project's Reason by index."""
     explained = dict(funded)
     winners = set(funded)
     stopper: int | None = None
@@ -204,7 +202,7 @@ def build_allocation(asked: Problem, explained: dict[int, Reason]) -> Allocation
 
 
 def tied(asked: Problem, found: Allocation) -> frozenset[str]:
-    """Return the projects tied on points, voters and cost, among which only the id decided which were funded."""
+    """Return the projects in ties (same points, voters and cost) where only the id separated winners from losers."""
     ties: dict[tuple[int, int, int], list[Reason]] = {}
     for reason in found.explained.values():
         if reason.supporters is None:  # under equal shares, equal points may come from voters with unequal balances

@@ -16,10 +16,10 @@ WEIGHTED = (DOTS, CUMULATIVE)
 
 @dataclass(frozen=True)
 class Rule:
-    """Constraints on a ballot.
+    """Constraints on a ballot. A limit of None means no limit.
 
-    `most`: maximum dots, points, approvals or ranks per person. `most_on_one`: maximum on one item. None means no
-    limit. `budget` and `costs` apply to a knapsack and share one currency unit.
+    `most` is the maximum number of dots, points, approvals or ranks per person, and `most_on_one` the maximum on one
+    item. `budget` and `costs` apply to knapsack ballots and use the same currency unit.
     """
 
     kind: str
@@ -38,7 +38,7 @@ class Rule:
 
 @dataclass(frozen=True)
 class Violation:
-    """`code` is unknown_item, repeated_item, negative, too_many, too_many_on_one or over_budget."""
+    """A broken rule. `code` is unknown_item, repeated_item, negative, too_many, too_many_on_one or over_budget."""
 
     code: str
     item: str = ""
@@ -93,9 +93,8 @@ def _check_totals(pairs: list[tuple[str, int]], rule: Rule) -> Iterable[Violatio
 def compute_points(ballot: Ballot, rule: Rule) -> dict[str, int]:
     """Return the non-zero points that a valid ballot gives each item.
 
-    Dots and cumulative: as entered. Approval and knapsack: one. Ranking: Borda count, with `most` points (by default
-    the number of items) for first place, one less for each next place and none if unranked (Borda 1784; Pabulib's
-    truncated form).
+    Dots and cumulative points count as entered, and an approval or knapsack choice counts as one. Rankings use
+    Pabulib's truncated Borda count: first place gets `most` points (by default the number of items), the next one less.
     """
     if isinstance(ballot, Mapping):
         return {item: number for item, number in ballot.items() if number}

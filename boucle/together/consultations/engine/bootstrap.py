@@ -28,9 +28,9 @@ class Stability:
 def measure_stability(
     matrix: NDArray[np.int8], labels: NDArray[np.int64], sample: NDArray[np.int64], *, resamples: int, seed: int
 ) -> Stability:
-    """Measure how stable the groups are, by resampling from `sample`. `matrix` and `labels` cover everybody.
+    """Estimate the stability of the groups by bootstrap resampling of the participants in `sample`.
 
-    If the sample is a subset, resamples are smaller, which understates stability.
+    `matrix` and `labels` cover everybody. A sample smaller than that understates stability.
     """
     group_count = int(labels.max()) + 1
     scores = [_score_resample(matrix, labels, sample, group_count, (seed, iteration)) for iteration in range(resamples)]

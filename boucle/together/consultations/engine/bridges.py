@@ -16,7 +16,7 @@ MAJORITY = 0.5
 
 @dataclass(frozen=True)
 class MajorityStatement:
-    """A statement (by column) on which most participants vote the same `way`; `rank` is p × z."""
+    """A statement (column index) on which most participants agree or most disagree (`way`). `rank` is p × z."""
 
     statement: int
     way: str
@@ -27,9 +27,9 @@ class MajorityStatement:
 
 @dataclass(frozen=True)
 class Bridge:
-    """A statement on which a majority of every group votes the same `way`.
+    """A statement on which a majority of every group agrees, or a majority of every group disagrees (`way`).
 
-    `consensus` is its group-informed consensus, `least` the smallest smoothed share among the groups.
+    `consensus` is its group-informed consensus, and `least` is the smallest smoothed share among the groups.
     """
 
     statement: int
@@ -48,7 +48,7 @@ def compute_consensus(counts: Counts, way: str = representative.AGREE) -> NDArra
 
 
 def bridges(counts: Counts, shown: int = representative.MAX_SHOWN) -> list[Bridge]:
-    """Return bridging statements by decreasing consensus, then column; none with fewer than two groups."""
+    """Return the statements on which every group's majority votes alike, best first. It needs at least two groups."""
     candidates = []
     for way in (representative.AGREE, representative.DISAGREE):
         least = _compute_shares(counts, way).min(axis=0, initial=1)
@@ -63,7 +63,7 @@ def bridges(counts: Counts, shown: int = representative.MAX_SHOWN) -> list[Bridg
 def shared(
     counts: Counts, way: str = representative.AGREE, shown: int = representative.MAX_SHOWN
 ) -> list[MajorityStatement]:
-    """Return statements with p > ½ and z > 1.2816 over all participants, by decreasing p × z."""
+    """Return the statements on which a significant majority (z-test, 90%) votes `way`, by decreasing p × z."""
     matching, seen = (counts.agree if way == representative.AGREE else counts.disagree), counts.seen
     p, z = representative.smooth_share(matching, seen), representative.one_proportion_z(matching, seen)
     shared_statements = [

@@ -19,7 +19,7 @@ KMEANS_RESTARTS = 10
 
 @dataclass(frozen=True)
 class Clustering:
-    """`labels` numbers the groups from 0 by decreasing size, ties broken by first participant."""
+    """Opinion groups found by k-means. `labels` gives each person's group, numbered from 0 by decreasing size."""
 
     labels: NDArray[np.int64]
     count: int
@@ -27,7 +27,7 @@ class Clustering:
 
 
 def sample_indexes(ids: Sequence[votes.Id], size: int, seed: int) -> NDArray[np.int64]:
-    """Return at most `size` sorted indexes into `ids`, chosen by hash so that a newcomer changes at most one."""
+    """Sample at most `size` sorted indexes into `ids`, by hash so that adding a person changes at most one of them."""
     if len(ids) <= size:
         return np.arange(len(ids))
     chosen = np.lexsort((np.arange(len(ids)), _hash_ids(ids, seed)))[:size]
@@ -37,9 +37,9 @@ def sample_indexes(ids: Sequence[votes.Id], size: int, seed: int) -> NDArray[np.
 def find_best_clustering(
     points: NDArray[np.float64], sample: NDArray[np.int64], *, most: int, smallest: int, margin: float, seed: int
 ) -> Clustering | None:
-    """Return the fewest groups (2 to `most`) whose silhouette on the sample is within `margin` of the best.
+    """Return the clustering with the fewest groups (2 to `most`) whose silhouette is within `margin` of the best.
 
-    None if there are no two groups of `smallest` people.
+    Return None if the points cannot form two groups of at least `smallest` people.
     """
     from sklearn import metrics
 
@@ -67,9 +67,9 @@ def run_kmeans(
     seed: int,
     starts: int = KMEANS_RESTARTS,
 ) -> NDArray[np.int64]:
-    """Label all points, fitting the centres on the sample and refining them on everybody.
+    """Run k-means on the sample, refine the centres on all points, and return each point's group.
 
-    Groups under `smallest` are merged into the nearest ones, so there may be fewer than requested, even one.
+    Groups with fewer than `smallest` people are merged into the nearest ones, so fewer than `number` may remain.
     """
     from sklearn import cluster  # lazy: importing it takes two seconds
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from boucle.together.consultations.engine import agreement
 
-CodesByAnswer = Mapping[str, Collection[str]]  # empty: read but not coded; absent: not read
+CodesByAnswer = Mapping[str, Collection[str]]  # an answer that was read but not coded has an empty collection
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ PADDING = 0.05  # so that no point lies on the outline
 
 
 def compute_hull(points: Sequence[Point], padding: float = PADDING) -> list[Point]:
-    """Return the padded hull's vertices, anticlockwise; padding gives even a single point an outline."""
+    """Return the vertices of the convex hull, anticlockwise. It is padded, so even a single point has an outline."""
     padded = [
         (x + dx, y + dy) for x, y in points for dx in (-padding, padding) for dy in (-padding / 2, padding / 2)
     ] + [(x + dx, y + dy) for x, y in points for dx in (-padding / 2, padding / 2) for dy in (-padding, padding)]

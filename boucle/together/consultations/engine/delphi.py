@@ -28,24 +28,24 @@ from boucle.together.consultations.engine.quantiles import Answers
 class Item:
     summary: Summary
     verdict: Verdict
-    interval: Interval | None  # 95% interval of the median; None under two opinions, or if not requested
+    interval: Interval | None  # 95% interval of the median; None with fewer than two opinions or no seed
     groups: tuple[Group, ...] = ()
 
 
 @dataclass(frozen=True)
 class Estimate:
-    """Three-point estimate; the best guesses are judged as ratings."""
+    """The result of a three-point estimate (low, best, high). `item` treats the best guesses as ratings."""
 
     item: Item
     mean_width: float | None  # high − low, in the unit of the scale; None where nobody gave both
-    widths: int  # how many gave both
+    widths: int  # number of people who gave both a low and a high value
 
 
 def scale(values: Answers, rule: Rule, groups: Sequence[str] = (), seed: int | None = 0) -> Item:
-    """Judge ratings of shape (n,). `groups[i]`, if given, is the stakeholder group of answer i, "" for none.
+    """Return the statistics and verdict of a list of ratings. Raise TranslatableError for a rating off the scale.
 
-    `seed` drives the bootstrap interval; None skips it, which saves most of the time on a large panel. Raise
-    TranslatableError, a ValueError, for an answer off the scale.
+    `groups[i]` is the stakeholder group of answer i, or "". `seed` seeds the bootstrap interval of the median. Pass
+    None to skip the interval, which takes most of the time on a large panel.
     """
     answers = quantiles.to_array(values)
     _check_lengths(answers, groups or answers)
@@ -61,7 +61,7 @@ def scale(values: Answers, rule: Rule, groups: Sequence[str] = (), seed: int | N
 def estimate(
     lows: Answers, bests: Answers, highs: Answers, rule: Rule, groups: Sequence[str] = (), seed: int | None = 0
 ) -> Estimate:
-    """Judge three-point estimates, each of shape (n,). Raise TranslatableError unless low ≤ best ≤ high."""
+    """Return the statistics and verdict of three-point estimates. Raise TranslatableError unless low ≤ best ≤ high."""
     low, best, high = (quantiles.to_array(values) for values in (lows, bests, highs))
     _check_lengths(low, best, high)
     if (low > best).any() or (best > high).any() or (low > high).any():

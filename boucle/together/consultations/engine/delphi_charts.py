@@ -16,7 +16,7 @@ IQR_OPACITY = ".35"
 
 @dataclass(frozen=True)
 class Axis:
-    """A scale whose values are centred in equal columns; positions are fractions of the width."""
+    """A rating scale drawn as one equal column per value. Positions are fractions of the chart's width."""
 
     low: float
     high: float
@@ -32,7 +32,7 @@ class Axis:
 
 @dataclass(frozen=True)
 class QuartileRow:
-    """A group's quartiles; all None if hidden, in which case `note` is shown."""
+    """A group's quartiles. If the group is hidden they are None, and `note` is shown instead."""
 
     name: str
     label: str  # at the right: "8 answers"
@@ -44,7 +44,7 @@ class QuartileRow:
 
 @dataclass(frozen=True)
 class Bands:
-    """One quartile band per group on a shared scale, each crossed by the reader's `own` answer."""
+    """A chart with one quartile band per group on a shared scale, and a line at the reader's `own` answer."""
 
     axis: Axis
     rows: Sequence[QuartileRow]

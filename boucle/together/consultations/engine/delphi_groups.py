@@ -18,7 +18,7 @@ class Group:
 
 
 def summarize_groups(values: Answers, names: Sequence[str], rule: Rule) -> tuple[Group, ...]:
-    """Summarize each group, sorted by name; empty if nobody has one. `names[i]` is the group of answer i, or ""."""
+    """Summarize the answers of each group, sorted by name. `names[i]` is the group of answer i, or "" for none."""
     answers = quantiles.to_array(values)
     group_of = np.array(names, dtype=object)
     group_names = sorted(set(names))

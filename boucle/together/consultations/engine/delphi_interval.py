@@ -24,8 +24,8 @@ class Interval:
 def median_interval(values: Answers, method: str, seed: int = 0) -> Interval | None:
     """Percentile bootstrap of the median (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, chapter 13).
 
-    Deterministic for a seed, whatever the order of the answers. None under two opinions. The interval never extends
-    beyond the range of the answers, however few.
+    It returns None with fewer than two opinions. The interval depends on the seed but not on the order of the answers,
+    and always lies within their range.
     """
     opinions = quantiles.sort_opinions(values)
     if opinions.size < 2:

@@ -40,7 +40,7 @@ class Placement:
 
 
 def choice(answers: Iterable[str | None], options: Sequence[str], rule: Rule) -> Choice:
-    """Count one option per person, None for "no opinion". Raise TranslatableError for an unknown option."""
+    """Count single-choice answers (None is "no opinion") and judge them. An unknown option is an error."""
     given = list(answers)
     tallies = Counter(answer for answer in given if answer is not None)
     unknown = sorted(set(tallies) - set(options))
@@ -62,9 +62,9 @@ def choice(answers: Iterable[str | None], options: Sequence[str], rule: Rule) ->
 
 
 def ranking(rows: Iterable[Sequence[float | None]]) -> Ranking:
-    """Summarize (people, options) ranks, 1 being first and equal ranks tied.
+    """Return the mean ranks and Kendall's W of a (people, options) table of ranks, where 1 is first.
 
-    Unranked options tie for last place; a person who ranked nothing has no opinion.
+    Unranked options tie for last place. A person who ranked nothing counts as "no opinion".
     """
     given = [[np.nan if rank is None else rank for rank in row] for row in rows]
     if len({len(row) for row in given}) > 1:

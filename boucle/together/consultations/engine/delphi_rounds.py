@@ -10,7 +10,7 @@ from boucle.together.consultations.engine.delphi_types import Rule
 
 @dataclass(frozen=True)
 class Answer:
-    """One exported row: `value` in scale units, None for "no opinion"; `group` is "" for none."""
+    """One exported rating. `value` is None for "no opinion", and `group` is "" if the person has none."""
 
     participant: str
     round: int
@@ -21,7 +21,7 @@ class Answer:
 
 @dataclass(frozen=True)
 class ItemResult:
-    """An item in a round, compared with the previous round that asked it; comparisons are None the first time."""
+    """An item's result in a round. `stability` and `dropout` compare it with its previous round, if it has one."""
 
     item: delphi.Item
     stability: stability.Stability | None
@@ -38,9 +38,9 @@ ItemAnswers = Mapping[str, Answer]  # by participant, for one item in one round
 
 
 def rounds(answers: Iterable[Answer], rule: Rule, seed: int | None = 0) -> dict[int, Round]:
-    """Return the rounds in order, with items sorted by name. Of duplicate answers, the last one counts.
+    """Compute the results of every round, by round number. Raise TranslatableError for an answer off the scale.
 
-    `seed` is as in `delphi.scale`; None skips intervals. Raise TranslatableError for an answer off the scale.
+    If an answer is duplicated, the last one counts. `seed` seeds the bootstrap intervals, and None skips them.
     """
     by_round: defaultdict[int, defaultdict[str, dict[str, Answer]]] = defaultdict(lambda: defaultdict(dict))
     for answer in answers:

@@ -1,30 +1,31 @@
-"""The rule of a Delphi, read from the JSON that was written before its first round, and locked by it.
+"""Parse a Delphi's rule from JSON. The rule is written before the first round and locked when that round opens.
 
-Thresholds hold to within 1e-9, so that 0.4 − 0.1 is at most 0.3. All conditions that a rule states must hold together.
+Thresholds have a tolerance of 1e-9, so that 0.4 − 0.1 is at most 0.3. All stated conditions must hold together.
 
-- `scale`: [low, high], low < high. It has no default.
-- `step`: distance between two marks of the scale, for distributions. 1 where that makes at most 21 marks, else a
-  tenth of the scale. An answer between two marks counts for the nearest, up at halves.
-- `quantile`: a method of `quantiles.METHODS`; "linear".
-- `agreement`: {"median_at_least": x}, from which an item with consensus is agreed.
-- `disagreement`: {"median_at_most": x}, up to which an item with consensus is rejected.
-- `consensus`: one or more of {"iqr_at_most": x, "sd_at_most": x, "share_at_least": 0 to 1, of the commonest mark}
-  (Giannarou & Zervas 2014 use the three together, with 0.51). A rule states this key or another condition of consensus:
-  `seventy_fifteen`, `ipras`, `coefficient_of_variation`; or, for choices alone, `choice_share_at_least`.
-- `seventy_fifteen`: {"in_at_least": 0.70, "out_below": 0.15, "high": [7, 9], "low": [1, 3]}: these values, of COMET
-  (Williamson et al., Trials 2012), are the defaults, "high" and "low" on [1, 9] only. In: at least 70 % in "high" and
-  under 15 % in "low"; out: the mirror. In or out is a condition of consensus, in of agreement, out of disagreement.
-- `ipras`: true: consensus needs that RAND/UCLA's IPRAS sees no disagreement. On [1, 9] only.
+- `scale`: [low, high] with low < high. Required.
+- `step`: the distance between two scale points, for distributions. The default is 1 if that gives at most 21 points,
+  else a tenth of the scale. An answer is rounded to the nearest point, halves up.
+- `quantile`: one of `quantiles.METHODS`. Default: "linear".
+- `agreement`: {"median_at_least": x}. An item with consensus is agreed if its median is at least x.
+- `disagreement`: {"median_at_most": x}. An item with consensus is rejected if its median is at most x.
+- `consensus`: one or more of {"iqr_at_most": x, "sd_at_most": x, "share_at_least": share of the mode, 0 to 1}
+  (Giannarou & Zervas 2014 use all three, with 0.51). It is required unless the rule has `seventy_fifteen`, `ipras`,
+  `coefficient_of_variation` or, for choice items only, `choice_share_at_least`.
+- `seventy_fifteen`: {"in_at_least": 0.70, "out_below": 0.15, "high": [7, 9], "low": [1, 3]}. These defaults are COMET's
+  (Williamson et al., Trials 2012); "high" and "low" have defaults only on the scale [1, 9]. An item is "in" with at
+  least 70% of ratings in "high" and under 15% in "low", and "out" in the opposite case. Agreement requires "in",
+  disagreement requires "out", and consensus requires either.
+- `ipras`: if true, consensus requires that the RAND/UCLA IPRAS test finds no disagreement. Scale [1, 9] only.
 - `coefficient_of_variation`: {"at_most": x}, a condition of consensus.
-- `choice_share_at_least`: share of the commonest option from which a choice is agreed; 0.66.
-- `minimum_answers`: under so many opinions the verdict is "too_few"; 2, since nobody agrees alone.
-- `minimum_cell`: a stakeholder group with fewer opinions is hidden; 5.
+- `choice_share_at_least`: the share that the top option needs for a choice to be agreed. Default: 0.66.
+- `minimum_answers`: with fewer opinions than this, the verdict is "too_few". Default: 2.
+- `minimum_cell`: a stakeholder group with fewer opinions than this is hidden. Default: 5.
 - `stability`: one or more of {"histogram_below": 0 to 1, "kappa_at_least": −1 to 1, "coefficient_change_at_most": x},
-  and "kappa_weights": "quadratic", the default, or "linear". Default: {"histogram_below": 0.15} (Scheibe, Skutsch &
+  and "kappa_weights": "quadratic" (the default) or "linear". Default: {"histogram_below": 0.15} (Scheibe, Skutsch &
   Schofer 1975; Dajani, Sincoff & Talley 1979).
-- `stop`: one or both of {"rounds_at_most": n, "when_stable": true}; 3 rounds. Consensus is no reason to stop (von der
-  Gracht 2012).
-- `drop`: verdicts by which an item is settled and leaves the next round; ["agreed", "rejected"].
+- `stop`: one or both of {"rounds_at_most": n, "when_stable": true}. Default: 3 rounds. Consensus is deliberately not a
+  stopping criterion (von der Gracht 2012).
+- `drop`: the verdicts that settle an item, so that it is not asked again. Default: ["agreed", "rejected"].
 """
 
 from collections.abc import Mapping

@@ -14,7 +14,7 @@ AXIS_EXTENT = 100.0  # on each side of the origin
 
 @dataclass(frozen=True)
 class ScatterPlot:
-    """`cloud` holds (x, y, people), each axis from -100 to 100; `axes` holds each axis's end labels, low first."""
+    """A scatter plot. `cloud` holds (x, y, people) from -100 to 100, and `axes` each axis's (low, high) labels."""
 
     cloud: Sequence[tuple[float, float, int]]
     axes: Sequence[tuple[str, str]]

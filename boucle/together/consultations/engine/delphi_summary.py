@@ -17,22 +17,22 @@ IPRAS_CONSTANT, IPRAS_SLOPE, IPRAS_CENTRE = 2.35, 1.5, 5.0
 
 @dataclass(frozen=True)
 class Summary:
-    """Statistics in scale units, shares from 0 to 1; None where undefined."""
+    """Summary statistics in scale units, with shares from 0 to 1. An undefined statistic is None."""
 
     n: int  # opinions
     no_opinion: int
-    distribution: tuple[int, ...] = ()  # opinions at each of `rule.marks`
-    min: float | None = None  # from here to `iqr`: None without opinions
+    distribution: tuple[int, ...] = ()  # number of opinions at each scale point
+    min: float | None = None  # this field and the next five are None without opinions
     q1: float | None = None
     median: float | None = None
     q3: float | None = None
     max: float | None = None
     iqr: float | None = None  # q3 − q1
     mean: float | None = None
-    sd: float | None = None  # sample (n − 1); None under 2 opinions
+    sd: float | None = None  # sample standard deviation; None with fewer than 2 opinions
     coefficient_of_variation: float | None = None  # sd / mean; None without sd, or unless mean > 0
     ipr: float | None = None  # 70th minus 30th percentile
-    ipras: float | None = None  # None off the scale [1, 9]
+    ipras: float | None = None  # None unless the scale is [1, 9]
     is_ipras_disagreement: bool | None = None  # ipr > ipras
     high_share: float | None = None  # share in the 70/15 band; None if the rule has none
     low_share: float | None = None
@@ -120,7 +120,7 @@ def compute_cv(mean: float, sd: float | None) -> float | None:
 
 
 def compute_ipras(p30: float, p70: float) -> float:
-    """Return IPRAS, the spread above which RAND/UCLA finds disagreement; it widens away from the centre.
+    """Return IPRAS (interpercentile range adjusted for symmetry), above which RAND/UCLA finds disagreement.
 
     2.35 + 1.5 · abs(5 − (p30 + p70)/2) on the scale [1, 9]: Fitch et al., The RAND/UCLA Appropriateness Method User's
     Manual (2001). The example in BMJ Open 2012;2:e001431 needs 2.35, although its text prints 2.5.

@@ -7,7 +7,7 @@ RAND_SCALE = (1.0, 9.0)  # IPRAS and COMET's bands are defined on this scale
 
 
 class Verdict(StrEnum):
-    """Verdict on one item in one round. Values are stable: exports and the command print them."""
+    """The verdict on one item in one round. Do not change the values: exports and `boucle recompute` print them."""
 
     AGREED = "agreed"  # agreement and consensus
     REJECTED = "rejected"  # disagreement and consensus

@@ -11,7 +11,7 @@ from boucle.together.consultations.engine.delphi_types import Rule, SeventyFifte
 
 
 class Ending(StrEnum):
-    """Why there is no next round. Values are stable."""
+    """The reason why a Delphi has no next round. Do not change the values."""
 
     SETTLED = "settled"  # no item is left to ask
     STABLE = "stable"  # every unsettled item is stable
@@ -95,7 +95,7 @@ def _is_low_band_consensus(stats: Summary, bands: SeventyFifteen) -> bool:
 
 
 def at_least(value: float | None, threshold: float | None) -> bool:
-    """Return value ≥ threshold, within tolerance: True if the threshold is None, else False if the value is None."""
+    """Return whether value ≥ threshold, within tolerance. A None threshold always passes; otherwise None fails."""
     return threshold is None or (value is not None and value >= threshold - TOLERANCE)
 
 

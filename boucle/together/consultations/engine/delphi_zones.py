@@ -1,4 +1,4 @@
-"""Stacked bars of low, middle and high ratings, against the share that the rule requires."""
+"""A stacked bar chart of low, middle and high ratings, with a line at the share that the rule requires."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ STYLES = ("f-clay", "f-line", "f-loop")
 
 @dataclass(frozen=True)
 class ZoneBounds:
-    """The low zone ends at `low` and the high zone starts at `high`; None if there is no such zone."""
+    """The limits of the low and high rating zones. A limit is None if the rule has no such zone."""
 
     low: float | None
     high: float | None
@@ -34,7 +34,7 @@ def get_zone_bounds(rule: Rule) -> ZoneBounds:
 
 
 def get_required_share(rule: Rule) -> float | None:
-    """Return the share of high ratings that agreement needs: as set, or ½ for a median threshold."""
+    """Return the share of high ratings that agreement needs, which is ½ if the rule has only a median threshold."""
     if rule.seventy_fifteen is not None:
         return rule.seventy_fifteen.in_at_least
     return 0.5 if rule.median_at_least is not None else None

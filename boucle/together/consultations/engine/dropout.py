@@ -12,7 +12,7 @@ from boucle.together.consultations.engine.stability import AnswersByParticipant
 
 @dataclass(frozen=True)
 class Cohort:
-    """Previous-round statistics of a cohort; `median` and `dissenting` are None if it is empty or hidden."""
+    """The previous-round statistics of those who stayed or of those who left. They are None if hidden or empty."""
 
     n: int  # people who had an opinion in the previous round
     median: float | None
@@ -24,7 +24,7 @@ class Dropout:
     stayers: Cohort
     leavers: Cohort
     difference: float | None  # leavers' median minus stayers', in scale units
-    is_hidden: bool  # a cohort is non-empty but under the minimum
+    is_hidden: bool  # one of the two cohorts is too small to stay anonymous
 
 
 @dataclass(frozen=True)
@@ -42,10 +42,10 @@ def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
 
 
 def dropout(before: AnswersByParticipant, after: AnswersByParticipant, method: str, minimum_cell: int = 1) -> Dropout:
-    """Compare those who answered the item in both rounds with those who answered it in the first only.
+    """Compare the earlier opinions of the people who answered the item again with those of the people who did not.
 
-    "No opinion" in the second round counts as staying. `method` is the quantile method. If either cohort is under
-    `minimum_cell`, both cohorts' opinions are hidden; pass 1 for a facilitator, who can see the answers.
+    "No opinion" in the second round counts as staying. `method` is the quantile method. If either cohort is smaller
+    than `minimum_cell`, both are hidden. Pass 1 for a facilitator, who can see the answers.
     """
     stayed = quantiles.sort_opinions(value for name, value in before.items() if name in after)
     left = quantiles.sort_opinions(value for name, value in before.items() if name not in after)

@@ -31,10 +31,10 @@ def allocate(
     completes: bool = True,
     fills: bool = True,
 ) -> allocation.Allocation:
-    """Allocate the budget by equal shares; see the module docstring for `step`.
+    """Allocate the budget by the Method of Equal Shares. The module docstring explains `step` and completion.
 
-    Without `completes`, the remainder stays unspent. Without `fills`, the initial share is rounded down to a multiple
-    of `step` and there is no final greedy pass.
+    If `completes` is false, the remainder stays unspent. If `fills` is false, the initial share is rounded down to a
+    multiple of `step` and there is no final greedy pass.
     """
     if satisfaction not in SATISFACTIONS:
         raise ValueError(f"no such satisfaction: {satisfaction}")

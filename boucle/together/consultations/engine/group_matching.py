@@ -1,11 +1,10 @@
 """Match named opinion groups to the groups of a later map.
 
-A group's profile (`Leans`) gives, per statement, its agreements minus disagreements per vote, relative to all groups
-together (-2 to 2), so unanimous statements carry no weight. Two pseudo-votes are added so that a single vote counts
-little. Similarity is the cosine of two profiles on the statements that both voted on.
-
-In the five Polis conversations used by the tests, a group computed from half its members scores 0.67 to 0.98 against
-itself and at most 0.25 against another, hence the threshold.
+A group's profile gives, per statement, its mean vote minus everybody's mean vote (-2 to 2), so unanimous statements
+carry no weight. Two pseudo-votes are added so that a single vote counts little. Similarity is the cosine of two
+profiles on the statements that both voted on. In the five Polis conversations used by the tests, a group computed from
+half its members scores 0.67 to 0.98 against itself and at most 0.25 against another. MIN_SIMILARITY lies between the
+two.
 """
 
 import math
@@ -59,9 +58,9 @@ def compute_similarity(named: Profile, group: Profile) -> float:
 
 
 def match_names(named: Sequence[Profile], groups: Sequence[Profile]) -> dict[int, int]:
-    """Map each group to an index in `named`, one-to-one, most similar first and none under MIN_SIMILARITY.
+    """Match groups one-to-one with the profiles in `named`, greedily by similarity, and return {group: name index}.
 
-    Ties go to the first name, then the first group.
+    Pairs under MIN_SIMILARITY stay unmatched. Ties go to the first name, then the first group.
     """
     pairs = [
         (compute_similarity(profile, group), index, group_index)

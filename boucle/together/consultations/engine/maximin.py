@@ -9,7 +9,7 @@ from numpy.typing import NDArray
 
 from boucle.together.consultations.engine import quotas
 
-SMOOTHING = 0.8  # weight of the best bound's prices
+SMOOTHING = 0.8  # weight of the dual prices that gave the best bound
 OPTIMALITY_GAP = 1e-5  # tolerance on the minimum probability
 
 Composition = tuple[int, ...]
@@ -18,7 +18,7 @@ Floats = NDArray[np.float64]
 
 @dataclass(frozen=True)
 class PanelProblem:
-    """`members` counts the people of each type; `holds` is quotas × types, 1 where the type matches the quota."""
+    """A panel selection problem. `members` counts the people per type, and `holds` is a 0/1 (quota, type) matrix."""
 
     members: Floats
     holds: "scipy.sparse.csr_array"
@@ -39,7 +39,7 @@ class PanelProblem:
         return PanelProblem(numbers, scipy.sparse.csr_array(table), tuple(asked), size)
 
     def find_best_panel(self, prices: Floats) -> Composition | None:
-        """Return the panel of greatest value, given a price per person of each type; None if infeasible."""
+        """Return the feasible panel with the highest total price (the pricing problem), or None if there is none."""
         least = [float(quota.least) for quota in self.asked]
         most = [float(quota.most) for quota in self.asked]
         found = scipy.optimize.milp(
@@ -56,11 +56,11 @@ class PanelProblem:
 
 
 def solve_maximin(problem: PanelProblem) -> list[tuple[Composition, float]]:
-    """Return (panel, probability) pairs by column generation; raise InfeasibleError with the smallest relaxation.
+    """Return the maximin lottery as (panel, probability) pairs, found by column generation.
 
-    At any prices, the best panel's value is an upper bound on the minimum probability. New panels are priced between
-    the best bound's duals and the current ones, which damps oscillation (Wentges 1997); if that finds nothing new, at
-    the current ones.
+    The best panel's value at any dual prices is an upper bound on the minimum probability. The prices are smoothed to
+    damp oscillation (Wentges 1997), and used unsmoothed if that finds no new panel. Raise InfeasibleError if no panel
+    meets the quotas.
     """
     panels = _find_covering_panels(problem)
     drawable = np.array(panels).sum(axis=0) > 0
@@ -121,9 +121,9 @@ def _solve_master_problem(
 
 
 def _find_relaxation(problem: PanelProblem) -> Iterator[quotas.Relaxation]:
-    """Yield the smallest total lowering of minima and raising of maxima that is feasible; the solver breaks ties.
+    """Yield the smallest changes to the quotas' bounds that make a panel feasible, found by an integer program.
 
-    Variables: people of each type, then each minimum's decrease, then each maximum's increase.
+    Its variables are the number of people of each type, then each minimum's decrease, then each maximum's increase.
     """
     types, number = len(problem.members), len(problem.asked)
     least = np.array([quota.least for quota in problem.asked], dtype=float)

@@ -1,6 +1,6 @@
-"""Opinion map: participants' positions, their groups and the groups' stability, or why there are none.
+"""Compute an opinion map: the participants' positions, their groups and the groups' stability.
 
-Deterministic: participants are ordered by id, and all sampling is seeded.
+The result is deterministic, because participants are ordered by id and all sampling is seeded.
 """
 
 import dataclasses
@@ -27,10 +27,10 @@ class Why(StrEnum):
 class Limits:
     """Thresholds of the map; every consultation uses the defaults."""
 
-    votes: int = 7  # needed to be on the map, capped at the number of statements
-    smallest: int = 3  # group size: two people could infer each other's votes
-    most: int = 5  # groups
-    people_each: int = 12  # needed for each group beyond two
+    votes: int = 7  # votes needed to be on the map, capped at the number of statements
+    smallest: int = 3  # minimum group size; two people could infer each other's votes
+    most: int = 5  # maximum number of groups
+    people_each: int = 12  # participants needed for each group beyond two
     margin: float = 0.05  # silhouettes this close are equivalent: fewer groups win
     silhouette: float = 0.25  # Kaufman & Rousseeuw (1990): under it, no substantial structure
     stability: float = 0.6  # random votes of 20 or more people stay under 0.5; see recompute-opinions.md
@@ -42,9 +42,9 @@ class Limits:
 
 @dataclass(frozen=True)
 class Map:
-    """`people` holds the vote matrix rows that are on the map; `places` (people, 2) and `labels` align with it.
+    """An opinion map. `people` lists the vote matrix rows on the map, and `places` and `labels` follow that order.
 
-    Without groups, `count` is 0, `labels` are -1 and `why` gives the reason; measures already computed remain set.
+    If no groups were found, `count` is 0, every label is -1 and `why` gives the reason.
     """
 
     people: NDArray[np.int64]

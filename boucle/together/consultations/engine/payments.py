@@ -18,7 +18,7 @@ Floats = NDArray[np.float64]
 
 @dataclass(frozen=True)
 class Payment:
-    """`paid` holds each supporter's payment, aligned with `Supporters.who`."""
+    """A project's funding. `at` is its index, and `paid` holds each supporter's payment in `Supporters.who` order."""
 
     at: int
     rho: float
@@ -27,7 +27,7 @@ class Payment:
 
 @dataclass
 class Supporters:
-    """A project's supporters and their utilities (`worth`); `least` is rho if all can pay their full part."""
+    """A project's supporters and their utilities (`worth`). `least` is the lowest rho: cost / total utility."""
 
     who: NDArray[np.intp]
     worth: Floats
@@ -73,9 +73,9 @@ class SharesProblem:
 
 
 class FundedPrefix:
-    """Cache of the first projects funded, as long as all their supporters can pay their full part.
+    """A cache of the first projects funded, up to the first one for which a supporter runs short of money.
 
-    A higher share funds them again for the same payments, so they are paid once and every raise starts after them.
+    A higher share would fund these projects with the same payments, so each rerun of the count starts after them.
     """
 
     def __init__(self, count: SharesProblem) -> None:
@@ -91,7 +91,7 @@ class FundedPrefix:
         self.purse = CountState(np.zeros(count.asked.given.shape[0]), 0, [], set())
 
     def begin(self, amount: float) -> CountState:
-        """Return the state for this share, with the prefix already paid."""
+        """Return the starting state for a share of `amount` per voter, with the cached projects already paid for."""
         state = self.purse
         while self.reached < len(self.line):
             index = self.line[self.reached]
@@ -140,8 +140,8 @@ def simulate_payments(count: SharesProblem, amount: float, prefix: FundedPrefix 
 def _find_min_rho(group: Supporters, left: Floats, floor: float, rival: float) -> tuple[float, bool]:
     """Return the lowest rho at which the supporters cover the cost (infinite if they cannot), and whether it is exact.
 
-    Those who cannot pay their part pay all they have and the others share the rest, until nobody else falls short. Once
-    rho exceeds `rival`, a lower bound is enough.
+    Supporters who cannot pay their part pay all they have, and the others share the rest. The search stops early with a
+    lower bound once rho exceeds `rival`, the next project's rho.
     """
     if not group.cost:
         return 0.0, True

@@ -21,8 +21,10 @@ MIN_VARIANCE = 1e-9  # less than this is rounding error
 
 @dataclass(frozen=True)
 class Components:
-    """`axes` is (2, statements), each of unit length or zero without variance; `mean` is the mean vote per
-    statement; `shares` is the explained variance ratio."""
+    """The first two principal components of the votes.
+
+    `axes` has shape (2, statements), `mean` is each statement's mean vote and `shares` is the explained variance ratio.
+    """
 
     axes: NDArray[np.float64]
     mean: NDArray[np.float64]
@@ -30,10 +32,7 @@ class Components:
 
 
 def fit(matrix: NDArray[np.int8]) -> Components:
-    """Fit a (participants, statements) matrix of latest votes.
-
-    Each axis points towards agreeing with its heaviest statement.
-    """
+    """Fit a two-component PCA to a (participants, statements) vote matrix. Each axis's largest loading is positive."""
     mean = _compute_means(matrix)
     cov = _compute_covariance(matrix, mean)
     total = float(np.trace(cov))
@@ -60,7 +59,7 @@ def project(matrix: NDArray[np.int8], components: Components) -> NDArray[np.floa
 
 
 def compute_extremity(components: Components) -> NDArray[np.float64]:
-    """Return, per statement, the distance from the origin of someone who agreed with it alone; high if divisive."""
+    """Return how divisive each statement is: the distance from the origin of someone whose only vote agrees with it."""
     lengths: NDArray[np.float64] = np.hypot(*components.axes)
     distances: NDArray[np.float64] = np.sqrt(len(components.mean)) * np.abs(votes.AGREE - components.mean) * lengths
     return distances
@@ -103,6 +102,6 @@ def _compute_top_eigenpairs(cov: NDArray[np.float64]) -> tuple[NDArray[np.float6
 
 
 def _orient_axis(axis: NDArray[np.float64]) -> NDArray[np.float64]:
-    """Fix a component's arbitrary sign; rounding ties loadings that differ only by noise."""
+    """Flip the axis so that its largest loading is positive. Loadings are rounded so that noise cannot decide."""
     heaviest = np.argmax(np.round(np.abs(axis), 6))
     return axis if axis[heaviest] > 0 else -axis

@@ -1,4 +1,4 @@
-"""Quantiles by a named method, chosen in advance because it can change an interquartile range and so a verdict.
+"""Compute quantiles by the method that a Delphi's rule names, since the method can change a verdict.
 
 The methods, under numpy's names, are the nine of Hyndman & Fan, "Sample Quantiles in Statistical Packages", The
 American Statistician 50 (1996), and four that pick or average neighbours.
@@ -35,7 +35,7 @@ METHODS = (
 
 @dataclass(frozen=True)
 class Quartiles:
-    """In the answers' unit; None without opinions."""
+    """Quartiles in the unit of the answers. They are None if there are no opinions."""
 
     q1: float | None
     median: float | None
@@ -50,7 +50,7 @@ def validate_method(method: Any) -> str:
 
 
 def to_array(values: Answers) -> NDArray[np.float64]:
-    """Return the answers in order, NaN for "no opinion". Raise TranslatableError for an infinite value."""
+    """Convert answers to an array with NaN for "no opinion". Raise TranslatableError for an infinite value."""
     answers = np.array([np.nan if value is None else value for value in values], dtype=np.float64)
     if np.isinf(answers).any():
         raise TranslatableError(gettext_noop("An answer is a finite number."))
@@ -58,13 +58,13 @@ def to_array(values: Answers) -> NDArray[np.float64]:
 
 
 def sort_opinions(values: Answers) -> SortedOpinions:
-    """Drop "no opinion" and sort, so that sums round identically whatever the input order."""
+    """Return the sorted answers without "no opinion". Sorting makes rounding independent of the input order."""
     answers = to_array(values)
     return np.sort(answers[~np.isnan(answers)])
 
 
 def compute_quantiles(values: Answers, shares: Sequence[float], method: str) -> list[float | None]:
-    """Return the quantiles at `shares` (0 to 1), each None without opinions."""
+    """Return the quantiles at `shares` (0 to 1). They are all None if there are no opinions."""
     validate_method(method)
     opinions = sort_opinions(values)
     if opinions.size == 0:
@@ -73,9 +73,9 @@ def compute_quantiles(values: Answers, shares: Sequence[float], method: str) -> 
 
 
 def quartiles(values: Answers, method: str = "linear") -> Quartiles:
-    """Return the three quartiles by the same method.
+    """Return the three quartiles, computed by the given quantile method.
 
-    The median follows it too: for an even count, "linear" averages the two central values and "inverted_cdf" takes the
-    lower one.
+    The method also affects the median: for an even count, "linear" averages the two central values and "inverted_cdf"
+    takes the lower one.
     """
     return Quartiles(*compute_quantiles(values, (0.25, 0.5, 0.75), method))

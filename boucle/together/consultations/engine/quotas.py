@@ -43,7 +43,7 @@ class Quota:
 
 @dataclass(frozen=True)
 class Pool:
-    """`people` maps each id to one value per category; ids and categories are sorted."""
+    """The candidates for a panel. `people` maps each id to one value per category. Ids and categories are sorted."""
 
     categories: tuple[str, ...]
     people: Mapping[str, Traits]
@@ -51,7 +51,7 @@ class Pool:
 
 @dataclass(frozen=True)
 class Relaxation:
-    """A change that quotas need to be feasible: `bound` (min or max) goes from `asked` to `needed`."""
+    """A change that makes the quotas feasible: one `bound` (min or max) goes from `asked` to `needed`."""
 
     category: str
     value: str

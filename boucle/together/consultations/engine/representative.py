@@ -22,8 +22,10 @@ AGREE, DISAGREE = "agree", "disagree"
 
 @dataclass(frozen=True)
 class Measures:
-    """(group, statement) arrays for one vote value: smoothed share `p`, its `ratio` to the other groups' share, and
-    z-scores against ½ (`z_p`) and against the others (`z_ratio`)."""
+    """Representativeness measures for one vote value, as (group, statement) arrays.
+
+    `p` is the smoothed share and `ratio` divides it by the other groups' share. `z_p` and `z_ratio` are their z-scores.
+    """
 
     p: NDArray[np.float64]
     ratio: NDArray[np.float64]
@@ -41,7 +43,7 @@ class Measures:
 
 @dataclass(frozen=True)
 class RepresentativeStatement:
-    """A statement (by column) that characterizes a group, and which `way` the group votes on it."""
+    """A statement (column index) that characterizes a group. `way` is whether the group agrees or disagrees."""
 
     statement: int
     way: str
@@ -74,9 +76,9 @@ def compute_measures(counts: Counts, way: str = AGREE) -> Measures:
 
 
 def chosen(counts: Counts, shown: int = MAX_SHOWN) -> list[list[RepresentativeStatement]]:
-    """Return, per group, the statements with both z-scores significant, by decreasing rank, then column.
+    """Return each group's most representative statements, best first. Both z-scores must be significant.
 
-    No statement appears twice: agreement and disagreement cannot both significantly exceed ½.
+    No statement appears twice, because agreement and disagreement cannot both significantly exceed ½.
     """
     by_way = {way: compute_measures(counts, way) for way in (AGREE, DISAGREE)}
     return [_list_for_group(by_way, group)[:shown] for group in range(len(counts.agree))]
@@ -100,7 +102,7 @@ def smooth_share(matching: NDArray[np.int64], seen: NDArray[np.int64]) -> NDArra
 
 
 def one_proportion_z(matching: NDArray[np.int64], seen: NDArray[np.int64]) -> NDArray[np.float64]:
-    """Test whether the share exceeds ½, with one pseudo-vote added."""
+    """Return the one-proportion z-score of the share against ½, with one pseudo-vote added."""
     z: NDArray[np.float64] = 2 * np.sqrt(seen + 1) * ((matching + 1) / (seen + 1) - 0.5)
     return z
 
@@ -108,7 +110,7 @@ def one_proportion_z(matching: NDArray[np.int64], seen: NDArray[np.int64]) -> ND
 def _two_proportion_z(
     matching: NDArray[np.int64], seen: NDArray[np.int64], others: NDArray[np.int64], others_seen: NDArray[np.int64]
 ) -> NDArray[np.float64]:
-    """Pooled test that the share exceeds the others', with one pseudo-vote each; 0 if unanimous."""
+    """Return the pooled two-proportion z-score, with one pseudo-vote added to each side. It is 0 if unanimous."""
     pooled = (matching + others + 2) / (seen + others_seen + 2)
     std_error = np.sqrt(pooled * (1 - pooled) * (1 / (seen + 1) + 1 / (others_seen + 1)))
     difference = (matching + 1) / (seen + 1) - (others + 1) / (others_seen + 1)

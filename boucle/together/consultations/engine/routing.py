@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from boucle.together.consultations.engine.votes import Counts, Id
 
-META_WEIGHT = 7.0  # before squaring: statements about the consultation itself keep appearing, whatever the votes
+META_WEIGHT = 7.0  # fixed weight of statements about the consultation itself, before squaring
 NOVELTY_BONUS = 8.0  # extra weight of an unseen statement
 NOVELTY_HALF_LIFE = 5.0  # votes
 
@@ -19,10 +19,10 @@ NOVELTY_HALF_LIFE = 5.0  # votes
 def priorities(
     counts: Counts, extremity: NDArray[np.float64] | None = None, meta: NDArray[np.bool_] | None = None
 ) -> NDArray[np.float64]:
-    """Return a positive weight per statement: ((1 − pass)(extremity + 1) · agree · (1 + 8·2^(−seen/5)))².
+    """Return each statement's weight for being shown next, using the Polis comment-routing formula.
 
-    Shares are smoothed as (n + 1) / (seen + 2); `meta` statements weigh 49. `extremity` comes from
-    `pca.compute_extremity`, and is None until there is a map.
+    The weight is ((1 − pass)(extremity + 1) · agree · (1 + 8·2^(−seen/5)))², where the pass and agree shares are
+    smoothed as (n + 1) / (seen + 2). `extremity` comes from `pca.compute_extremity`, and is None until there is a map.
     """
     seen = counts.seen
     passed, agree = (counts.passed + 1) / (seen + 2), (counts.agree + 1) / (seen + 2)
@@ -37,10 +37,10 @@ def priorities(
 def pick_next_statement(
     statements: Sequence[Id], weights: NDArray[np.float64], *, seen: Collection[Id], participant: Id, seed: int = 0
 ) -> Id | None:
-    """Pick an unseen statement with probability proportional to its weight; None if all are seen.
+    """Pick a random unseen statement in proportion to its weight, or return None if all are seen.
 
-    Deterministic for a participant and number of statements seen, so that a reload shows the same one. `statements`
-    must be in canonical order.
+    The pick is seeded by the participant and how many statements they have seen, so that a reload shows the same one.
+    `statements` must be sorted.
     """
     unseen = [index for index, statement in enumerate(statements) if statement not in seen]
     if not unseen:

@@ -24,15 +24,15 @@ from boucle.together.consultations.engine.errors import gettext_noop as _
 
 NOBODY_LEAVES = _("Nobody leaves the panel: there is nobody to replace.")
 PANEL_DIGITS = 12  # further digits of a panel's probability are solver noise
-PERSON_DIGITS = 9  # of a person's probability
+PERSON_DIGITS = 9  # decimals kept in a person's probability
 
 
 @dataclass(frozen=True)
 class DrawnPanel:
-    """Result of a draw.
+    """The result of a draw.
 
-    `probabilities`: everyone's chance before the draw. `maximin`: the lowest non-zero one. `never`: people in no
-    feasible panel. `absent`: (category, value) pairs with a quota but no panellist.
+    `probabilities` is everyone's chance of selection, and `maximin` is the lowest non-zero one. `never` lists the
+    people who are in no feasible panel. `absent` lists the (category, value) pairs with a quota but no panellist.
     """
 
     panel: tuple[str, ...]
@@ -44,7 +44,7 @@ class DrawnPanel:
 
 @dataclass(frozen=True)
 class Lottery:
-    """`mix` holds sorted (composition, probability) pairs; a composition counts people in the order of `types`."""
+    """A lottery over panels. `mix` holds (composition, probability), where a composition counts people per type."""
 
     types: tuple[quotas.Traits, ...]
     members: tuple[tuple[str, ...], ...]
@@ -56,7 +56,7 @@ class Lottery:
 
 
 def draw(pool: quotas.Pool, asked: Sequence[quotas.Quota], seed: int, size: int | None = None) -> DrawnPanel:
-    """Draw a panel. Raise TranslatableError, or InfeasibleError with the smallest relaxation, if none fits."""
+    """Draw a panel by maximin sortition. Raise TranslatableError or InfeasibleError if the quotas cannot be met."""
     chosen = quotas.choose_size(asked, size, len(pool.people))
     return _run_lottery(build_lottery(pool, asked, chosen), pool, asked, seed)
 
@@ -70,11 +70,9 @@ def replace(
     *,
     unavailable: Collection[str] = (),
 ) -> DrawnPanel:
-    """Draw replacements for the `gone` members so that the whole panel meets the quotas, excluding `unavailable`
-    people.
+    """Draw replacements for the `gone` members so that the whole panel meets the quotas, skipping `unavailable` people.
 
-    The result's panel and probabilities cover the replacements only, given who stays; `absent` covers the whole new
-    panel.
+    The result's panel and probabilities cover only the replacements, but its `absent` covers the whole new panel.
     """
     stay = sorted(set(panel) - set(gone))
     excluded = {*panel, *gone, *unavailable}

@@ -1,4 +1,4 @@
-"""Stability of the same people's answers between two rounds, reported alongside consensus and never instead of it.
+"""Measure how stable the same people's answers are between two rounds. Stability is separate from consensus.
 
 Only people with an opinion in both rounds count, so that dropping out is not taken for a change of mind (see
 `dropout`). A non-significant test does not prove stability, as small panels have little power, so `stable` relies on
@@ -24,7 +24,7 @@ MAX_EXACT_CHANGES = 200  # the exact signed-rank test then takes milliseconds
 @dataclass(frozen=True)
 class Stability:
     n: int  # people with an opinion in both rounds
-    changed: int  # of whom, changed their answer
+    changed: int  # how many of them changed their answer
     histogram: float | None  # net share that moved to another rating, 0 to 1; None without pairs
     kappa: float | None  # weighted, −1 to 1; None without pairs, or if all stayed on one rating
     wilcoxon_p: float | None  # None where nobody changed
@@ -69,7 +69,7 @@ def _pair_opinions(before: AnswersByParticipant, after: AnswersByParticipant) ->
 
 
 def _compute_histogram_change(first: Column, second: Column, rule: Rule) -> float | None:
-    """½ Σ |f₂ − f₁| / n over the marks (Scheibe, Skutsch & Schofer 1975; under 15 %: Dajani et al. 1979)."""
+    """Return the total variation distance between both rounds' histograms (Scheibe, Skutsch & Schofer 1975)."""
     if not len(first):
         return None
     counts = [np.array(delphi_summary.count_by_bin(column, rule)) for column in (first, second)]
@@ -86,16 +86,16 @@ def compute_wilcoxon_p(first: Column, second: Column) -> float | None:
     if not len(differences):
         return None
     return (
-        compute_exact_p(differences)
+        compute_exact_signed_rank_p(differences)
         if len(differences) <= MAX_EXACT_CHANGES
         else float(scipy.stats.wilcoxon(differences, method="asymptotic").pvalue)
     )
 
 
-def compute_exact_p(differences: Column) -> float:
-    """Compute p from the null distribution of the positive rank sum.
+def compute_exact_signed_rank_p(differences: Column) -> float:
+    """Return the exact two-sided p of the Wilcoxon signed-rank test, by dynamic programming over rank sums.
 
-    With ties, scipy enumerates all 2ⁿ sign patterns, which takes a second for 13 people.
+    scipy is not used because, with ties, it enumerates all 2ⁿ sign patterns, which takes a second for 13 people.
     """
     ranks = np.rint(2 * scipy.stats.rankdata(np.abs(differences))).astype(np.int64)  # doubled: tied ranks end in a half
     probabilities = np.zeros(int(ranks.sum()) + 1)
@@ -108,7 +108,7 @@ def compute_exact_p(differences: Column) -> float:
 
 
 def _compute_mcnemar_p(first: Column, second: Column, threshold: float | None) -> float | None:
-    """Two-sided exact p of a change between agreeing (`threshold` or above) and not (McNemar 1947)."""
+    """Return the exact two-sided p of McNemar's test (1947), where a rating of at least `threshold` agrees."""
     if threshold is None:
         return None
     was, now = (column >= threshold - delphi_summary.TOLERANCE for column in (first, second))
@@ -138,7 +138,7 @@ def _compute_cv_change(first: Column, second: Column) -> float | None:
 
 
 def _is_stable(n: int, histogram: float | None, kappa: float | None, change: float | None, rule: Rule) -> bool | None:
-    """Return whether all defined measures meet their thresholds; kappa is undefined if all stayed on one rating."""
+    """Return whether every defined measure meets the rule's threshold, or None if there is too little to judge."""
     thresholds = rule.stability
     if n < rule.minimum_answers:
         return None

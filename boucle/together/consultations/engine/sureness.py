@@ -26,8 +26,7 @@ Labels = NDArray[np.int64]
 
 @dataclass(frozen=True)
 class GroupCountScore:
-    """Silhouette of one number of groups (None if it cannot be formed), and the share of resamples that reproduce
-    it."""
+    """The silhouette of a k-group clustering, if one exists, and the share of resamples that reproduce it."""
 
     count: int
     silhouette: float | None
@@ -36,10 +35,10 @@ class GroupCountScore:
 
 @dataclass(frozen=True)
 class BootstrapResult:
-    """Stability of each group of the map.
+    """The bootstrap stability of each group of the map.
 
-    `sizes`: 90% interval of its size. `recovered`: share of resamples that recover it. `shares[person, group]`: share
-    of the resamples containing that person that put them in that group; NaN if never drawn.
+    `sizes` is the 90% interval of each group's size, and `recovered` the share of resamples that find the group again.
+    `shares[person, group]` is how often the person fell in that group when sampled, or NaN if never sampled.
     """
 
     resamples: int
@@ -58,7 +57,7 @@ class ResampleTotals:
 
 
 def measure(votes: Votes, found: opinions.Map, limits: opinions.Limits) -> BootstrapResult:
-    """Measure a map computed from these votes with the same limits; empty if `limits.resamples` is 0."""
+    """Bootstrap the stability of the map `found`, which must come from the same votes and limits."""
     if not limits.resamples or found.why in (opinions.Why.FEW_PEOPLE, opinions.Why.SAME_VOTES):
         return BootstrapResult(0, (), (), (), np.full((len(found.people), found.count), np.nan))
     with threadpoolctl.threadpool_limits(limits=1):
@@ -118,7 +117,7 @@ def _score_group_count(
 
 
 def _add_resample(totals: ResampleTotals, labels: Labels, people: Labels, new_labels: Labels) -> None:
-    """Add a resample: `people` may repeat, and `new_labels` gives their groups in it."""
+    """Match a resample's groups to the map's (Hungarian method) and add it to `totals`. `people` may repeat."""
     groups = totals.members.shape[1]
     table = np.zeros((groups, max(groups, int(new_labels.max()) + 1)), np.int64)
     np.add.at(table, (labels[people], new_labels), 1)

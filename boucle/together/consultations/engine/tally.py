@@ -33,8 +33,7 @@ class Quorum:
 
 @dataclass(frozen=True)
 class Verdict:
-    """`reason` is adopted, too_few, tied, no_quorum or nobody_voted; for consent and consensus also objected or
-    not_all."""
+    """A vote's outcome. `reason` is adopted, too_few, tied, no_quorum, nobody_voted, objected or not_all."""
 
     met: bool
     reason: str
@@ -74,7 +73,7 @@ def _compute_shares(counts: dict[str, int], total: int) -> dict[str, float | Non
 
 
 def quorum(cast: int, panel: int, *, share: Fraction = Fraction(0), number: int = 0) -> Quorum:
-    """Require `share` of the panel (rounded up) and at least `number` votes; abstentions count."""
+    """Return whether the votes cast, abstentions included, reach both `number` and `share` of the panel."""
     needed = max(number, math.ceil(share * panel))
     return Quorum(needed, cast, cast >= needed)
 
@@ -87,11 +86,10 @@ def decide(
     share: Fraction = TWO_THIRDS,
     quorate: Quorum | None = None,
 ) -> Verdict:
-    """Decide a yes/no question.
+    """Decide a yes/no question by simple, absolute or qualified majority. A tie is never adopted.
 
-    Simple: more yes than no. Absolute: more than half of the base. Qualified: at least `share` of the base. The base is
-    the votes expressed (without abstentions, as is French custom), all votes cast, or the whole panel. A tie never
-    adopts. Arithmetic is exact: two thirds of 9 is 6.
+    Simple needs more yes than no, absolute more than half of the base, and qualified at least `share` of the base. The
+    base is the yes and no votes (the French custom), all votes cast, or the whole panel. Arithmetic is exact.
     """
     yes, no, abstain = (found.counts.get(option, 0) for option in (YES, NO, ABSTAIN))
     total = {EXPRESSED: yes + no, CAST: found.cast, PANEL: found.panel}[base]
@@ -108,9 +106,9 @@ def decide(
 
 
 def compare(found: Poll, *, quorate: Quorum | None = None) -> Comparison:
-    """Apply consent (no "no"; abstaining lets it pass), consensus (all "yes") and simple majority.
+    """Judge a poll by consent (nobody votes no), consensus (everybody votes yes) and simple majority.
 
-    With no votes nothing is adopted: silence is not consent. If everybody abstains, consent passes.
+    With no votes, nothing is adopted. If everybody abstains, consent passes.
     """
     majority = decide(found, quorate=quorate)
     yes, no, abstain = majority.yes, majority.no, majority.abstain

@@ -39,7 +39,7 @@ class Counts:
 
 @dataclass(frozen=True)
 class Votes:
-    """`matrix[participant, statement]` (int8) holds the latest vote or NOT_SEEN; `events` counts every vote cast.
+    """The vote matrix. `matrix[participant, statement]` is the latest vote or NOT_SEEN, and `events` counts all votes.
 
     Ids are in canonical order: integers by value, then strings by code point.
     """
@@ -91,7 +91,7 @@ def _validate_columns(values: NDArray[Any], timestamps: NDArray[Any]) -> None:
 
 
 def factorize(ids: Ids, more: Sequence[Id] = ()) -> tuple[list[Id], NDArray[np.int64]]:
-    """Return the distinct ids of both arguments in canonical order, and the index in it of each of `ids`."""
+    """Return the sorted distinct ids of `ids` and `more`, and the position in that list of each element of `ids`."""
     array = np.asarray(ids)
     if len(ids) == 0 or more or array.dtype.kind not in "iu":
         return _factorize_generic(ids, more)
@@ -115,7 +115,7 @@ def _factorize_generic(ids: Ids, more: Sequence[Id]) -> tuple[list[Id], NDArray[
 def _select_latest(
     cells: NDArray[np.int64], values: NDArray[np.int8], timestamps: NDArray[Any], size: int
 ) -> NDArray[np.int8]:
-    """Return each cell's winning vote without sorting: the latest timestamp, then the greatest value."""
+    """Return the latest vote of each matrix cell, without sorting. At equal timestamps the greater value wins."""
     winning = np.full(size, NOT_SEEN, np.int8)
     if len(cells):
         latest = np.full(size, timestamps.min())

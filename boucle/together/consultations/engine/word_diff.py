@@ -18,7 +18,7 @@ class Segment:
 
 
 def diff_lines(before: str, after: str) -> list[list[Segment]]:
-    """Return the merged lines of both texts as lists of segments.
+    """Return the word-level diff of two texts, as one list of segments per line.
 
     A space between two changed words is part of the change, so that a rewritten sentence is one segment.
     """

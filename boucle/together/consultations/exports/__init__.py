@@ -1,4 +1,4 @@
-"""Open data columns of consultations and statements, appended to the shared ones."""
+"""The open data columns specific to consultations and statements."""
 
 from operator import attrgetter
 

@@ -18,7 +18,7 @@ class Consultation(models.Model):
     method = models.CharField(max_length=8, choices=Method.choices)
     access = models.CharField(max_length=6, choices=Access.choices, default=Access.PANEL)
     stage = models.CharField(max_length=7, choices=Stage.choices, default=Stage.DRAFT)
-    step = models.CharField(max_length=9, choices=ConsentStep.choices, blank=True)  # of a consent process
+    step = models.CharField(max_length=9, choices=ConsentStep.choices, blank=True)  # used by consent processes only
     rule = models.JSONField(default=dict)  # set before the first round; see engine.delphi_rule
     rule_hash = models.CharField(max_length=64, blank=True)  # SHA-256 of the rule as it was locked
     rule_locked_at = models.DateTimeField(null=True, blank=True)
@@ -70,7 +70,7 @@ class Consultation(models.Model):
 
     @property
     def has_ended(self) -> bool:
-        """Whether the open round's deadline has passed: it accepts no answers even before the worker closes it."""
+        """Whether the open round's deadline has passed, even if the worker has not closed the round yet."""
         return self.stage == Stage.OPEN and self.closes_at is not None and clock.now() >= self.closes_at
 
 

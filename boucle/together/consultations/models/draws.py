@@ -9,10 +9,10 @@ from boucle.together.consultations.models.consultation import Consultation
 
 
 class Draw(models.Model):
-    """A draw, unique for its files, seed and size.
+    """A panel draw, unique for its files, seed and size.
 
-    The pool may hold personal data, so it is erased after the draw; the names and emails of those drawn follow a few
-    days later.
+    The pool may hold personal data, so it is erased after the draw. The names and emails of those drawn are erased a
+    few days later.
     """
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="draws")

@@ -1,4 +1,4 @@
-"""Invited people. No column leads to their answers unless the consultation stores a key."""
+"""Invited people. In an anonymous consultation, no column links them to their answers."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -9,10 +9,10 @@ from boucle.together.consultations.models.rounds import Round
 
 
 class Panellist(models.Model):
-    """An invitation; the name and email are in `Contact`.
+    """A person invited to a consultation. Their name and email are in `Contact`.
 
-    Dates only, never times, which could link it to a ballot. In an anonymous consultation even a date would reveal the
-    round in which someone came or left, so the invitation date is stored instead.
+    It stores dates but no times, which could link it to a ballot. In an anonymous consultation even a date would reveal
+    the round in which someone came or left, so the invitation date is stored instead.
     """
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="panel")
@@ -42,7 +42,7 @@ class Panellist(models.Model):
 
     @property
     def is_out(self) -> bool:
-        """Whether they left, as far as the facilitator is allowed to know."""
+        """Whether the panellist is shown as having left. An anonymous consultation shows removals but not opt-outs."""
         return self.is_struck if self.consultation.is_anonymous else self.left_on is not None
 
 
@@ -87,7 +87,7 @@ class Attendance(models.Model):
 
 
 class Turnout(models.Model):
-    """Ballots submitted per group, which replace attendances when an anonymous round closes.
+    """The number of ballots that a group submitted in a round. It replaces Attendance when an anonymous round closes.
 
     Groups too small to show are pooled in a row without a group.
     """

@@ -12,7 +12,7 @@ from boucle.together.consultations.models.rounds import Item, Round
 
 
 class Participant(models.Model):
-    """A participant, who can only be found with their access code: `code_hash` differs from the panellist's."""
+    """A person who answers. Their `code_hash` differs from the panellist's, so only the access code links the two."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="voices")

@@ -10,7 +10,7 @@ from boucle.together.consultations.models.consultation import Consultation
 
 
 class Round(models.Model):
-    """Append-only: an opened round and its items are never deleted."""
+    """A round of a consultation. Once opened, a round and its items are never deleted."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="rounds")
     number = models.PositiveSmallIntegerField()
@@ -61,7 +61,7 @@ class Item(models.Model):
     settings = models.JSONField(default=dict)
     cost = models.PositiveBigIntegerField(null=True, blank=True)  # of an option, in whole currency units
     origins = models.ManyToManyField("consultations.Code", related_name="items", blank=True)  # source codes
-    parents = models.ManyToManyField("self", symmetrical=False, related_name="children", blank=True)  # its lineage
+    parents = models.ManyToManyField("self", symmetrical=False, related_name="children", blank=True)  # source items
     source = models.OneToOneField(
         Contribution, models.SET_NULL, null=True, blank=True, related_name="asked_as"
     )  # the submitted statement

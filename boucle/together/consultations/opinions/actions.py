@@ -35,7 +35,7 @@ ITEM_TYPE_BY_METHOD = {
 def submit_statement(
     *, consultation: Consultation, text: str, form_key: uuid.UUID | None = None
 ) -> lifecycle_actions.ProposalResult:
-    """Submit a statement for moderation; idempotent per `form_key`.
+    """Submit a statement for moderation, once per `form_key`.
 
     Raise NotAllowedError if the consultation accepts none, or the text is empty or too long.
     """

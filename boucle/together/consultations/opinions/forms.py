@@ -14,7 +14,7 @@ from boucle.together.consultations.models.group_names import MAX_NAME_LENGTH, MA
 
 
 class GroupNameForm(forms.Form):
-    """Name a group; `seen` is the signed profile of the group shown, since the map may change before submission."""
+    """Name a group. `seen` holds the group's signed voting profile, because the map may change before submission."""
 
     letter = forms.CharField(widget=forms.HiddenInput)
     seen = forms.CharField(widget=forms.HiddenInput)

@@ -32,7 +32,7 @@ def list_profiles(opinion_map: OpinionMap) -> list[dict[str, float]]:
 
 
 def load_group_names(consultation: Consultation, opinion_map: OpinionMap) -> OpinionMap:
-    """Return the map with its group names, which are not cached with it because they change independently."""
+    """Return the map with its group names added. Names change independently, so they are not cached with it."""
     return apply_group_names(opinion_map, match_group_names(consultation, opinion_map))
 
 

@@ -10,7 +10,7 @@ from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
 from boucle.together.consultations.queries import formatting, public
 
 MAX_RELATIVE_INTERVAL = 0.5  # a group whose size interval is wider than this share of its size is unstable
-MIN_HOLD_SHARE = 0.8  # a group that holds in fewer resamples is unstable
+MIN_HOLD_SHARE = 0.8  # a group recovered in a smaller share of resamples is unstable
 SKEW_RATIO = 1.25  # over- or under-representation from which a group is mentioned
 
 
@@ -106,7 +106,7 @@ def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
 
 
 def describe_sample(turnout: public.PublicTurnout) -> str:
-    """Warn that participants are self-selected, and compare them with the population."""
+    """Return a warning that participants are self-selected, followed by a comparison with the population."""
     sentences = [_("This is not a poll: participants chose themselves.")]
     if turnout.population and turnout.respondents:
         share = formatting.format_small_percentage(turnout.respondents / turnout.population)
@@ -119,7 +119,7 @@ def describe_sample(turnout: public.PublicTurnout) -> str:
 
 
 def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
-    """Describe the two stakeholder groups that are most over- or under-represented; needs every group's population."""
+    """Describe the two most over- or under-represented stakeholder groups, if every group's population is known."""
     if not all(entry.group.population for entry in turnout.groups):
         return []
     everybody = sum(entry.group.population or 0 for entry in turnout.groups)

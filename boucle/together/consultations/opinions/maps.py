@@ -25,7 +25,7 @@ from boucle.together.consultations.queries import lookups
 CACHE_VERSION = 4  # bump to discard maps cached by an older release
 MAX_INLINE_VOTES = 5_000  # fast enough to compute within a request
 LOCK_TIMEOUT_SECONDS = 600  # another computation may start after this
-COOLDOWN_FACTOR = 10  # times the last computation's duration: recording votes has priority
+COOLDOWN_FACTOR = 10  # pause between computations, as a multiple of the last one's duration
 MIN_COOLDOWN_SECONDS = 10
 MIN_GROUP_SIZE = 3
 SETTLE_DELAY = timedelta(minutes=1)  # after the close, no vote is still in flight
@@ -79,7 +79,7 @@ class OpinionMap:
 
 
 def _get_limits(consultation: Consultation) -> opinions.Limits:
-    """Return the rule's limits; the minimum group size is at least the consultation's minimum cell size."""
+    """Return the map's thresholds from the consultation's rule, with groups no smaller than its minimum cell size."""
     rule, defaults = consultation.rule, opinions.Limits()
     return opinions.Limits(
         votes=rule.get("minimum_votes", defaults.votes),
@@ -132,7 +132,7 @@ def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.Majori
 def get_or_compute_map(consultation: Consultation) -> OpinionMap | None:
     """Return the cached map, or None if it is not ready.
 
-    With few votes, compute it inline if it is missing, or stale after the close.
+    If there are few votes, a missing map is computed at once, as is a stale one after the close.
     """
     cached = get_cached_map(consultation.pk)
     if cached is not None and not (consultation.is_over and _is_map_stale(consultation, cached)):
@@ -163,7 +163,7 @@ def _is_map_stale(consultation: Consultation, cached: OpinionMap) -> bool:
 
 
 def refresh_map(consultation: Consultation) -> OpinionMap | None:
-    """Compute and cache the map; return None if a computation is already running."""
+    """Compute and cache the map. Return None if a computation is already running."""
     lock_key = f"{build_cache_key(consultation.pk)}:computing"
     if not cache.add(lock_key, True, LOCK_TIMEOUT_SECONDS):
         return None
@@ -181,7 +181,7 @@ def build_cache_key(consultation_id: int) -> str:
 
 @dataclass(frozen=True)
 class OwnPosition:
-    """A participant's position; `group` is -1 for none, and `shares` is the share of resamples in each group."""
+    """A participant's position. `group` is -1 for none, and `shares` is how often they are resampled into each."""
 
     seen: int
     group: int
@@ -220,7 +220,7 @@ def list_consultations_to_refresh() -> list[Consultation]:
 
 
 def _needs_refresh(consultation: Consultation) -> bool:
-    """Return whether the map is missing or stale. From an hour after the close, only a missing map counts."""
+    """Return whether the map is missing or stale. An hour after the close, staleness is no longer checked."""
 
     if consultation.closed_at is not None and clock.now() > consultation.closed_at + RECHECK_PERIOD:
         return not cache.has_key(build_cache_key(consultation.pk))

@@ -45,7 +45,7 @@ class VoteLog:
     last: int
 
     def ranks(self) -> NDArray[np.int64]:
-        """Number each person's votes on each statement from 1: enough to find the latest without revealing timing."""
+        """Number each person's votes on each statement from 1. Exports use this order in place of timestamps."""
         order = np.lexsort((np.arange(len(self.participants)), self.statements, self.participants))
         who, what = self.participants[order], self.statements[order]
         is_first = np.ones(len(order), bool)
@@ -107,7 +107,7 @@ def _to_hex(participant: object) -> str:
 
 
 def build_vote_matrix(vote_log: VoteLog) -> votes.Votes:
-    """Build the engine's input, without unvoted statements so that it matches the export."""
+    """Build the vote matrix. Statements without votes are left out, so that it matches the export."""
     return votes.collect(
         vote_log.participants, vote_log.statements, vote_log.values, np.arange(len(vote_log.participants))
     )
@@ -120,7 +120,7 @@ CountsByItem = dict[int, tuple[int, int, int]]  # item id: (agree, disagree, pas
 
 @dataclass(frozen=True)
 class CachedTally:
-    """Vote counts up to vote id `last`, computed at monotonic time `at`."""
+    """Cached vote counts that include votes up to id `last`. `at` is the monotonic time of their computation."""
 
     at: float = 0.0
     last: int = 0
@@ -133,7 +133,7 @@ tally_cache: dict[int, CachedTally] = {}  # by consultation
 
 @dataclass(frozen=True)
 class VotingQueue:
-    """A participant's progress; `ahead` holds the next statements, and is empty once all are seen."""
+    """A participant's voting progress. `ahead` holds their next statements, and is empty once all are seen."""
 
     ahead: list[Item]
     total: int
@@ -212,7 +212,7 @@ def count_by_statement(consultation: Consultation, keys: list[int]) -> Counts:
 
 
 def _get_cached_counts(consultation_id: int) -> CountsByItem:
-    """Return the counts; once they expire, one request refreshes them while others use the stale ones."""
+    """Return the cached vote counts. Once they expire, one request refreshes them while others use the stale ones."""
     tally = tally_cache.get(consultation_id, CachedTally())
     if tally.at and time.monotonic() - tally.at < TALLY_TTL_SECONDS:
         return tally.seen

@@ -1,4 +1,4 @@
-"""Chart of how often each number of groups holds when the participants are resampled."""
+"""Chart of the share of bootstrap resamples that reproduce each number of groups."""
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext

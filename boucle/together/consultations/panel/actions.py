@@ -24,7 +24,7 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 
 @dataclass(frozen=True)
 class Invitation:
-    """A panellist with their access code, which is available only now, to be emailed or printed."""
+    """A panellist and their plain access code. Only its hash is stored, so the code must be emailed or printed now."""
 
     panellist: Panellist
     code: str
@@ -35,7 +35,7 @@ class Invitation:
 def invite_person(
     *, consultation: Consultation, user: User, details: ContactDetails, group: Group | None = None
 ) -> Invitation:
-    """Invite someone, unless their email (or, without one, their name in that group) is already on the panel.
+    """Invite a person, unless the panel already has their email or, if they have none, their name in that group.
 
     The email is sent at once if a round is open, else when the next opens. Raise NotAllowedError without a name or
     email, or after the close.
@@ -94,9 +94,9 @@ def _find_panellist(consultation: Consultation, details: ContactDetails, group: 
 
 @transaction.atomic
 def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # the model's name
-    """Email those who have not answered this round (or consent step), at most once a day; return how many.
+    """Email a reminder to each panellist who has not answered, at most once a day, and return how many were queued.
 
-    Raise NotAllowedError if nothing is being asked.
+    Raise NotAllowedError if there is currently nothing to answer.
     """
     rules.check_facilitate(round.consultation, user)
     validators.require_open_round(round)

@@ -29,10 +29,7 @@ def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
 def list_email_statuses(
     consultation: Consultation, people: list[Panellist]
 ) -> list[tuple[Panellist, OutgoingEmail | None]]:
-    """Pair each panellist with their latest email.
-
-    If anonymous, use their first: reminders reveal who did not answer.
-    """
+    """Pair each panellist with their latest email. If anonymous, use the first, since reminders reveal who is late."""
     emails = OutgoingEmail.objects.filter(contact__in=[panellist.contact_id for panellist in people]).defer(
         "context", "once"
     )
@@ -45,7 +42,7 @@ def list_email_statuses(
 def _send_panel_email(
     panellist: Panellist, code: str, template: Template, *, dedupe_key: str, context: Mapping[str, Any] | None = None
 ) -> None:
-    """Queue an email if the panellist has an address; the code is stored nowhere else."""
+    """Queue an email with a private link built from `code`, if the panellist has an email address."""
     contact, consultation = panellist.contact, panellist.consultation
     if contact is None or not contact.email:
         return
@@ -78,7 +75,7 @@ def send_invitation(panellist: Panellist, code: str, round_: Round | None) -> No
 
 
 def notify_round_opened(consultation: Consultation, round_: Round) -> None:
-    """Announce a new round, or send an invitation to those who have not come yet."""
+    """Email the panel that a round is open. Panellists who have never opened their link get the invitation instead."""
     people = list(_select_reachable(consultation))
     access_codes = participants.issue_codes(people)
     context = _build_round_context(round_)
@@ -105,9 +102,9 @@ def notify_consent_step(consultation: Consultation) -> None:
 
 
 def send_reminders(people: Iterable[Panellist], round_: Round) -> None:
-    """Queue a reminder for each person.
+    """Queue a reminder with a new access code for each person.
 
-    Those who have opened an opinion map get no new code, which would count them twice.
+    Someone who already opened an opinion map gets no new code, because it would count them twice.
     """
     nonrespondents = list(people)
     access_codes = participants.issue_codes(nonrespondents) if nonrespondents else {}

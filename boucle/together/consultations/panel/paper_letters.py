@@ -102,7 +102,10 @@ def _log_contact_access(people: list[Panellist], user: User) -> None:
 
 
 def _get_default_selection(consultation: Consultation, candidates: list[Panellist]) -> set[int]:
-    """Preselect those who have not used a letter. If anonymous, select everybody before round one and nobody after."""
+    """Return the ids of the panellists to preselect for printing: those who have never used their access code.
+
+    An anonymous consultation must not reveal who they are, so it selects everybody before round one and nobody after.
+    """
     if consultation.is_anonymous:
         return {panellist.pk for panellist in candidates} if consultation.opened_at is None else set()
     return {panellist.pk for panellist in candidates if panellist.came_on is None}

@@ -17,7 +17,7 @@ COUNT_NAMES = ("invited", "came", "sent", "left")
 
 @dataclass(frozen=True)
 class TurnoutLine:
-    """Turnout of a group; `sent` is for the open or last round, `left` counts opt-outs and removals."""
+    """The turnout of a group. `sent` counts ballots in the latest round, and `left` counts opt-outs and removals."""
 
     group: Group | None
     population: int | None = None
@@ -29,7 +29,7 @@ class TurnoutLine:
 
 @dataclass(frozen=True)
 class TurnoutCounts:
-    """Panel turnout; `others` counts uninvited participants, who came by themselves or answered on paper."""
+    """The turnout of a panel. `others` counts the participants who were not invited."""
 
     total: TurnoutLine
     lines: list[TurnoutLine]
@@ -63,7 +63,7 @@ def _count_by_group(consultation: Consultation, round_: Round | None) -> Iterabl
 
 
 def _with_stored_turnout(counts: dict[int | None, Counts], round_: Round | None) -> dict[int | None, Counts]:
-    """Take `sent` from the Turnout rows of a closed anonymous round, whose attendances were deleted."""
+    """Return `counts` with `sent` read from Turnout rows, since a closed anonymous round has no attendance rows."""
     sent: dict[int | None, int] = dict(Turnout.objects.filter(round=round_).values_list("group", "sent"))
     empty = {"invited": 0, "came": 0, "left": 0}
     group_ids = [*counts, *(sent.keys() - counts.keys())]
@@ -168,7 +168,7 @@ def get_display_turnout(consultation: Consultation, round_: Round | None) -> Dis
 
 
 def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayTurnoutLine]:
-    """Hide small cells, treating the remainder that belongs to no line as one more group."""
+    """Return the turnout lines with small counts hidden. People who belong to no line count as one more group."""
     lines, visible = counts.lines, {}
     for name in ("came", "sent", "left"):
         sizes = {index: getattr(line, name) for index, line in enumerate(lines)}
@@ -188,7 +188,7 @@ def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayT
 
 
 def mask_extreme_count(count: int, total: int, minimum: int) -> DisplayCount:
-    """Mask a count that is close to zero or to the total; return 0 if the total is 0."""
+    """Return the count, or a text such as "12 or more" if it is so close to 0 or `total` that it identifies people."""
     if not total:
         return 0
     if count < minimum:
@@ -201,9 +201,9 @@ def _mask_small_count(count: int, minimum: int) -> DisplayCount:
 
 
 def format_nonrespondent_count(consultation: Consultation) -> str:
-    """Describe how many have not answered the open round; "" if there are none, no panel or no open round.
+    """Return a sentence on how many panellists have not answered the open round, or "" if that does not apply.
 
-    If anonymous, zero is masked like any small count.
+    In an anonymous consultation, zero is masked like any small count.
     """
     round_ = lookups.find_open_round(consultation)
     if round_ is None or not consultation.panel.exists():

@@ -131,7 +131,7 @@ MAX_LISTED = 500
 @require_http_methods(["GET", "HEAD", "POST"])
 @layout.private_login_required
 def panel_list(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """List the panel and invite one more person."""
+    """List the panellists and handle the form that invites another."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = InviteForm(
         form_actions.get_post_data(request), consultation=consultation, initial={"group": request.GET.get("group")}
@@ -172,7 +172,7 @@ def _get_letters_url(consultation: Consultation, people: list[Panellist]) -> str
 
 
 def _render_panel(request: HttpRequest, consultation: Consultation, user: User, **forms: Any) -> HttpResponse:
-    """Render the panel, logging the access to names and emails."""
+    """Render the panel page, and log that the user viewed the panellists' names and emails."""
     round_ = lookups.find_last_round(consultation)
     people = list(turnout.list_panel(consultation, round_)[:MAX_LISTED])
     lifecycle_actions.log_contact_access(

@@ -1,1 +1,1 @@
-"""Consultation queries; none returns a participant together with a panellist."""
+"""Consultation queries. To preserve anonymity, none of them joins a participant to a panellist."""

@@ -1,4 +1,4 @@
-"""JSON values that consultations and statements add to their contribution's content."""
+"""The JSON fields that consultations and statements add to their contribution's content."""
 
 from typing import Any
 

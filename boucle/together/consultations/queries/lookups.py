@@ -54,7 +54,7 @@ def find_last_round(consultation: Consultation) -> Round | None:
 
 
 def find_counted_round(consultation: Consultation) -> Round | None:
-    """Return the last round with a submitted ballot, else the last opened one: an empty round hides no results."""
+    """Return the round whose results are shown: the last with a submitted ballot, or else the last one opened."""
     opened = consultation.rounds.filter(opened_at__isnull=False).order_by("-number")
     return opened.filter(sheets__is_sent=True).first() or opened.first()
 
@@ -90,9 +90,9 @@ def find_ballot(participant: Participant, round_: Round) -> Ballot | None:
 
 
 def has_answered(panellist: Panellist) -> bool:
-    """Return whether a panellist has answered the open round with any of their codes.
+    """Return whether a panellist has answered the open round with any of their access codes.
 
-    On an opinion map: whether they may have voted. In a consent process: whether they answered a counted step.
+    On an opinion map, opening the map counts as answering. In a consent process, only the COUNTED_STEPS count.
     """
     consultation = panellist.consultation
     if consultation.method == Method.OPINIONS:

@@ -1,4 +1,4 @@
-"""Public data on a consultation: turnout against the panel and the population, never answers.
+"""Public turnout figures of a consultation, compared with the panel and the population. No answers are read.
 
 Counts are shown while it runs, except for groups under the minimum cell size, whose count would reveal who answered.
 """
@@ -29,7 +29,7 @@ class PublicRound:
 
 @dataclass(frozen=True)
 class PublicTurnout:
-    """Public turnout; `invited` includes those who `stopped`, whose count is 0 if too small to show."""
+    """The public turnout figures. `stopped` counts the invitees who left, and is 0 if they are too few to show."""
 
     respondents: int
     invited: int
@@ -54,8 +54,8 @@ def count_respondents(consultation: Consultation) -> int:
 def _select_respondents(consultation: Consultation) -> QuerySet[Panellist] | QuerySet[Participant]:
     """Return one row per respondent.
 
-    A panel is counted by panellist, since one person may have two participant rows; that cannot happen on an opinion
-    map.
+    An invited panel is counted by panellist, because one person may have two participant rows. Other consultations and
+    opinion maps are counted by participant.
     """
     if consultation.access == Access.PANEL and consultation.method != Method.OPINIONS:
         return consultation.panel.filter(has_said=True)
@@ -86,7 +86,7 @@ def get_public_turnout(consultation: Consultation) -> PublicTurnout:
 
 
 def can_show_count(consultation: Consultation, count: int) -> bool:
-    """Return whether a count may be shown: if anonymous, a small one could identify someone."""
+    """Return whether a count may be shown. In an anonymous consultation, a small one could identify someone."""
     return not consultation.is_anonymous or count >= consultation.minimum_cell
 
 

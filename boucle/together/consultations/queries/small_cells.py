@@ -1,4 +1,4 @@
-"""Small-cell suppression, robust to subtraction from the total."""
+"""Hide the counts of small groups, so that they cannot be deduced by subtraction from the total either."""
 
 from collections.abc import Hashable, Mapping
 from typing import TypeVar

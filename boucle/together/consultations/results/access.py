@@ -1,4 +1,4 @@
-"""Who may read and download results, and the responses that serve them."""
+"""Permission checks and HTTP responses for a consultation's results."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -24,14 +24,14 @@ def are_results_public(consultation: Consultation) -> bool:
 
 
 def can_read_results(consultation: Consultation, request: HttpRequest) -> bool:
-    """Allow everybody once results are public; before that, the facilitator, for closed rounds only."""
+    """Return whether the results are public, or the user is a facilitator and a round has closed."""
     return are_results_public(consultation) or (
         has_closed_round(consultation) and rules.can_facilitate(consultation, request.user)
     )
 
 
 def has_closed_round(consultation: Consultation) -> bool:
-    """Return whether a round is closed and none is open. A Delphi may have an open round: its results ignore it."""
+    """Return whether a round has closed and none is open. For a Delphi, an open round is ignored."""
     if consultation.method != Method.DELPHI and lookups.find_open_round(consultation) is not None:
         return False
     return consultation.rounds.filter(closed_at__isnull=False).exists()

@@ -85,7 +85,7 @@ def build_protocol_deviations_line() -> Line:
 
 
 def list_last_lines(published: str) -> Iterator[Line]:
-    """Yield the lines on limits, funding and open data; `published` describes the downloadable data."""
+    """Yield the checklist lines on limitations, funding and open data. `published` describes the downloads."""
     yield Line(_("Limits, as those who took part see them"), "")
     yield Line(_("Who paid"), "")
     yield Line(_("Data that anybody can compute again"), published)

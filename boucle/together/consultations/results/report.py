@@ -55,7 +55,7 @@ class Section:
 
 @dataclass(frozen=True)
 class Line:
-    """A checklist line; `said` is empty if the data does not hold the answer."""
+    """A line of the method checklist. `said` is its answer, empty if the facilitator must fill it in."""
 
     topic: str
     said: str

@@ -15,7 +15,7 @@ from boucle.together.consultations.queries import lookups
 
 @dataclass(frozen=True)
 class FacilitatorStep:
-    """A suggested step; `route` names its page, and is empty if there is nothing to do."""
+    """The facilitator's suggested next step. `route` names its page, and is empty if there is nothing to do."""
 
     title: str
     text: str
@@ -58,7 +58,7 @@ def get_next_step(consultation: Consultation, rounds: Sequence[Round]) -> Facili
 
 
 def _can_notify_participants(consultation: Consultation) -> bool:
-    """Return False for a public consultation without a panel, whose participants leave no email."""
+    """Return whether participants can be emailed, which is not the case in a public consultation without a panel."""
     return consultation.access != Access.PUBLIC or consultation.panel.exists()
 
 

@@ -1,4 +1,4 @@
-"""Describe a decision rule in plain sentences; the rule itself, published with them, is authoritative."""
+"""Describe a consultation's decision rule in plain sentences."""
 
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any

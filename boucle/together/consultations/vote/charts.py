@@ -93,7 +93,7 @@ def _describe_quorum(quorum: tally.Quorum) -> str:
 
 
 def _list_rule_verdicts(consultation: Consultation, comparison: tally.Comparison) -> list[RuleVerdict]:
-    """Show the same votes under consent, consensus and majority, which are often confused."""
+    """Return the verdict of the same votes under consent, consensus and majority, for comparison."""
     return [
         RuleVerdict(_("Nobody says no (consent)"), comparison.consent.met, _explain_consent(comparison.consent), False),
         RuleVerdict(

@@ -37,7 +37,7 @@ class ProposalResult:
 
 @dataclass(frozen=True)
 class ChoiceResult:
-    """Result of a choice: votes per option out of `people` voters, of whom `blank` chose none."""
+    """The result of a choice question. `people` is the number of voters, and `blank` of those who chose no option."""
 
     item: Item
     text: str
@@ -83,7 +83,7 @@ def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[Pr
 
 
 def count_electorate(consultation: Consultation) -> int:
-    """Return the base of the quorum: the people invited, or else the population concerned."""
+    """Return the number of people on which the quorum is based: those invited, or else the population concerned."""
     if consultation.access == Access.PANEL:
         return consultation.panel.filter(invited_on__isnull=False).count()
     return consultation.population or consultation.contribution.territory.population or 0
@@ -122,7 +122,7 @@ def _compute_choice_result(consultation: Consultation, item: Item, cast: list[Ca
 def _count_options_as_one_choice(
     consultation: Consultation, items: list[Item], cast: list[CastVote], panel: int
 ) -> ChoiceResult:
-    """Count a ballot's options as a single choice, which one of them at most can win."""
+    """Tally the option items as one choice question, in which at most one option can win."""
     group_answers = [
         (cast_vote.group_id, [index for index, item in enumerate(items) if cast_vote.answers.get(item.number)])
         for cast_vote in cast
@@ -168,7 +168,7 @@ def _get_chosen_indexes(value: Any) -> list[int]:
 def _reaches_majority(
     consultation: Consultation, top_count: int, group_answers: list[tuple[int | None, list[int]]]
 ) -> bool:
-    """Check the rule's majority among non-blank ballots; for a simple majority, leading is enough."""
+    """Return whether the leading option has the majority that the rule requires among non-blank ballots."""
     majority = consultation.rule.get("majority", "simple")
     expressed = sum(1 for _group, chosen in group_answers if chosen)
     if majority not in MAJORITY_SHARES:
@@ -183,7 +183,7 @@ def _reaches_majority(
 def _count_by_group(
     consultation: Consultation, group_answers: Iterable[tuple[int | None, list[str]]]
 ) -> dict[int | None, Counter[str] | None]:
-    """Count answers by group, None for a hidden group; empty if nobody has a group."""
+    """Count the answers of each stakeholder group, with None for a hidden group. It is empty if there are no groups."""
     rows = list(group_answers)
     sizes = Counter(group for group, _answers in rows)
     if not set(sizes) - {None}:

@@ -39,7 +39,7 @@ def _build_context(consultation: Consultation) -> dict[str, Any]:
 
 
 def render_votes_csv(cast: list[CastVote]) -> Iterator[str]:
-    """Yield CSV: 1 yes, 0 neither, -1 no; for a choice, the space-separated 0-based option indexes."""
+    """Yield one CSV row per ballot. A cell is 1 (yes), 0 (neither), -1 (no), or the chosen options' 0-based indexes."""
     numbers = sorted({number for cast_vote in cast for number in cast_vote.answers})
     yield csv_writer.format_rows([["ballot", *numbers]])
     for line, cast_vote in enumerate(cast, start=1):

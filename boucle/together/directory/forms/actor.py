@@ -31,7 +31,7 @@ THEME_FIELD_BY_SIDE = {side: f"{side.value}_themes" for side in Side}
 
 
 class ThemesField(forms.MultipleChoiceField):
-    """Offer the top-level themes but accept any in `known`: imports may be more specific."""
+    """A field that displays the top-level themes but accepts any theme in `known`, since imports use subthemes."""
 
     widget = forms.CheckboxSelectMultiple
     known: frozenset[str] = frozenset()
@@ -109,7 +109,7 @@ class ProfileForm(PlaceForm):
         return form_data
 
     def check_person(self, form_data: dict[str, Any]) -> None:
-        """Reject an address for a person: homes never appear on the map."""
+        """Add a form error if a person gives an address or a point, because homes must never appear on the map."""
         if form_data.get("address") or form_data.get("lat") is not None:
             name = "address" if form_data.get("address") else "point"
             self.add_error(name, _("A person is shown by their commune only. Empty this, or present an organisation."))
@@ -191,4 +191,4 @@ class SubmitActorForm(AddressChoiceForm, ActorForm, GuardedForm):
 
 
 class ReviseForm(AddressChoiceForm, RevisionForm, ProfileForm):
-    """Revise the public fields; consent has its own buttons, with immediate effect."""
+    """Revise an actor's public fields. Consent is changed separately, because it takes effect without moderation."""

@@ -22,7 +22,7 @@ class Partner:
 
 @dataclass(frozen=True)
 class LinkedContribution:
-    kind: Any  # lazy
+    kind: Any  # lazy translation
     title: str
     url: str
 

@@ -18,12 +18,12 @@ def _filter_by_role(rows: Rows, value: str) -> Rows:
 
 
 def _filter_by_theme(side: Side, rows: Rows, value: str) -> Rows:
-    """`sait=eau`, `cherche=eau`, `offre=eau`: actors who know, seek or offer something on a theme."""
+    """Filter actors by a theme that they know (`sait=eau`), seek (`cherche=eau`) or offer (`offre=eau`)."""
     return rows.filter(Exists(Subject.objects.filter(actor=OuterRef("pk"), side=side, theme__slug=value)))
 
 
 def _filter_shared(rows: Rows, value: str) -> Rows:
-    """`donnees=1`: actors who consented to open data; never a person who withdrew consent."""
+    """For `donnees=1`, keep the actors who agreed to open data, except people who withdrew their consent."""
     agreed = Q(actor__is_person=False) | Q(actor__agreed_at__isnull=False)
     return rows.filter(agreed, actor__is_shared=True) if value == "1" else rows
 

@@ -30,7 +30,7 @@ class RequestSummary:
     row: Any
     other: Actor
     is_mine: bool
-    status_label: Any  # lazy
+    status_label: Any  # lazy translation
     is_pending: bool
 
 

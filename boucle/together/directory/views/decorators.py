@@ -1,4 +1,4 @@
-"""Decorator for private pages that concern a second actor."""
+"""A decorator for the views on which one actor, from their private page, contacts another."""
 
 import functools
 from collections.abc import Callable
@@ -14,7 +14,7 @@ View = Callable[[HttpRequest, Actor, Actor, rules.Principal, str], HttpResponseB
 
 
 def with_other_actor(view: View) -> Callable[..., HttpResponseBase]:
-    """Pass the view the private link's actor and another one; raise Http404 unless the other is public."""
+    """Decorate a view so that it receives the private link's actor and the public actor named by `reference`."""
 
     @functools.wraps(view)
     def wrapper(request: HttpRequest, secret: str, reference: str) -> HttpResponseBase:

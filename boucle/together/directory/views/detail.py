@@ -20,7 +20,7 @@ from boucle.together.directory.views import base
 
 @require_safe
 def actor_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Show an actor. 301 after a merge or for a non-canonical reference, 404 if not visible."""
+    """Show an actor's public page. A merged actor or a non-canonical reference gets a 301 redirect."""
     contribution = lifecycle_queries.find_by_reference(reference)
     if (
         contribution is not None
@@ -53,7 +53,7 @@ def actor_card(request: HttpRequest, reference: str) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Ask for the visitor's own private link before a meeting request. The link is not stored."""
+    """Ask visitors for their own private link, then redirect them to the meeting request form."""
     actor = base.get_visible_actor(request, reference)
     if not actor.contribution.is_public:
         raise Http404

@@ -23,7 +23,7 @@ EXPORT_FORMATS = (("csv", gettext_lazy("CSV (spreadsheet)")), ("json", gettext_l
 
 @require_safe
 def actor_list(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """List a territory's actors. With `format`, export those who consented to open data, in the same order."""
+    """List a territory's actors. `?format=` exports those who consented to open data."""
     territory = layout.enter_territory(request, slug)
     search_filter, errors = parser.parse_filter(request.GET, territory, KIND)
     export_format = exports.parse_format(request)
@@ -68,7 +68,7 @@ def _build_context(
 
 @require_safe
 def actor_clusters(request: HttpRequest, slug: str) -> HttpResponse:
-    """Return the actors in a map box, clustered. Takes `z`, `box` and the list's filters."""
+    """Return the clustered actors of a map area. The parameters are `z` (zoom), `box` and the list's filters."""
     return maps_views.build_clusters_response(
         request, layout.get_open_territory_or_404(slug), KIND, MAP_ROUTES, by_commune=True
     )

@@ -1,4 +1,4 @@
-"""An actor's private page: profile, ties, suggestions, leaving and returning.
+"""The private page on which actors manage their profile and ties, and leave or rejoin the directory.
 
 It opens with the private link or, for an author who was signed in, with the reference.
 """

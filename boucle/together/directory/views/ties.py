@@ -1,4 +1,4 @@
-"""Declare and end ties; the other actor confirms through an emailed link."""
+"""Declare and end ties (working relationships between actors). The other actor confirms by an emailed link."""
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase

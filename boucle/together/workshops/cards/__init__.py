@@ -1,1 +1,1 @@
-"""Create, move, group and vote on cards; project sheets."""
+"""Create, move, group and vote on cards, and turn them into project sheets."""

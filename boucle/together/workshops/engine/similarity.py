@@ -1,7 +1,7 @@
-"""Cluster similar short texts and name each cluster in its own words.
+"""Cluster similar short texts, and name each cluster with words from its texts.
 
-Similarity averages two TF-IDF cosines: on stems, for inflections, and on character trigrams, for typos. Average linkage
-prevents a chain of half-similar texts from forming a cluster.
+Similarity is the mean of two TF-IDF cosines: one on stems, to match inflections, and one on character trigrams, to
+tolerate typos. Average linkage prevents a chain of half-similar texts from forming a cluster.
 """
 
 from collections.abc import Callable, Sequence
@@ -55,7 +55,7 @@ def cluster_texts(texts: Sequence[str], stems: Stemmer) -> list[TextGroup]:
 
 
 def assign_clusters(similarity: np.ndarray, threshold: float) -> np.ndarray:
-    """Return each text's cluster number; an outlier gets its own."""
+    """Return each text's cluster number, by average-linkage hierarchical clustering cut at `threshold`."""
     distance = np.clip(1 - similarity, 0, 1)
     np.fill_diagonal(distance, 0)
     linkage = hierarchy.linkage(squareform(distance, checks=False), "average")

@@ -1,4 +1,4 @@
-"""Workshop formats: preset sequences of steps that feed one another."""
+"""Workshop formats, which are preset sequences of steps."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 @dataclass(frozen=True)
 class FormatStep:
-    """A step of a format; `takes` is the 1-based position of the step that provides its cards, 0 for none."""
+    """A step of a format. `takes` is the 1-based position of the step that provides its cards, or 0 for none."""
 
     kind: str
     takes: int = 0

@@ -57,7 +57,7 @@ def withdraw_date(*, date: ProposedDate, user: User) -> None:
 
 @transaction.atomic
 def save_availabilities(*, workshop: Workshop, participant: Participant, answers: Mapping[int, DateAnswer]) -> None:
-    """Replace a participant's answers, ignoring dates withdrawn meanwhile."""
+    """Save a participant's availability for each date in `answers`, ignoring dates that were withdrawn meanwhile."""
     rules.check_not_ended(workshop)
     for date in workshop.dates.filter(pk__in=answers):
         Availability.objects.update_or_create(date=date, participant=participant, defaults={"suits": answers[date.pk]})

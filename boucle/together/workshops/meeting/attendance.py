@@ -11,7 +11,7 @@ MAX_ROLES, MAX_ROLE_LENGTH, MAX_PEOPLE = 20, 80, 600
 
 @dataclass(frozen=True)
 class RoleCount:
-    """Attendance of a role; `wanted` is 0 if it was not requested."""
+    """The number of people wanted and present for one role. `wanted` is 0 if the role was not requested."""
 
     role: str
     wanted: int
@@ -23,7 +23,7 @@ class RoleCount:
 
 
 def count_roles(workshop: Workshop) -> list[RoleCount]:
-    """Count the requested roles in order, then the others. People who have left still count."""
+    """Return the attendance of each role, the requested roles first. People who have left are still counted."""
     counts: Counter[str] = Counter()
     label: dict[str, str] = {}
     for role in workshop.participants.exclude(role="").values_list("role", flat=True):

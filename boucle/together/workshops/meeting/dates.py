@@ -47,7 +47,7 @@ def _get_date_sort_key(counts: list[int]) -> tuple[int, int]:
 
 
 def render_ics(workshop: Workshop, url: str) -> bytes:
-    """Return the meeting as iCalendar; its stable UID makes a new date replace the old one."""
+    """Return the meeting as an iCalendar file. Its UID is stable, so importing a new date replaces the old one."""
     assert workshop.held_at is not None, "asked where a date is kept"
     minutes = max(MIN_EVENT_MINUTES, sum(workshop.steps.values_list("minutes", flat=True)))
     event = Event()

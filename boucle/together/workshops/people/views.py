@@ -125,7 +125,7 @@ def _render_step(request: HttpRequest, workshop: Workshop, participant: Particip
 
 
 def _participant_action(act: Callable[[HttpRequest, Step, Participant], object]) -> Callable[..., HttpResponseBase]:
-    """Make a POST view that runs an action, then redirects or shows the error with the submitted text."""
+    """Decorate a participant's action as a POST view that redirects on success and shows any error."""
 
     @wraps(act)
     @never_cache

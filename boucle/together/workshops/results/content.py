@@ -22,5 +22,5 @@ LABELS = {
 
 
 def get_content(contribution: Contribution) -> dict[str, Any]:
-    """Return no extra fields: a workshop's revisions hold only its title and text."""
+    """Return an empty dict, because a workshop's revisions hold only its title and text."""
     return {}

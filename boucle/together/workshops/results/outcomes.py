@@ -1,4 +1,4 @@
-"""Trace what became of a participant's cards."""
+"""List the group and the projects that each of a participant's cards led to."""
 
 from collections import defaultdict
 from dataclasses import dataclass

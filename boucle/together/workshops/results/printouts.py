@@ -27,7 +27,7 @@ def render_board_pdf(board: Board, step: Step) -> bytes:
 
 
 def render_ballots_pdf(board: Board, step: Step, url: str) -> bytes:
-    """Render paper ballots, whose totals are entered as a show of hands."""
+    """Render a PDF of paper ballots for a dot vote. The facilitator enters their totals as a show of hands."""
     content = {
         "language": (get_language() or "fr")[:2],
         "title": step.title,

@@ -1,6 +1,6 @@
-"""In-memory board of a workshop: each step's input cards, own cards and votes.
+"""Load a workshop's board (its steps, cards and votes) into memory.
 
-It is loaded whole, in a fixed number of queries: a workshop has a few thousand cards at most.
+It is loaded whole, in a fixed number of queries, because a workshop has a few thousand cards at most.
 """
 
 from collections import defaultdict
@@ -147,7 +147,7 @@ def list_nicknames_without_cards(board: Board, step: Step) -> list[str]:
 
 
 def count_present(workshop: Workshop) -> tuple[int, int]:
-    """Return the numbers present (in the room, remotely)."""
+    """Return the number of participants present in the room and the number present remotely."""
     present = Participant.objects.filter(workshop=workshop, left_at=None).values_list("is_remote", flat=True)
     remote = sum(present)
     return len(present) - remote, remote

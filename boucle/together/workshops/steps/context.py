@@ -29,7 +29,7 @@ class DisplayCard:
 
     @property
     def dots(self) -> list[int]:
-        """The x offset of each drawn dot; past the maximum, only the printed count grows."""
+        """The x offset in pixels of each dot to draw, up to MAX_DRAWN_DOTS."""
         return [5 + 11 * number for number in range(min(self.tally.dots, MAX_DRAWN_DOTS))]
 
     @property

@@ -175,7 +175,7 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def facilitator_action(act: Callable[[HttpRequest, Workshop, User], str | None]) -> View:
-    """Make a POST view that runs an action, then shows its message or error on the dashboard."""
+    """Decorate a facilitator's action as a POST view that redirects to the dashboard with its message or error."""
 
     @wraps(act)
     @require_POST

@@ -77,20 +77,20 @@ def test_wilcoxon_is_exact_for_few_people() -> None:
 @pytest.mark.parametrize("moves", [[1, 2, -3, 4, -5, 6, 7], [1, 1, -1, 2, 2, -2, 3], [-1, -1, 2, 3], [2, -2, 2, -2]])
 def test_wilcoxon_is_the_one_that_goes_through_all_sign_patterns(moves: list[float]) -> None:
     slow = stats.wilcoxon(moves, method=stats.PermutationMethod()).pvalue
-    assert stability.compute_exact_p(np.array(moves, dtype=float)) == pytest.approx(slow)
+    assert stability.compute_exact_signed_rank_p(np.array(moves, dtype=float)) == pytest.approx(slow)
 
 
 @pytest.mark.parametrize("size", [20, 50])
 def test_wilcoxon_is_the_tabulated_one_without_ties(size: int) -> None:
     moves = np.arange(1, size + 1) * np.where(np.arange(size) % 3, 1.0, -1.0)
-    assert stability.compute_exact_p(moves) == pytest.approx(stats.wilcoxon(moves, method="exact").pvalue)
+    assert stability.compute_exact_signed_rank_p(moves) == pytest.approx(stats.wilcoxon(moves, method="exact").pvalue)
 
 
 def test_wilcoxon_of_very_many_people_comes_near_the_exact_one() -> None:
     moves = np.tile([1.0, 2, 2, -1, 3, -2, -3, -3], 26)
     assert len(moves) > stability.MAX_EXACT_CHANGES
     assert stability.compute_wilcoxon_p(np.zeros(len(moves)), moves) == pytest.approx(
-        stability.compute_exact_p(moves), abs=0.01
+        stability.compute_exact_signed_rank_p(moves), abs=0.01
     )
 
 

@@ -163,7 +163,7 @@ def _get_format_or_404(request: HttpRequest, slug: str, name: str) -> tuple[Terr
 def _list_readable_events(request: HttpRequest, place: Territory) -> list[Situation]:
     """Return the events whose statistics the user may read.
 
-    Checked per event: a commune without its own pages debriefs from those of its basin.
+    Each is checked separately, because a commune with no pages of its own uses those of its parent territory.
     """
     if not request.user.is_authenticated:
         return []

@@ -34,9 +34,9 @@ def record_change(
     evidence: str = "",
     on: date | None = None,
 ) -> Change:
-    """Record a change: two revisions of a plan section, or a description with evidence. Idempotent.
+    """Record a change caused by a lesson, as two revisions of a plan section or as a description with evidence.
 
-    Raises before a decision, for revisions that are not the section's, or without evidence.
+    It is idempotent. Raise NotAllowedError if the lesson is undecided, or the revisions or evidence are invalid.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_stage(locked, CHANGE_STAGES)
@@ -65,7 +65,6 @@ def _get_or_create_change(lesson: Lesson, user: User, fields: dict[str, Any]) ->
 
 
 def _set_changed_on_if_empty(lesson: Lesson, on: date) -> None:
-    """Date the first change since the lesson was created or reopened."""
     if lesson.changed_on is None:
         lesson.changed_on = on
         lesson.save(update_fields=["changed_on"])
@@ -104,9 +103,9 @@ def record_check(
     after: float | None = None,
     on: date | None = None,
 ) -> Check:
-    """Record a check: the lesson is verified if the change holds, and otherwise returns to "under way".
+    """Record whether a lesson's change works. If it does the lesson becomes "verified", and otherwise "under way".
 
-    Raises without evidence, unless the lesson is done, or for an incomplete figure.
+    Raise NotAllowedError if the lesson is not done, there is no evidence, or the before/after figure is incomplete.
     """
     locked = stages.lock_lesson(lesson, user)
     clean_evidence = text.clean(evidence)[:MAX_EVIDENCE_LENGTH]

@@ -42,10 +42,10 @@ def add_recommendation(*, lesson: Lesson, user: User, text: str) -> Recommendati
 def decide_lesson(
     *, lesson: Lesson, user: User, verdict: Verdict, reason: str, body: str, words: str = "", on: date | None = None
 ) -> Decision:
-    """Record a decision, whose reason is public once the lesson is published.
+    """Record the decision on a lesson. Its reason becomes public when the lesson is published.
 
-    Raises without a reason or a deciding body, for an amendment without text, for a future date, or if the stage does
-    not allow it.
+    Raise NotAllowedError if the reason, the deciding body or an amendment's text is missing, the date is in the future,
+    or the stage does not allow it.
     """
     locked = stages.lock_lesson(lesson, user)
     given, clean_body, cleaned = (
@@ -91,10 +91,9 @@ def add_task(
     email: str = "",
     form_key: UUID | None = None,
 ) -> Task:
-    """Create a task for a lesson. Raises without an assignee or a due date, or before the decision.
+    """Create a task for a decided lesson. Raise NotAllowedError if it has no assignee or no due date.
 
-    Without an owner, the service is emailed a link to complete it: at `email`, or else at the address in the
-    territory's plans.
+    If it has no `owner`, a link to complete it is sent to `email`, or else to the role's address in the plans.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_can_add_task(locked)

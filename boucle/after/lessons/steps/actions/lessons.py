@@ -88,10 +88,9 @@ def _get_observation_date(testimony: Testimony) -> date:
 def revise_lesson(
     *, lesson: Lesson, user: User, content: dict[str, Any], why: str = "", seen: int | None = None
 ) -> Lesson:
-    """Revise a lesson's analysis; the first revision moves it to "analysed".
+    """Revise a lesson's analysis. The first revision moves it to "analysed", and a public lesson is updated at once.
 
-    If the lesson is public, the revision is published at once. Raises without `happened`, or without `why` once a
-    public lesson has ended.
+    Raise NotAllowedError if `happened` is empty, or if a public lesson that has ended is edited without `why`.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_correction_reason(locked, text.clean(why))
@@ -112,7 +111,7 @@ def revise_lesson(
 
 @transaction.atomic
 def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
-    """Make a lesson and its later steps public. Raises before it is analysed."""
+    """Publish a lesson and notify its witnesses. Raise NotAllowedError if it has not been analysed."""
     locked = stages.lock_lesson(lesson, user)
     if locked.stage == Stage.OBSERVED:
         raise NotAllowedError(_("Say what was expected, what happened and why first: then everybody can read it."))
@@ -126,7 +125,7 @@ def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
 
 @transaction.atomic
 def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = True) -> Lesson:
-    """Add a lesson to the register of errors with a blameless text, or remove it."""
+    """Publish a lesson in the register of errors with a blameless text, or remove it if `is_error` is false."""
     content = {"is_error": is_error, "error_words": text.clean(words)}
     if is_error and not content["error_words"]:
         raise NotAllowedError(_("An error that is published says what happened and what was understood."))
@@ -149,7 +148,7 @@ def link_source(*, lesson: Lesson, user: User, source: Contribution) -> Link:
 
 @transaction.atomic
 def set_review(*, lesson: Lesson, user: User, review: Review) -> Lesson:
-    """Set or replace the review that raised a lesson. Raises for a review from an unrelated territory."""
+    """Set or replace the review that raised a lesson. Raise for a review from an unrelated territory."""
     locked = stages.lock_lesson(lesson, user)
     if reviews_queries.find_review(locked.contribution.territory, review.pk) is None:
         raise NotAllowedError(_("This review was held elsewhere: choose one of this place, around it or in it."))

@@ -28,7 +28,7 @@ MAX_REASON_LENGTH = 1000
 
 
 def lock_lesson(lesson: Lesson, user: User) -> Lesson:
-    """Lock and reload a lesson; raise ForbiddenError unless the user manages its territory's lessons."""
+    """Lock and reload a lesson. Raise ForbiddenError unless the user manages its territory's lessons."""
     Lesson.objects.select_for_update(of=("self",)).values_list("pk").get(pk=lesson.pk)
     reloaded = Lesson.objects.select_related("contribution__territory", "contribution__situation", "event").get(
         pk=lesson.pk
@@ -95,13 +95,13 @@ def check_can_add_task(lesson: Lesson) -> None:
 
 
 def check_correction_reason(lesson: Lesson, why: str) -> None:
-    """Editing a public lesson that has ended requires a public reason."""
+    """Raise NotAllowedError if a public lesson that has ended is edited without a reason."""
     if lesson.stage in FINAL_STAGES and lesson.contribution.is_public and not why:
         raise NotAllowedError(_("This lesson has ended: say why its text changes. Everybody reads the reason."))
 
 
 def check_can_mark_done(lesson: Lesson) -> None:
-    """Require no open task, one done task and a change, all counted since the last reopening."""
+    """Raise NotAllowedError unless, since any reopening, a task was done, none is open and a change was recorded."""
     check_transition(lesson, Stage.DONE)
     tasks = Task.objects.filter(origin=lesson.contribution_id)
     reopening = lesson.moves.filter(source__in=FINAL_STAGES).order_by("-number").first()

@@ -62,7 +62,7 @@ def article_history(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 @require_safe
 def article_image(request: HttpRequest, reference: str, key: str) -> HttpResponseBase:
-    """Serve an article's image: cached for a year if public, and only to referents if pending."""
+    """Serve an article's image. A public one is cached for a year, and a pending one is shown only to referents."""
     article = base.get_readable_article(request, reference)
     contribution = article.contribution
     is_shown = contribution.is_public and key in article.pictures

@@ -75,7 +75,7 @@ def create_article(request: HttpRequest, slug: str) -> HttpResponseBase:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_reuse(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Submit a reuse of an article, prefilled with its phase, hazard, keywords and themes."""
+    """Submit an account of reproducing an article, prefilled with its phase, hazard, keywords and themes."""
     original = base.get_readable_article(request, reference)
     if not original.contribution.is_public:
         raise Http404
@@ -115,7 +115,7 @@ def _handle_proposal_form(
     original: Article | None = None,
     notebook: Notebook | None = None,
 ) -> HttpResponseBase:
-    """Handle the form. `original` is the article being reused, and `notebook` the one it is suggested for."""
+    """Handle the article submission form. `original` is the article being reproduced, if any."""
     visitor = guard_rules.get_visitor(request)
     form = forms.ProposeForm(
         _get_form_data(request, original), request.FILES or None, territory=place, visitor=visitor, initial=initial
@@ -139,7 +139,7 @@ def _handle_proposal_form(
 
 
 def _get_form_data(request: HttpRequest, original: Article | None) -> Any:
-    """Return the POST data; a reuse is always fieldwork, whatever was posted."""
+    """Return the POST data, forcing the type to fieldwork if the article reproduces another."""
     if request.method != "POST" or original is None:
         return form_actions.get_post_data(request)
     data = request.POST.copy()

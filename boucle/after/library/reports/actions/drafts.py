@@ -16,7 +16,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
-RETENTION = timedelta(days=90)  # holds personal names: just long enough to review
+RETENTION = timedelta(days=90)  # drafts hold personal names, so they are kept only long enough to review
 
 
 @transaction.atomic
@@ -52,10 +52,9 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
 def correct_draft(
     *, draft: Draft, user: User, title: str, preface: str, sessions: list[dict[str, Any]], licence: str = ""
 ) -> Draft:
-    """Save the reviewer's corrections and the authors' licence, if any.
+    """Save the reviewer's corrections to a draft, and the licence chosen by its authors.
 
-    Each session gives its title, its date, the indexes of speakers who agreed to be named, and those of excluded
-    pieces.
+    Each of `sessions` has a title, a date, and the indexes of consenting speakers (`agreed`) and excluded pieces.
     """
     locked = lock_draft(draft, user)
     found = locked.found
@@ -76,7 +75,7 @@ def correct_draft(
 
 @transaction.atomic
 def discard_draft(*, draft: Draft, user: User) -> None:
-    """Delete a draft. Raises while it is being published, which would leave half a report."""
+    """Delete a draft. Raise while it is being published, which would leave half a report."""
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).filter(pk=draft.pk).first()
     if locked is not None and locked.is_waiting:
@@ -101,5 +100,5 @@ def select_drafts() -> QuerySet[Draft]:
 
 
 def purge_drafts() -> int:
-    """Delete expired drafts at any stage, with the names in them; published articles stay. Idempotent."""
+    """Delete the expired drafts and return how many. Articles already published from them remain."""
     return Draft.objects.filter(keep_until__lt=clock.today()).delete()[0]

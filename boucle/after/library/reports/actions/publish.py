@@ -1,7 +1,7 @@
 """Publish a reviewed draft as articles linked to their sessions, one session at a time.
 
-Each session is one transaction of the worker: other writers get a turn in between, and an interrupted worker leaves
-whole sessions and resumes at the next. Articles from an earlier import of the same text are left as they are.
+Each session is one transaction, so other writers are not blocked for long and an interrupted worker can resume at the
+next session. Articles from an earlier import of the same text are left as they are.
 """
 
 from collections.abc import Iterable
@@ -32,10 +32,10 @@ PROGRESS_FIELDS = ("report", "sessions_done", "written", "known", "stage", "publ
 
 @transaction.atomic
 def queue_draft(*, draft: Draft, user: User) -> Draft:
-    """Queue a reviewed draft for the worker, always from its first session.
+    """Queue a reviewed draft for the worker to publish. Raise NotAllowedError if it is already queued or invalid.
 
-    A draft that failed halfway may now include pieces that were excluded; existing articles are skipped by key. Raises
-    if it is already queued or published, a session has no date, or a piece is too long.
+    Publication always restarts at the first session, because a draft that failed halfway may have been edited since.
+    Articles that already exist are skipped.
     """
     locked = reports_drafts.lock_draft(draft, user)
     locked.found = report_articles.assign_keys(locked.found)
@@ -49,7 +49,7 @@ def queue_draft(*, draft: Draft, user: User) -> Draft:
 
 @transaction.atomic
 def publish_draft(*, draft: Draft, user: User) -> Contribution:
-    """Publish the whole report synchronously and return its contribution. Raises like `queue_draft`."""
+    """Publish the whole report synchronously and return its contribution. Raise like `queue_draft`."""
     row = queue_draft(draft=draft, user=user)
     while row.stage == DraftStage.WAITING:
         _publish_session(row, user)
@@ -61,8 +61,7 @@ def publish_draft(*, draft: Draft, user: User) -> Contribution:
 def publish_next_session(*, draft_id: int) -> int:
     """Publish a queued draft's next session and return the number of articles processed.
 
-    Returns 0 if nothing is left or another worker holds it. A rule violation returns the draft to review, with its
-    message.
+    Return 0 if nothing is left or another worker has locked the draft. On an error, send the draft back to review.
     """
     draft = _lock_queued_draft(draft_id)
     if draft is None:
@@ -155,7 +154,7 @@ class SessionPublisher:
         return self.create_article(report)
 
     def create_session(self, top: Contribution) -> None:
-        """Create the session and its pieces; if the session was erased, they attach to the report."""
+        """Create the articles of the session and its pieces. If the session was erased, the pieces go under `top`."""
         created = self.create_article(self.planned.article, session=top.reference)
         if fields.get_article(created) is None:
             created = top
@@ -189,7 +188,7 @@ class SessionPublisher:
         return contribution
 
     def get_licence(self, planned: PlannedArticle) -> str:
-        """Use the report authors' licence, except for references, which are third-party works."""
+        """Return the licence chosen by the report's authors, or NOT_GIVEN for a reference to third-party work."""
         given = "" if planned.variety == ArticleType.REFERENCE else self.draft.found.get("licence", "")
         return given or Licence.NOT_GIVEN.value
 

@@ -80,7 +80,7 @@ def _parse_horizon(text: str) -> int:
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the JSON to print. Raises CommandError for an unreadable file."""
+    """Simulate the schedule and return the results as JSON data. Raise CommandError for an unreadable file."""
     inputs = _load_inputs(options)
     horizon = options["hours"] or _compute_default_horizon(inputs.plan)
     losses = dominos_run.run(inputs.town, inputs.plan.outages, horizon)
@@ -139,7 +139,7 @@ def _parse_file(path: Path, parse: Callable[[BinaryIO], Parsed]) -> Parsed:
 
 
 def _compute_default_horizon(plan: reading_plan.Plan) -> int:
-    """One day after the last outage starts or ends, in minutes."""
+    """Return the minute one day after the last outage ends, or after it starts if it never ends."""
     ends = np.where(plan.outages.end == NEVER, plan.outages.start, plan.outages.end)
     return int(ends.max(initial=0)) + DAY_MINUTES
 

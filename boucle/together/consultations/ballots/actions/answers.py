@@ -34,8 +34,8 @@ MAX_REASON_LENGTH = 2000
 def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     """Return the participant for an access code, creating them on the first visit.
 
-    `former` is a code that this device used before; if it is the same panellist's, both lead to one participant. Raise
-    NotAllowedError for an invalid code, AlreadyAnsweredError if they submitted the open round with another one.
+    `former` is a code that this device used before. If both codes belong to one panellist, they are merged. Raise
+    NotAllowedError for an invalid code, and AlreadyAnsweredError if the person already answered with another code.
     """
     participant, panellist = lookups.find_participant_by_code(code), lookups.find_panellist_by_code(code)
     if panellist is not None and panellist.left_on is not None:
@@ -58,7 +58,6 @@ def get_or_create_participant(*, code: str, former: str = "") -> Participant:
 
 @transaction.atomic
 def _admit_panellist(panellist: Panellist, code: str) -> Participant:
-    """Create the participant for a panellist's unused code, and record the visit."""
     rules.check_not_closed(panellist.consultation)
     participant = participants.get_or_create_for_code(panellist, code)
     _record_first_visit(panellist, participant)
@@ -66,7 +65,7 @@ def _admit_panellist(panellist: Panellist, code: str) -> Participant:
 
 
 def _check_not_replaced(participant: Participant, panellist: Panellist | None) -> None:
-    """Reject a replaced code, which would give one invited person two participants."""
+    """Raise if the access code was replaced by a newer one, so that one invited person cannot answer twice."""
     if participant.consultation.access != Access.PUBLIC and panellist is None:
         raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest email."))
 
@@ -135,10 +134,10 @@ def save_answer(
 
 @transaction.atomic
 def save_option_answers(*, participant: Participant, values: dict[Item, Any]) -> Ballot:
-    """Replace the answers to all of the open round's options; omitted options are cleared.
+    """Replace the participant's answers to the open round's options, clearing any option not in `values`.
 
-    Dots on a withdrawn option are returned. Raise NotAllowedError after the close, for an option that is not asked, or
-    for too many dots.
+    Dots placed on a withdrawn option become available again. Raise NotAllowedError if the round is closed, an option is
+    not in the round, or there are too many dots.
     """
     round_ = validators.require_open_round(lookups.find_open_round(participant.consultation))
     asked = {item.pk for item in lookups.list_round_items(round_) if item.type == ItemType.OPTION}
@@ -180,7 +179,7 @@ def _upsert_answer(ballot: Ballot, item: Item, **fields: Any) -> Answer:
 
 @transaction.atomic
 def record_shown_feedback(*, participant: Participant, round: Round, item: Item, feedback: dict[str, Any]) -> None:  # noqa: A002  # the model's own name
-    """Record the feedback that a participant saw; only the first is stored."""
+    """Record the group feedback shown to a participant for an item, unless some is already recorded."""
     shown = ShownFeedback(sheet=_get_or_create_ballot(participant, round), item=item, feedback=feedback)
     ShownFeedback.objects.bulk_create([shown], ignore_conflicts=True)
 
@@ -210,7 +209,7 @@ def finish_voting(*, participant: Participant, code: str) -> None:
 
 
 def _check_ballot_totals(consultation: Consultation, ballot: Ballot) -> None:
-    """Check the total dots or total cost of a budget ballot."""
+    """Raise NotAllowedError if a budget ballot exceeds the allowed number of dots or total cost."""
     if consultation.method == Method.BUDGET:
         validators.check_option_totals(consultation, list(ballot.answers.select_related("item")))
 

@@ -1,4 +1,4 @@
-"""Record who took part in a round, for reminders. In an anonymous consultation, only counts outlive the round."""
+"""Record who took part in a round, for reminders. If anonymous, only counts are kept once the round closes."""
 
 from collections import Counter
 from datetime import date
@@ -16,10 +16,10 @@ from boucle.together.consultations.queries import lookups
 
 
 def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> None:
-    """Record that the code's panellist took part; `is_again` means that this participant already submitted.
+    """Record that the panellist who owns `code` took part in the round. Call it inside a transaction.
 
-    Call inside a transaction. Raise NotAllowedError if the round closed meanwhile, as a late row would never be purged,
-    or if the person submitted with another code.
+    Raise NotAllowedError if the round has closed meanwhile, because a late row would never be purged. Also raise if
+    attendance is already recorded and `is_again` is false, which means that the person used another code.
     """
     validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
     panellist = lookups.find_panellist_by_code(code)
@@ -38,15 +38,15 @@ def _mark_has_answered(panellist: Panellist) -> None:
 
 
 def get_privacy_safe_date(panellist: Panellist) -> date:
-    """Return today's date. If anonymous, return the invitation date instead, since today would reveal the round."""
+    """Return today, or the invitation date in an anonymous consultation, where a date would reveal the round."""
     today = clock.today()
     return (panellist.invited_on or today) if panellist.consultation.is_anonymous else today
 
 
 def anonymize_attendance(round_: Round) -> None:
-    """If anonymous, replace a round's attendances with counts per group, and delete its reminders.
+    """Replace an anonymous round's attendance rows with counts per group, and delete its reminder emails.
 
-    Runs in the transaction that closes the round.
+    It runs in the transaction that closes the round.
     """
     consultation = round_.consultation
     if not consultation.is_anonymous:

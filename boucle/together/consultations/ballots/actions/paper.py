@@ -29,10 +29,9 @@ def record_paper_ballot(
     group: Group | None = None,
     replaces: bool = False,
 ) -> Participant:
-    """Record a paper ballot under its letter's code, or without one if no invitation is required.
+    """Record a paper ballot under the access code printed on it. The code is optional if anyone may take part.
 
-    Raise NotAllowedError if it is empty, the code is invalid here, or the code already answered and `replaces` is
-    false.
+    Raise NotAllowedError if the ballot is empty, the code is invalid, or the code was used and `replaces` is false.
     """
     consultation = round.consultation
     rules.check_facilitate(consultation, user)

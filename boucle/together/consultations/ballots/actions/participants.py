@@ -1,7 +1,7 @@
 """Issue additional access codes, and create or merge their participants.
 
-A panellist's code hash never matches a participant's, so a new code makes a new participant unless its holder also
-presents an earlier one. A person submits one ballot per round, whichever code they use.
+Panellists and participants store different hashes of a code, so a new code creates a new participant unless its holder
+also presents an earlier one. A person submits one ballot per round, whichever code they use.
 """
 
 import secrets
@@ -15,7 +15,7 @@ from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass
 from boucle.together.consultations.queries import lookups
 
-ANONYMITY_SET_SIZE = 20  # the recipient of a single code is hidden among this many
+ANONYMITY_SET_SIZE = 20  # a panellist who gets a new code is hidden among this many
 
 
 class AlreadyAnsweredError(NotAllowedError):
@@ -23,10 +23,10 @@ class AlreadyAnsweredError(NotAllowedError):
 
 
 def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
-    """Return a new code by panellist id; earlier codes remain valid.
+    """Create a new access code for each panellist and return the codes by panellist id. Earlier codes remain valid.
 
-    If anonymous, add decoy rows for all other panellists, or a random sample of them for a single code. Otherwise the
-    one person who got a new code could be matched with the one new participant.
+    In an anonymous consultation, other panellists get decoy rows (all of them, or a sample if only one code is issued).
+    Otherwise the one person who got a new code could be matched with the one new participant.
     """
     people = list(panellists)
     new_codes = {panellist.pk: codes.generate_code() for panellist in people}
@@ -41,7 +41,7 @@ def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
 
 
 def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
-    """Return the participant for a panellist's new code; raise AlreadyAnsweredError if they already answered."""
+    """Return the participant for a panellist's new code. Raise AlreadyAnsweredError if they already answered."""
     if panellist.key is not None:
         participant = Participant.objects.get(pk=panellist.key)
         ParticipantPass.objects.get_or_create(
@@ -59,7 +59,7 @@ def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
 
 @transaction.atomic
 def merge_codes(*, code: str, former: str) -> Participant:
-    """Make both of a person's codes lead to the former code's participant.
+    """Link `code` to the participant of `former`, an earlier code of the same person, and return that participant.
 
     Raise NotAllowedError if the former code is someone else's or has never been used.
     """

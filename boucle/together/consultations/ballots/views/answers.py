@@ -121,7 +121,7 @@ def download_receipt(request: HttpRequest, participant: Participant, code: str, 
 @require_http_methods(["GET", "HEAD", "POST"])
 @base.participant_required
 def leave_panel(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
-    """Let a panellist opt out, after confirmation. 404 for participants who were not invited."""
+    """Let a panellist opt out, after confirmation. Participants who were not invited get a 404."""
     panellist = lookups.find_panellist_by_code(code)
     if panellist is None:
         raise Http404

@@ -27,7 +27,7 @@ NOT_ASKED_ERROR = gettext_lazy("This round does not ask that.")
 
 
 def participant_required(view: View) -> View:
-    """Call `view(request, participant, code, …)`, or render an error page if the code is invalid."""
+    """Decorate a view so that it receives the access code's participant. An invalid code gets an error page."""
 
     @wraps(view)
     def wrapper(request: HttpRequest, code: str, **options: Any) -> HttpResponseBase:
@@ -73,7 +73,7 @@ def render_invalid_code(request: HttpRequest, code: str, message: str) -> HttpRe
         "is_public": is_public,
         "is_over": is_over,
     }
-    # A letter read after the close still leads to the results.
+    # Someone who opens their invitation after the close is still offered the results.
     status = 200 if is_over else 410 if consultation is not None else 404
     return render(request, "consultations/participate/invalid_code.html", context, status=status)
 
@@ -87,7 +87,7 @@ def render_overview(
     message: str = "",
     status: int = 200,
 ) -> HttpResponse:
-    """Render the participant's overview; `progress` saves reloading their ballot, and `message` is an error to show."""
+    """Render the participant's overview, with `message` as an error. Pass `progress` if it is already loaded."""
     consultation = layout.set_page_context(request, participant.consultation)
     round_ = progress.round if progress is not None else lookups.find_open_round(consultation)
     if consultation.has_ended:
@@ -114,7 +114,7 @@ def render_overview(
 
 
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
-    """Return whether a participant with no ballot arrives in a later round, and so may have used another code."""
+    """Return whether an invitee has no ballot after a Delphi's first round, and so may have used another code."""
     consultation = participant.consultation
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:
         return False

@@ -29,7 +29,7 @@ CODE_SIGNER = tokens.TokenSigner("boucle.consultations.join")
 
 
 def _generate_signed_code() -> str:
-    """Sign a new code for the join form, so that it is idempotent and nobody can choose their own code."""
+    """Return a new signed access code for the join form. The signature stops visitors from choosing their own."""
     return CODE_SIGNER.sign(codes.generate_code())
 
 

@@ -159,7 +159,7 @@ def _format_vote_cells(ballot: queries.CastBallot, kind: str) -> list[str]:
 
 
 def _get_voting_method_column(consultation: Consultation, box: queries.BallotBox) -> list[str]:
-    """Include the paper/online column only if there are enough ballots of both kinds."""
+    """Return the name of the paper/online column, or an empty list if either kind has too few ballots."""
     return ["voting_method"] if min(box.paper_count, box.online_count) >= consultation.minimum_cell else []
 
 

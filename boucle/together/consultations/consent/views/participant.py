@@ -115,7 +115,7 @@ def _list_unsaved_texts(post_data: QueryDict) -> list[str]:
 
 @require_safe
 def consent_detail(request: HttpRequest, reference: str) -> HttpResponse:
-    """Show a consent process publicly: its text and steps, and everything once it is closed."""
+    """Show the public page of a consent process. The result appears once the process is closed."""
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     if consultation.method != Method.CONSENT:
         raise Http404

@@ -44,7 +44,7 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the JSON output. Raise CommandError for invalid input."""
+    """Recompute the verdicts and return them as JSON data. Raise CommandError for invalid input."""
     rule = _read_rule(options["rule"])
     is_full = bool(options.get("full"))
     answers = _read_answers(options["answers"], rule)

@@ -25,7 +25,7 @@ HELP = "Recompute opinion groups, consensus and representative statements from v
 
 @dataclass(frozen=True)
 class Grouping:
-    """`groups` by participant, group `names` in order, and `labels` per matrix row (-1 for none)."""
+    """The participants' groups. `groups` is by participant id, and `labels` by matrix row (-1 for no group)."""
 
     groups: dict[Id, Id]
     names: list[Id]
@@ -56,7 +56,7 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the JSON output. Raise CommandError for invalid input."""
+    """Recompute the opinion map and return it as JSON data. Raise CommandError for invalid input."""
     lines = polis.read_votes(options["votes"])
     votes = consultations_votes.collect(lines.participants, lines.statements, lines.values, lines.timestamps)
     path = options.get("groups")

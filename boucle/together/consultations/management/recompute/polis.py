@@ -24,7 +24,7 @@ INTEGER_PATTERN = re.compile(r"-?\d{1,18}", re.ASCII)
 
 @dataclass(frozen=True)
 class VoteColumns:
-    """Equal-length columns; numeric ids are parsed as integers."""
+    """The votes of a file as equal-length columns. Numeric ids are parsed as integers."""
 
     participants: list[Id] | NDArray[np.int64]
     statements: list[Id] | NDArray[np.int64]
@@ -53,7 +53,7 @@ def read_groups(path: Path) -> dict[Id, Id]:
 
 
 def _read_votes_fast(path: Path) -> VoteColumns | None:
-    """Load a valid all-integer file with numpy (a million rows a second); return None otherwise."""
+    """Load a valid all-integer file with numpy (a million rows a second). Return None otherwise."""
     try:
         with path.open(encoding="utf-8-sig", newline="") as file:
             header = file.readline()

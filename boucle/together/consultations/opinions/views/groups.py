@@ -1,4 +1,4 @@
-"""Facilitator's pages to name, rename and unname the groups of an opinion map."""
+"""The facilitator's pages to set, change and delete the names of opinion groups."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -71,7 +71,7 @@ def _render_groups(
 
 
 def _get_public_map(consultation: Consultation) -> maps.OpinionMap | None:
-    """Return the map if the public can see it, else None: facilitators get no early access."""
+    """Return the map, or None if the public cannot see it yet. Facilitators get no early access."""
     if (
         consultation.opened_at is None
         or not access.are_results_public(consultation)

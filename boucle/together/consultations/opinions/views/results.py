@@ -99,7 +99,7 @@ def download_all_votes(request: HttpRequest, reference: str) -> HttpResponseBase
 def _stream_votes(
     request: HttpRequest, reference: str, name: str, renderer: Callable[[queries.VoteLog], Iterator[str]]
 ) -> HttpResponseBase:
-    """Stream only the votes that the current map counts."""
+    """Stream the votes as CSV, up to the last one that the current map includes."""
     consultation, opinion_map = _get_published_map(request, reference)
     if opinion_map is None:
         return access.retry_later_response()

@@ -1,4 +1,4 @@
-"""Plan, open and close rounds. Opening the first locks the rule; closing the consultation publishes the results."""
+"""Plan, open and close rounds, and close the consultation."""
 
 import hashlib
 from collections.abc import Callable, Iterable
@@ -113,7 +113,7 @@ def _lock_rule(consultation: Consultation) -> None:
 
 
 def _publish_consultation(consultation: Consultation, by: lifecycle_rules.Principal) -> None:
-    """Publish as the user, or as the facilitator when a scheduled round opens automatically."""
+    """Publish the consultation as the acting user, or as its facilitator if a scheduled round opened automatically."""
     if consultation.contribution.state == State.PROPOSED:
         publisher = by if by.user is not None else lifecycle_rules.Principal(user=consultation.facilitator)
         lifecycle_actions.publish(contribution=consultation.contribution, by=publisher)
@@ -122,7 +122,7 @@ def _publish_consultation(consultation: Consultation, by: lifecycle_rules.Princi
 
 @transaction.atomic
 def close_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa: A002  # the model's own name
-    """Close the round, settle a Delphi's items and, if anonymous, delete who attended."""
+    """Close the round, save a Delphi's verdicts and, in an anonymous consultation, delete the attendance rows."""
     consultation = lock_consultation(round.consultation)
     _check_facilitator_or_system(consultation, by)
     if not round.is_open:
@@ -156,7 +156,7 @@ def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Princi
 
 
 def process_due_rounds() -> int:
-    """Open and close the rounds that are due; return how many. Safe with concurrent workers."""
+    """Open and close the rounds that are due. Return how many. Safe with concurrent workers."""
     now, count = clock.now(), 0
     due_to_close = Round.objects.filter(opened_at__isnull=False, closed_at=None, closes_at__lte=now)
     due_to_open = Round.objects.filter(opened_at=None, opens_at__lte=now, consultation__closed_at=None)
@@ -167,7 +167,7 @@ def process_due_rounds() -> int:
 
 
 def _try_as_system(action: Callable[..., Round], round_: Round) -> int:
-    """Open or close a round as the system; return 1 on success and 0 if it is not allowed."""
+    """Open or close a round as the system. Return 1 on success and 0 if it is not allowed."""
     try:
         action(round=round_, by=lifecycle_rules.SYSTEM)
     except (NotAllowedError, lifecycle_rules.ForbiddenError):

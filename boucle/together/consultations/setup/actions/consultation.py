@@ -38,7 +38,7 @@ def create_consultation(
     form_key: UUID | None = None,
     **settings: Any,
 ) -> Consultation:
-    """Create a draft with its method's default rule; idempotent per `form_key`. `settings` sets other model fields.
+    """Create a draft with its method's default rule, once per `form_key`. `settings` sets other model fields.
 
     Raise ForbiddenError unless the user coordinates the territory, NotAllowedError without a title.
     """
@@ -166,9 +166,9 @@ EDITABLE_SETTINGS = frozenset({"is_hidden", "is_open_to_statements", "minimum_ce
 
 @transaction.atomic
 def update_settings(*, consultation: Consultation, user: User, title: str, text: str, **settings: Any) -> Consultation:
-    """Update the title, text and settings; method, access and anonymity never change.
+    """Update a consultation's title, text and editable settings.
 
-    Raise NotAllowedError once the first round has opened: people answered on those terms.
+    Raise NotAllowedError once the first round has opened, because people have answered on those terms.
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)

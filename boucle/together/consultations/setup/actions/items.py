@@ -50,10 +50,7 @@ def import_items(
 
 @transaction.atomic
 def move_item(*, item: Item, user: User, is_up: bool) -> Item:
-    """Swap an item with the nearest unasked one before or after it, if any.
-
-    Raise NotAllowedError if it has been asked.
-    """
+    """Swap an item with its nearest neighbour that has not been asked. Raise NotAllowedError if it was asked itself."""
     consultation = lock_consultation(item.consultation)
     rules.check_facilitate(consultation, user)
     check_never_asked(item)

@@ -100,7 +100,7 @@ class SettingsForm(forms.Form):
 
 
 class CreateConsultationForm(SettingsForm):
-    """The settings, plus the choices that can never change."""
+    """Create a consultation. It adds to the settings the fields that cannot be changed later, such as the method."""
 
     method = forms.ChoiceField(
         label=gettext_lazy("Method"),

@@ -38,7 +38,7 @@ class RuleForm(forms.Form):
         return {name: rule.get(name) for name in self.base_fields}
 
     def build_rule(self) -> Rule:
-        """Return the rule unvalidated: the action that saves it reports errors."""
+        """Merge the form's values into the current rule. The action that saves the result validates it."""
         values = {name: value for name, value in self.cleaned_data.items() if value not in (None, "")}
         others = {name: value for name, value in self.current_rule.items() if name not in self.fields}
         return {**others, **values}
@@ -229,7 +229,7 @@ class IndentedJSONField(forms.JSONField):
 
 
 class RuleJSONForm(forms.Form):
-    """The raw rule, for keys that have no form field."""
+    """Edit the rule as raw JSON, which gives access to the keys that have no form field."""
 
     letter = IndentedJSONField(
         label=gettext_lazy("The rule, in JSON"),

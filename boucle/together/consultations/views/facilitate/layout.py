@@ -32,7 +32,7 @@ View = Callable[..., HttpResponseBase]
 
 @dataclass(frozen=True)
 class Tab:
-    label: Any  # lazy
+    label: Any  # lazy translation
     url: str
     is_current: bool
 
@@ -65,7 +65,10 @@ def get_facilitated_or_404(
     method: Method | None = None,
     check: Callable[[Consultation, Any], None] = rules.check_facilitate,
 ) -> tuple[Consultation, User]:
-    """Return the consultation and the user. Raise Http404 if missing or not of `method`, or what `check` raises."""
+    """Return (consultation, user) after `check` has verified the user's permission.
+
+    Raise Http404 if the consultation does not exist or does not use `method`.
+    """
     consultation = layout.get_or_404(reference)
     check(consultation, request.user)
     if method is not None and consultation.method != method:

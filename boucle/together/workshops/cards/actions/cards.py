@@ -29,7 +29,7 @@ def create_card(
     origins: Sequence[Card] = (),
     form_key: UUID | None = None,
 ) -> Card:
-    """Create a card; idempotent per `form_key`.
+    """Create a card, once per `form_key`.
 
     Raise NotAllowedError if the text is empty or too long, or the step accepts no cards.
     """
@@ -77,7 +77,7 @@ def _get_valid_lane(step: Step, lane: int) -> int:
 
 @transaction.atomic
 def create_cards_from_paper(*, step: Step, user: User, text: str, lane: int = 0, form_key: UUID | None = None) -> int:
-    """Create a card per non-empty line and return their number; idempotent per `form_key`."""
+    """Create a card per non-empty line and return their number, once per `form_key`."""
     rules.check_facilitate(step.workshop, user)
     lines = [line for line in core_text.clean(text).split("\n") if line.strip()]
     if len(lines) > MAX_PAPER_CARDS:
@@ -89,7 +89,7 @@ def create_cards_from_paper(*, step: Step, user: User, text: str, lane: int = 0,
 
 @transaction.atomic
 def update_card_text(*, card: Card, text: str, author: Participant) -> Card:
-    """Let its author edit a card until it is grouped or derived from; raise NotAllowedError otherwise."""
+    """Change a card's text. Only its author may, and only until it is grouped or another card derives from it."""
     locked = lock_card(card)
     rules.check_accepts_input(locked.step)
     if locked.author_id != author.pk:

@@ -26,7 +26,7 @@ MAX_TITLE_LENGTH = 120
 
 @dataclass(frozen=True)
 class ConversionTarget:
-    """A kind of contribution that a card can become; `content` builds its fields from the card's text."""
+    """A kind of contribution that a card can be converted to. `content` builds its fields from the card's text."""
 
     label: Any
     kind: str

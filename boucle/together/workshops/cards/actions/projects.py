@@ -22,8 +22,7 @@ from boucle.together.workshops.models import Card, Step
 
 @dataclass(frozen=True)
 class Project:
-    """Content of a project sheet; `carrier` is the responsible role or name, `owner` the account that gets the
-    emails."""
+    """The content of a project sheet. `carrier` names who is responsible, and `owner` is the account to email."""
 
     title: str
     lines: Mapping[str, str]
@@ -42,7 +41,7 @@ def save_project(
     card: Card | None = None,
     form_key: UUID | None = None,
 ) -> Card:
-    """Create or update a project sheet and, if it has a carrier, its task."""
+    """Create or update a project sheet. If it names someone responsible, also create or update its task."""
     rules.check_facilitate(step.workshop, user)
     rules.check_accepts_input(step)
     if step.way != StepType.PROJECT:

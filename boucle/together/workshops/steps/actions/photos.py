@@ -10,7 +10,7 @@ from boucle.together.workshops.steps.actions.workshop import lock_workshop
 
 @transaction.atomic
 def add_photo(*, step: Step, user: User, image: EncodedImage, description: str) -> Photo:
-    """Add a photo; the same image again only updates its description."""
+    """Add a photo to a step. Uploading the same image again only updates its description."""
     lock_workshop(step.workshop, user)
     return Photo.objects.update_or_create(
         step=step,

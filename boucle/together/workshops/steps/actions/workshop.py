@@ -50,7 +50,7 @@ def create_workshop(
     where: str = "",
     form_key: UUID | None = None,
 ) -> Workshop:
-    """Create a draft workshop with a format's steps; idempotent per `form_key`.
+    """Create a draft workshop with a format's steps, once per `form_key`.
 
     Raise ForbiddenError unless the user coordinates the territory, NotAllowedError without a title.
     """
@@ -146,7 +146,7 @@ def delete_step(*, step: Step, user: User) -> None:
 
 @transaction.atomic
 def go_to_step(*, workshop: Workshop, user: User, number: int) -> Workshop:
-    """Make any step current and restart its timer, opening the workshop if needed. No card is lost."""
+    """Go to step `number` and restart its timer, opening the workshop if needed."""
     locked = lock_workshop(workshop, user)
     step = locked.steps.filter(number=number).first()
     if step is None:
@@ -191,7 +191,7 @@ def update_timer(*, workshop: Workshop, user: User, minutes: int = 0, is_paused:
 
 @transaction.atomic
 def end_workshop(*, workshop: Workshop, user: User) -> Workshop:
-    """Make the board read-only. The report stays private until `set_report_public`."""
+    """End the workshop, which makes its board read-only. The report stays private until `set_report_public`."""
     locked = lock_workshop(workshop, user)
     if not locked.is_open:
         raise NotAllowedError(_("It has not begun: there is nothing to end."))
