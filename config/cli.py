@@ -40,7 +40,7 @@ class BoucleUtility(ManagementUtility):
 
 
 def main() -> None:
-    """Run a command; an expected error is one line on stderr and a non-zero exit code."""
+    """Run a command. An expected error is printed as one line on stderr, with a non-zero exit code."""
     gc.disable()  # loaded modules are never freed, and scanning them takes a fifth of start-up
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     for stream in (sys.stdout, sys.stderr):
@@ -100,7 +100,6 @@ def _format_error(error: Exception) -> str:
 
 
 def _print_help() -> None:
-    """List Boucle's commands with their descriptions. `boucle help --commands` also lists those of other packages."""
     django.setup()
     ours = sorted(name for name, app in get_commands().items() if str(app).startswith("boucle."))
     sys.stdout.write("boucle COMMAND, or boucle COMMAND --help for its options\n\n")

@@ -59,7 +59,7 @@ def get_list(name: str, default: str = "") -> list[str]:
 
 
 def prepare_data_dir() -> Path:
-    """Create the owner-only directory for the database, secret and static files, and load its `boucle.env`."""
+    """Create the data directory, readable only by its owner, and load the `boucle.env` file in it."""
     folder = Path(get_str("BOUCLE_DATA") or _get_default_data_dir()).resolve()
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)
     for name, value in read_env_file(folder / "boucle.env").items():
@@ -68,9 +68,9 @@ def prepare_data_dir() -> Path:
 
 
 def _get_default_data_dir() -> Path:
-    """Return `var/` in a checkout, else the system's data directory.
+    """Return `var/` in a source checkout, and the system's data directory otherwise.
 
-    Older packages kept the database beside the code: it is still found there, and `boucle doctor` advises moving it.
+    `var/` is also used if an older version left a database there. `boucle doctor` advises moving it.
     """
     local_dir = ROOT / "var"
     return local_dir if _is_checkout() or (local_dir / "boucle.sqlite3").exists() else get_system_data_dir()
@@ -91,7 +91,6 @@ def _is_checkout() -> bool:
 
 
 def read_env_file(file: Path) -> dict[str, str]:
-    """Parse `NAME=value` lines. The file sits with the data, so the service and manual commands share its settings."""
     lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
     pairs = [line.partition("=") for line in lines if not line.lstrip().startswith("#")]
     return {name.strip(): _strip_quotes(value.strip()) for name, is_set, value in pairs if is_set}
@@ -102,7 +101,7 @@ def _strip_quotes(value: str) -> str:
 
 
 def _restrict_permissions(path: Path) -> None:
-    """Restrict a file to its owner; group write access is assumed deliberate and preserved."""
+    """Remove other users' access to a file. If the group can write to it, keep the group's access."""
     with suppress(OSError):  # missing, or owned by another account
         mode = path.stat().st_mode
         if mode & 0o077 and mode & 0o027 != 0o020:
@@ -121,7 +120,7 @@ def load_secret_key(folder: Path) -> str:
 
 
 def _save_key(key: str, key_file: Path) -> None:
-    """Write atomically; the first writer wins, because several processes race on first start."""
+    """Write the key file atomically unless it exists, because several processes may race on first start."""
     # Created with mode 0600.
     with NamedTemporaryFile("w", encoding="ascii", dir=key_file.parent, prefix=".key-") as file:
         file.write(key)
@@ -146,7 +145,7 @@ def configure_database(folder: Path) -> dict[str, Any]:
 
 
 def _protect_database_file(file: Path) -> None:
-    """Make the database file owner-only; SQLite gives its journals the same mode."""
+    """Make the database file readable only by its owner. SQLite gives its journals the same mode."""
     if str(file) == ":memory:":
         return
     if file.parent.is_dir() and not file.exists():
@@ -193,10 +192,10 @@ def _build_postgresql_settings(url: str) -> dict[str, Any]:
 
 
 def build_cache_settings(folder: Path, database: dict[str, Any]) -> dict[str, Any]:
-    """Return a cache shared by all processes.
+    """Return the settings of a cache that all processes share.
 
-    With SQLite it uses files, so that sign-in floods never block a writer; with PostgreSQL a table, visible from every
-    machine.
+    With SQLite it uses files, so that a flood of sign-ins never blocks a writer. With PostgreSQL it uses a table, which
+    every machine can reach.
     """
     if database["ENGINE"].endswith("postgresql"):
         return {"BACKEND": "django.core.cache.backends.db.DatabaseCache", "LOCATION": "accounts_cache"}
@@ -232,14 +231,14 @@ def choose_mail_encryption(port: int, wanted: bool) -> tuple[bool, bool]:
 
 
 def get_tile_server() -> TileServer:
-    """`BOUCLE_MAP` is a known server's name or a URL template; without it, the older settings apply."""
+    """Return the tile server that `BOUCLE_MAP` gives by name or URL template. The fallback is `BOUCLE_TILES_URL`."""
     chosen = get_str("BOUCLE_MAP")
     attribution = get_str("BOUCLE_TILES_ATTRIBUTION")
     if not chosen:
         return TileServer(get_str("BOUCLE_TILES_URL"), attribution, get_list("BOUCLE_TILES_HOSTS"))
     url, owner = TILE_SERVERS.get(chosen.lower(), (chosen, ""))
     server = urlsplit(url.replace("{s}", "*"))
-    is_host = re.fullmatch(r"[\w*.:\[\]-]+", server.netloc)  # it goes into a header
+    is_host = re.fullmatch(r"[\w*.:\[\]-]+", server.netloc)  # it is inserted in the CSP header
     if server.scheme not in ("http", "https") or not is_host or "{z}" not in url:
         return TileServer("", "", [])  # reported by `boucle doctor`
     attribution = attribution or owner or (server.hostname or "").removeprefix("*.")

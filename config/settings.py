@@ -154,7 +154,7 @@ MFA_ADAPTER = "boucle.foundation.accounts.views.sign_in.SecondFactorAdapter"
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_PASSKEY_LOGIN_ENABLED = True
 MFA_TOTP_ISSUER = "Boucle"
-MFA_TOTP_TOLERANCE = 1  # a telephone's clock may be half a minute off
+MFA_TOTP_TOLERANCE = 1  # a phone's clock may be half a minute off
 MFA_WEBAUTHN_ALLOW_INSECURE_ORIGIN = not SECURE  # http://localhost, for a demo and the tests
 SOCIALACCOUNT_ADAPTER = "boucle.foundation.accounts.views.sign_in.SingleSignOnAdapter"
 SOCIALACCOUNT_EMAIL_AUTHENTICATION = True  # a provider-verified email links to the existing account
@@ -275,7 +275,7 @@ BOUCLE = {
     "SMS_ACCOUNT": environment.get_str("BOUCLE_SMS_ACCOUNT"),
     "SMS_CONSUMER_KEY": environment.get_str("BOUCLE_SMS_CONSUMER_KEY"),
     "SMS_SIGNING_KEY": environment.get_str("BOUCLE_SMS_SIGNING_KEY"),
-    "SMS_RATE": max(0, environment.get_int("BOUCLE_SMS_RATE", 0)),  # a minute; 0: the backend's default
+    "SMS_RATE": max(0, environment.get_int("BOUCLE_SMS_RATE", 0)),  # SMS per minute; 0: the backend's default
     "SMS_DAILY_LIMIT": max(0, environment.get_int("BOUCLE_SMS_DAILY_LIMIT", 0)),
     "ECOWATT_CLIENT_ID": environment.get_str("BOUCLE_ECOWATT_CLIENT_ID"),
     "ECOWATT_CLIENT_SECRET": environment.get_str("BOUCLE_ECOWATT_CLIENT_SECRET"),

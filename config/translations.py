@@ -91,7 +91,7 @@ def _collect_used_ids() -> dict[MessageId, Path]:
 
 
 def _collect_translated_ids(paths: list[Path]) -> set[MessageId]:
-    """Fuzzy and incomplete entries are excluded."""
+    """Return the ids of the translated messages, excluding fuzzy and incomplete entries."""
     entries = (entry for path in paths for entry in polib.pofile(str(path)).translated_entries())
     return {(entry.msgctxt or "", entry.msgid) for entry in entries}
 

@@ -80,7 +80,7 @@ def _iter_review_steps(context: SeedContext, content: list[dict[str, Any]]) -> I
 
 
 def _seed_review(context: SeedContext, content: dict[str, Any]) -> None:
-    """Seed a review. An intra-action one is attached to the territory only, since the exercise is closed by then."""
+    """Seed a review. An intra-action review is not linked to the exercise, which is already closed."""
     is_meanwhile = content["format"] == ReviewFormat.INTRA
     created = reviews_actions.create_review(
         territory=context.plan.territory,

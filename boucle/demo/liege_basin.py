@@ -1,7 +1,7 @@
 """Seed the demo's Liège basin: its plan, dominoes, consultation, lessons, directory, library and exercise.
 
-The links between packages (a run and a consultation attached to plan sections) are made here. Atomic and idempotent; an
-older demo gets the parts that it lacks.
+This module also attaches a dominoes run and a consultation to plan sections. Seeding is atomic, and adds only the parts
+that are missing.
 """
 
 from collections.abc import Callable, Iterator

@@ -37,7 +37,7 @@ PASSWORD = "boucle-demo"  # the demo's accounts are public
 COMMUNES = ("69266", "69123", "69029", "69256", "69149", "69259", "69034", "69199", "69275")
 DAYS = 11
 CYCLE_LENGTH = 18
-PENDING_STEPS = {3, 7, 17}  # left proposed, returned with a question, revised
+PENDING_STEPS = {3, 7, 17}  # positions in the cycle that stay proposed, returned or revised
 ALL_RIGHTS = frozenset(Right)
 
 
@@ -75,9 +75,9 @@ def is_seeded() -> bool:
 
 @transaction.atomic
 def seed_fiches(progress: Callable[[str], object] = lambda sentence: None, *, limit: int | None = None) -> Situation:
-    """Seed the basin and its fiches once, atomically. Needs communes, themes and templates to be loaded.
+    """Seed the basin and its fiches, once and atomically. Communes, themes and templates must be loaded.
 
-    `limit` takes that many fiches, spread over all themes.
+    With `limit`, seed only that many fiches, spread over all themes.
     """
     if is_seeded():
         return Situation.objects.filter(territory__name=BASIN_NAME).earliest("pk")
@@ -93,7 +93,7 @@ def seed_fiches(progress: Callable[[str], object] = lambda sentence: None, *, li
 
 
 def seed_together(progress: Callable[[str], object] = lambda sentence: None) -> None:
-    """Seed consultations, neighbours and workshops once; also upgrades an older demo."""
+    """Seed the consultations, parents' notebook, mutual aid and workshops, skipping those that already exist."""
     situation = Situation.objects.filter(territory__name=BASIN_NAME).earliest("pk")
     coordinator, second = (User.objects.get(email=email) for email in (MEMBERS[0].email, MEMBERS[2].email))
     consultations.seed_demo(

@@ -45,7 +45,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
 
 
 def _guess_country(request: HttpRequest) -> str:
-    """Choose the emergency numbers for a page without a territory; "" shows only 112, valid everywhere."""
+    """Return the country whose emergency numbers a page without a territory shows. "" means that only 112 is shown."""
     configured = str(settings.BOUCLE["EMERGENCY"]).lower()
     countries = queries.list_open_countries()
     if not countries or configured not in ("fr", "be"):

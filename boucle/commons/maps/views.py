@@ -21,7 +21,7 @@ REFERENCE_PLACEHOLDER = "ROW"
 
 
 class MapRoutes(NamedTuple):
-    """A kind's route names: clusters (by territory), detail page and card (by reference)."""
+    """The names of the routes that serve one kind's map clusters, detail page and pop-up card."""
 
     clusters: str
     page: str
@@ -48,7 +48,7 @@ def build_clusters_response(
     search_filter, notices = parser.parse_filter(query, place, kind)
     zoom = parse_int(request.GET.get("z"), None)
     found = clusters.list_clusters(search_filter, zoom and min(zoom, MAX_ZOOM))
-    # Reverse twice rather than hundreds of times: this runs at every pan.
+    # Reverse each URL once with a placeholder, not once per marker: this view runs whenever the map moves.
     page, card = (reverse(name, args=[REFERENCE_PLACEHOLDER]) for name in (routes.page, routes.card))
     markers = [_serialize_cluster(cluster, page, card) for cluster in found]
     if by_commune and (box := search_filter.box or clusters.find_territory_box(search_filter.narrowest)):

@@ -56,12 +56,12 @@ def _iter_chunks(matcher: "SequenceMatcher[str]", old: Sequence[str], new: Seque
 
 
 def exclude_chunks(chunks: Sequence[DiffChunk], without: str) -> list[DiffChunk]:
-    """Return one side of a diff: without `new` chunks the old text, without `gone` ones the new text."""
+    """Return one side of a diff. Leaving out `new` chunks gives the old text; leaving out `gone` gives the new."""
     return [chunk for chunk in chunks if chunk.kind != without]
 
 
 def render_markdown(chunks: Iterable[DiffChunk]) -> str:
-    """Strike deletions and embolden insertions, line by line: Markdown emphasis cannot span paragraphs."""
+    """Render a diff as Markdown, with deletions struck out and insertions in bold."""
     return "".join(_render_chunk(chunk) for chunk in chunks)
 
 
@@ -72,7 +72,7 @@ def _render_chunk(chunk: DiffChunk) -> str:
 
 
 def _wrap_in_marker(line: str, marker: str) -> str:
-    """Keep outer whitespace outside the markers: Markdown requires them to touch a word."""
+    """Wrap a line in a Markdown marker. Outer whitespace stays outside, because a marker must touch a word."""
     words = line.strip()
     if not marker or not words:
         return documents_engine.escape_markdown(line)

@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Tab(models.TextChoices):
-    """Values appear in the query string: `?vue=perimetre`."""
+    """The queue's tabs. Their values appear in the query string: `?vue=perimetre`."""
 
     MINE = "moi", _("Mine")
     SCOPE = "perimetre", _("Scope")

@@ -1,4 +1,4 @@
-"""What the dashboard shows from the packages above."""
+"""Registry through which higher-level packages add data to the dashboard."""
 
 from collections.abc import Callable, Sequence
 

@@ -29,9 +29,8 @@ class ImportRun(models.Model):
     mapping = models.JSONField(default=dict)  # column → target
     themes = models.JSONField(default=dict)  # category in the file → theme slug; key "" for rows without one
     places = models.JSONField(default=dict)  # unrecognised place in the file → its correction
-    namesakes = models.JSONField(
-        default=list
-    )  # titles and identifiers shared by several rows, so unusable alone for matching
+    # Titles and identifiers shared by several rows, so unusable alone for matching.
+    namesakes = models.JSONField(default=list)
     default_theme = models.CharField(max_length=40, blank=True)  # for unmapped categories
     source = models.CharField(max_length=200)
     licence = models.CharField(max_length=40)

@@ -31,7 +31,7 @@ def check_situation(situation: Situation | None) -> None:
 
 
 class RateLimitError(Exception):
-    """The API key reached its hourly write limit; retry after `seconds`."""
+    """The API key reached its hourly write limit. The client may retry after `seconds`."""
 
     def __init__(self, seconds: int) -> None:
         super().__init__(

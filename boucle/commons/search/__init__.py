@@ -1,9 +1,10 @@
 """Lists, map queries and full-text search over published contributions.
 
-An `IndexRow` files a contribution under one key: a lane (a kind, in public or in one situation), one of its enclosing
-territories and one of its enclosing themes. Any list is then a single index range, at any size.
+A *lane* is a partition of the index. It holds one kind of contribution, either for the public site or for one
+situation. A contribution has an `IndexRow` for each combination of its lanes, enclosing territories and enclosing
+themes, so any list is a single index range.
 
-A `Document` holds a contribution's stems, a `Term` a stem's document count, and a `Neighbour` leads from a typo to a
-term. A `Filter` is the query parsed from the URL. `EmptySearch` counts zero-result searches and `Visit` page views,
-both anonymously. An `Alert` is a saved search, matched against each new contribution.
+A `Filter` is the query parsed from the URL. Its *extras* are the filters specific to one kind. A contribution's *rank*
+is its last verification time. A *stem group* holds the indexed variants of one query word. The other tables are
+described in `models`.
 """

@@ -13,7 +13,7 @@ from boucle.foundation.core import text, tiles
 WORD = re.compile(r"[^\W_]+")
 MAX_WORD_LENGTH = 40
 MAX_WORDS = 12  # per query
-MIN_TYPO_LENGTH = 4  # below this, one letter makes a different word
+MIN_TYPO_LENGTH = 4  # in a shorter word, changing one letter gives another real word
 MIN_PLURAL_LENGTH, UNSTEMMED_PLURALS = 4, ("as", "is", "os", "us", "eux", "oux")
 APPROXIMATE_OFFSET = 1 << 50  # added to the tile of a contribution located only by its commune
 NO_TILE = -1
@@ -41,7 +41,7 @@ StemGroup = tuple[WeightedStem, ...]  # the variants of one query word
 
 
 def compute_lane(kind_number: int, situation_id: int = 0) -> int:
-    """Return the index partition of a kind, in public (0) or in a situation. Exercise data has no public lane."""
+    """Return the number of the index partition for a kind and a situation. Situation 0 means the public site."""
     return situation_id * MAX_KINDS + kind_number
 
 
@@ -50,14 +50,14 @@ def is_public_lane(lane_: int) -> bool:
 
 
 def compute_index_tile(tile: int | None, commune: tuple[float, float] | None) -> int:
-    """Return the contribution's own tile, else its commune's centre marked as approximate, else NO_TILE."""
+    """Return the tile to index: the contribution's own, else its commune's plus APPROXIMATE_OFFSET, else NO_TILE."""
     if tile is not None:
         return tile
     return APPROXIMATE_OFFSET + tiles.encode(*commune) if commune else NO_TILE
 
 
 def scope_token(lane_: int, territory_id: int) -> str:
-    """Full-text token for a lane and territory. It cannot be typed: query tokens have no underscore."""
+    """Return the full-text token of a lane and territory. Its underscore keeps user queries from matching it."""
     return f"_l{lane_}t{territory_id}"
 
 
@@ -78,9 +78,9 @@ def tokenize_query(query: str) -> list[str]:
 
 @lru_cache(maxsize=65536)
 def stem_variants(word: str) -> tuple[str, ...]:
-    """Return a word's stems: accented, unaccented, and without plurals that the stemmer keeps (vélos, taxis).
+    """Return the stems of a word with and without its accents and plural ending, or () for a stop word.
 
-    Empty for a stop word.
+    The plural is removed here because the stemmer keeps it in some words (vélos, taxis).
     """
     if text.fold(word) in text.STOP_WORDS:
         return ()
@@ -99,19 +99,19 @@ def stem_text(value: str) -> str:
 
 
 def list_deletions(word: str) -> set[str]:
-    """Return the word with each letter removed in turn: its keys for typo lookup."""
+    """Return every string made by deleting one letter of the word. These are the keys for typo lookup."""
     if len(word) < MIN_TYPO_LENGTH or not word.isalpha():
         return set()
     return {word[:i] + word[i + 1 :] for i in range(len(word))}
 
 
 def is_one_typo_away(item: str, other: str) -> bool:
-    """One insertion, deletion, substitution or transposition (optimal string alignment)."""
+    """Return whether two words differ by one insertion, deletion, substitution or transposition."""
     return OSA.distance(item, other, score_cutoff=1) <= 1
 
 
 def compute_idf(documents: int, all_documents: int) -> int:
-    """Inverse document frequency in half-bits, as an integer that changes only when a count passes a power of two."""
+    """Return a coarse inverse document frequency: an integer that changes only when a count passes a power of two."""
     return max(1, 2 * max(1, all_documents).bit_length() - 2 * max(1, documents).bit_length() + 2)
 
 
@@ -141,7 +141,7 @@ def matches_all(words: Iterable[Iterable[str]], stems: Collection[str]) -> bool:
 
 
 def _pad_stems(stems: str) -> str:
-    """Give each stem its own surrounding spaces, so that `str.count` sees consecutive repeats."""
+    """Surround each stem with its own spaces, so that `str.count` also counts a stem repeated twice in a row."""
     return f" {stems.replace(' ', '  ')} "
 
 
@@ -152,7 +152,7 @@ def dice_coefficient(item: Iterable[str], other: Iterable[str]) -> float:
 
 
 def fuse_rankings(*orders: Sequence[int]) -> list[int]:
-    """Reciprocal rank fusion (Cormack, Clarke and Büttcher, 2009)."""
+    """Merge several rankings by reciprocal rank fusion (Cormack, Clarke and Büttcher, 2009)."""
     scores: dict[int, float] = {}
     for order in orders:
         for rank, item in enumerate(order, 1):
@@ -165,13 +165,13 @@ def tile_to_point(tile: int) -> tuple[float, float] | None:
 
 
 def tile_distance_dm(point: tuple[float, float], tile: int) -> int:
-    """Distance from a point to an index tile, in decimetres so that integers sort finely enough."""
+    """Return the distance from a point to an index tile, in whole decimetres."""
     place = tile_to_point(tile)
     return MAX_DISTANCE_DM if place is None else round(10 * tiles.distance_metres(*point, *place))
 
 
 class Circle:
-    """Fast tile-in-circle test: planar distance, spherical only near the edge."""
+    """Tests whether tiles lie in a circle. It uses planar distance for speed, and spherical only near the edge."""
 
     PLANAR_TOLERANCE = 0.03  # relative error of the planar distance within 50 km
 
@@ -194,7 +194,7 @@ class Circle:
 
 
 def compute_box_masks(box: tiles.Box) -> tuple[int, int, int, int]:
-    """Return the minimum and maximum masked column, then row, of a box's tiles."""
+    """Return a box's left, right, top and bottom edges, with their bits spread as in a tile's Morton code."""
     left, top = tiles.to_column_row(box.north, box.west)
     right, bottom = tiles.to_column_row(box.south, box.east)
     return (

@@ -1,9 +1,8 @@
-"""Search models; `boucle reindex` rebuilds the first four from the contributions.
+"""Search models. `boucle reindex` rebuilds `IndexRow`, `Document`, `Term` and `Neighbour`.
 
-An `IndexRow` files a contribution under one lane, territory and theme. A `Document` holds its stems, a `Term` counts
-the documents with a stem, a `Neighbour` is a stem minus one letter. `EmptySearch` counts zero-result searches, `Visit`
-page views. An `Alert` is a saved search, an `AlertKey` its lookup key, an `AlertHit` a match notified or to be
-notified.
+An `IndexRow` lists a contribution under one lane, territory and theme. A `Document` holds a contribution's stems. A
+`Term` counts the documents that contain a stem. `EmptySearch` counts zero-result searches, and `Visit` counts page
+views. An `Alert` is a saved search, and an `AlertHit` is a contribution that matched it.
 """
 
 from django.db import models
@@ -67,7 +66,7 @@ class Term(models.Model):
 
 
 class Neighbour(models.Model):
-    """A term minus one letter (symmetric deletion, W. Garbe 2012)."""
+    """A term with one letter deleted, used to find the term from a typo (symmetric deletion, W. Garbe 2012)."""
 
     key = models.CharField(max_length=40)
     word = models.CharField(max_length=40)
@@ -130,7 +129,7 @@ class Visit(models.Model):
 
 
 class Alert(models.Model):
-    """A saved search. Holds no personal data: its subscription knows the recipient."""
+    """A saved search. It holds no personal data: the recipient is stored with the subscription."""
 
     subscription = models.OneToOneField(Subscription, models.CASCADE, primary_key=True, related_name="alert")
     kind = models.CharField(max_length=20, blank=True)  # empty: every kind
@@ -158,7 +157,7 @@ class Alert(models.Model):
 
 
 class AlertKey(models.Model):
-    """Finds candidate alerts for a contribution, by territory and the alert's rarest stem."""
+    """An index entry that finds an alert by its territory and its rarest stem."""
 
     stem = models.CharField(max_length=40, blank=True)  # empty: the search has no word
     territory_id = models.IntegerField()

@@ -22,7 +22,7 @@ MIN_SCORE, MAX_SCORE = 1, 9
 
 @dataclass(frozen=True)
 class DemoLink:
-    """A consultation for visitors; `code` is empty if they can simply join, or if it is over."""
+    """A link to a demo consultation. `code` is the participant code, or "" if visitors need none."""
 
     title: str
     reference: str

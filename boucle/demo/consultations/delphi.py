@@ -183,7 +183,7 @@ def _seed_coding(state: DelphiState) -> None:
 
 
 def _get_answer_text(answer: Answer) -> str:
-    """Sort key: answer ids are random, so sampling must follow the text to be reproducible."""
+    """Return the answer's text as a sort key. Answer ids are random, so sorting by id would not be reproducible."""
     return str(answer.value)
 
 

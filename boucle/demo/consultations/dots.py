@@ -1,4 +1,4 @@
-"""Seed two dot votes, one open and one closed. The four winners of the closed one are each reworded twice."""
+"""Seed two dot votes, one open and one closed. In the closed one, each of the four winners is reworded twice."""
 
 from collections.abc import Sequence
 from datetime import timedelta

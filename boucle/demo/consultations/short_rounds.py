@@ -1,4 +1,4 @@
-"""Seed a Delphi with two short rounds; the second is open, so a visitor answers next to the group's feedback."""
+"""Seed a Delphi with two short rounds. The second is open, so that a visitor can answer it."""
 
 from random import Random
 from typing import Any

@@ -1,4 +1,4 @@
-"""Seed the plan's planning approach, and where eleven fictional people place each approach."""
+"""Seed the plan's planning approach, and eleven fictional people's placements of the possible approaches."""
 
 from collections.abc import Iterator
 from functools import partial

@@ -61,7 +61,7 @@ def get_exercise_start() -> datetime:
 
 
 def insert_exercise_date(text: str) -> str:
-    """Fill in `{exercise}` with the date, in the active language. Call it before the clock is moved."""
+    """Replace `{exercise}` with the exercise's date in the active language. Call this before freezing the clock."""
     return text.replace("{exercise}", date_format(get_exercise_start().date(), "j F"))
 
 

@@ -57,7 +57,7 @@ def _seed_scenario(cast: SeedContext, content: dict[str, Any]) -> None:
 def _list_activation_steps(
     context: SeedContext, content: dict[str, Any], start: datetime, activations: list[Activation]
 ) -> Iterator[SeedStep]:
-    """Yield the steps of one activation, which is appended to `activations` when it starts."""
+    """Yield the steps that seed one activation of the plan. The first step appends it to `activations`."""
     yield SeedStep(start, partial(_start_activation, context, content["name"], activations))
     for tick in content["ticks"]:
         yield SeedStep(_add_minutes(start, tick["minutes"]), partial(_finish_task, context, tick, activations))

@@ -12,7 +12,7 @@ class InitiativeType(models.TextChoices):
 
 
 class Side(models.TextChoices):
-    """Whom the fiche addresses: people who need help, people who want to help, or both."""
+    """Who the fiche is for: people who need help, people who want to help, or both."""
 
     NEED = "need", _("I need help")
     GIVE = "give", _("I want to help")
@@ -33,16 +33,16 @@ class Audience(models.IntegerChoices):
 
 
 def decode_audiences(bits: int) -> list[str]:
-    """Return the names used in content, exports and URLs: `["families", "elderly"]` for 3."""
+    """Convert a bitmask to audience names: 3 gives `["families", "elderly"]`."""
     return list(_decode_audiences_cached(bits)) if bits else []
 
 
 @cache
 def _decode_audiences_cached(bits: int) -> tuple[str, ...]:
-    """Decode with a cache: there are only 256 bitmasks, and an export may look up a million."""
+    # Cached because there are only 256 bitmasks, and an export may decode a million.
     return tuple(audience.name.lower() for audience in Audience if bits & audience)
 
 
 def encode_audiences(names: list[str]) -> int:
-    """Inverse of `decode_audiences`; unknown names are ignored."""
+    """Convert audience names to a bitmask, ignoring unknown names."""
     return sum(audience for audience in Audience if audience.name.lower() in names)

@@ -133,9 +133,9 @@ class Claim(models.Model):
 
 
 class PendingProposal(models.Model):
-    """A proposal awaiting confirmation by an emailed link: the no-JavaScript path when a network sends many forms.
+    """A proposal that awaits confirmation through an emailed link. It is deleted if not confirmed in time.
 
-    If it is not confirmed in time, it is deleted with its contact.
+    This replaces the proof of work for visitors without JavaScript, when their network sends many forms.
     """
 
     secret_hash = models.CharField(max_length=64, unique=True)

@@ -1,6 +1,6 @@
 """User accounts, invitations and permissions.
 
-A `Scope` grants rights (see, decide, edit, export) on a territory: to a referent for one theme or all, to a coordinator
-for all. An `Invitation` offers a scope by email. `rules.can` checks one right in one place; `queries` filters lists by
-right and finds an item's assignees.
+A `Scope` grants a user rights (see, decide, edit, export) on a territory. A referent's scope may be limited to one
+theme, and a coordinator's covers them all. An `Invitation` offers a scope by email. `rules.can` checks a single right,
+and `queries` filters lists by right and finds an item's assignees.
 """

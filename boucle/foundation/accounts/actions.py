@@ -26,7 +26,7 @@ INVITATION_DAYS = 7
 
 @transaction.atomic
 def create_member(*, email: str, name: str = "", password: str | None = None, phone: str = "") -> User:
-    """Create a user with a verified email; without a password, they sign in by emailed code."""
+    """Create a user whose email counts as verified. A user without a password signs in by emailed code."""
     user = User.objects.create_user(email, password, name=text.clean_line(name), phone=phone)
     EmailAddress.objects.create(user=user, email=user.email, verified=True, primary=True)
     return user
@@ -34,7 +34,7 @@ def create_member(*, email: str, name: str = "", password: str | None = None, ph
 
 @transaction.atomic
 def set_password(*, user: User, password: str) -> None:
-    """Change the password, which ends existing sessions."""
+    """Change the password, which ends the user's existing sessions."""
     user.set_password(password)
     user.save(update_fields=["password"])
 
@@ -127,7 +127,7 @@ def accept_invitation(*, invitation_id: int, user: User) -> Scope:
 
 @transaction.atomic
 def sign_up_with_invitation(*, invitation_id: int, name: str, password: str | None, phone: str = "") -> User:
-    """Create the invited user. The email counts as verified: the link was sent to it, or passed on by a coordinator."""
+    """Create the invited user. Their email counts as verified, because they hold the invitation link."""
     invitation = Invitation.objects.select_for_update().get(pk=invitation_id)
     rules.check_invitation_open(invitation)
     if User.objects.filter(email=invitation.email).exists():
@@ -163,7 +163,7 @@ def remove_scope(*, by: User, scope: Scope) -> None:
 
 @transaction.atomic
 def set_absence(*, user: User, until: date | None) -> None:
-    """Mark the user absent in every scope through `until` inclusive; None ends the absence."""
+    """Mark the user as absent in all their scopes, up to and including `until`. None ends the absence."""
     user.scopes.update(absent_until=until)
 
 

@@ -45,7 +45,7 @@ class User(AbstractBaseUser, PermissionsMixin):
 
 
 class Rights(models.Model):
-    """The four rights are granted separately, as users of other systems often ask (ushahidi/platform #1711)."""
+    """The four rights of a scope, each granted separately (for the need, see ushahidi/platform #1711)."""
 
     post = models.CharField(max_length=12, choices=Post.choices, default=Post.REFERENT)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")

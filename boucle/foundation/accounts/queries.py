@@ -37,7 +37,7 @@ THEME_ANCESTORS_SQL = """
 
 
 class Assignment(NamedTuple):
-    """The territory and theme (None: every theme) whose scope holders receive an item."""
+    """The territory and theme that an item is assigned to. A theme of None means every theme."""
 
     territory_id: int
     theme_id: int | None
@@ -72,7 +72,7 @@ def match_covering(territory_id: int, theme_id: int | None) -> Q:
 def build_permission_filter(
     user: AnyUser, right: Right, *, territory: str = "territory", theme: str = "theme", of_few: bool = False
 ) -> Q:
-    """Return a Q for the rows on which the user has a right; two queries, none per row.
+    """Return a Q that matches the rows on which the user has a right. Building it takes two queries.
 
     `territory` and `theme` are lookup paths, such as `"contribution__territory"`. Set `of_few` when another filter
     already leaves few rows of a large table.
@@ -193,7 +193,7 @@ def is_fallback_secret(secret: str) -> bool:
 
 
 def build_fallback_link(invitation: Invitation) -> str:
-    """Return an invitation link to pass on by hand. It is derived, not stored, so the emailed link stays valid."""
+    """Return an invitation link to pass on by hand. It has its own secret, so the emailed link stays valid."""
     return settings.ORIGIN + reverse("accounts:invitation", args=[_build_fallback_secret(invitation)])
 
 

@@ -73,7 +73,7 @@ def check_offer(user: queries.AnyUser, offer: ScopeOffer) -> None:
 
 
 def can_remove_scope(user: User, scope: Scope) -> bool:
-    """A coordinator may remove any scope of their territory except their own coordinator post."""
+    """Return whether the user may remove the scope. Coordinators may, unless it is their own coordinator post."""
     return can_coordinate(user, scope.territory_id) and not _is_own_coordinator_scope(user, scope)
 
 
@@ -108,7 +108,7 @@ def check_invitee(invitation: Invitation, user: User) -> None:
 
 
 def build_sign_in_secret(user: User) -> str:
-    """Return a single-use secret: its salt changes with each sign-in and password change."""
+    """Return the secret of a sign-in link. The next sign-in or password change invalidates it."""
     return _build_link_signer(user).sign(str(user.pk))
 
 

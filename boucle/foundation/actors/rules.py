@@ -22,7 +22,7 @@ def check_consent(contribution: Contribution, verb: str) -> None:
 
 
 def check_actor(actor: Actor, by: Principal) -> None:
-    """Allow only the actor, identified by private link or account."""
+    """Require `by` to be the actor, identified by private link or by account."""
     if not lifecycle_rules.is_author(actor.contribution, by):
         raise ForbiddenError(_("Only the actor themselves can do this, by their private link or their account."))
 

@@ -1,6 +1,6 @@
-"""Run long work in background threads, one per name.
+"""Run long computations in named background threads.
 
-A worker task holds a transaction, and on SQLite the write lock; a long computation must hold neither.
+They cannot be worker tasks, because a task holds a transaction and, on SQLite, the write lock.
 """
 
 import threading
@@ -16,7 +16,7 @@ def is_running(name: str) -> bool:
 
 
 def start(name: str, work: Callable[[], object]) -> None:
-    """Start the thread on commit, so that it sees what the current transaction wrote."""
+    """Run `work` in a new thread after the current transaction commits, so that it sees that transaction's writes."""
     threads[name] = threading.Thread(target=_run_and_close_connection, args=[work], name=name, daemon=True)
     transaction.on_commit(threads[name].start)
 

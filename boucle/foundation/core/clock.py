@@ -32,5 +32,4 @@ def freeze(timestamp: datetime) -> Iterator[None]:
 
 
 def start_of_day(day: date) -> datetime:
-    """Return midnight in the platform's time zone, DST included."""
     return timezone.make_aware(datetime.combine(day, datetime.min.time()))

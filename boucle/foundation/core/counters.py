@@ -1,6 +1,6 @@
-"""In-memory counters (page views, empty searches), flushed by a thread so that a GET never writes.
+"""In-memory counters for page views and empty searches. A thread saves them, so that a GET never writes.
 
-Keys must not identify a visitor: no IP address, no cookie, no time finer than a day.
+Keys must not identify a visitor. Do not include an IP address, a cookie or a time more precise than a day.
 """
 
 import atexit
@@ -32,7 +32,7 @@ def increment(name: str, key: Hashable, number: int = 1) -> None:
 
 
 def flush() -> None:
-    """Pass pending counts to their writers; retry failures at the next flush."""
+    """Pass the pending counts to their writers. Counts that fail to save are retried at the next flush."""
     with lock:
         pending = {name: counter for name, counter in counts.items() if counter}
         counts.clear()

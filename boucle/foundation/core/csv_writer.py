@@ -19,10 +19,11 @@ Rows = Iterable[Iterable[Any]]
 
 
 def stream_rows(rows: Rows, *, for_excel: bool = False, escape: bool = True) -> Iterator[bytes]:
-    """Yield the first row at once, then chunks of about 64 kB.
+    """Stream rows as CSV. The first row is yielded at once, and the rest in chunks of about 64 kB.
 
     `for_excel` adds the semicolons and byte-order mark that French Excel needs. Turn `escape` off only for cells that
-    have been through `format_cell`."""
+    have been through `format_cell`.
+    """
     buffer = StringIO()
     buffer.write("\ufeff" if for_excel else "")
     writer = csv.writer(buffer, delimiter=";" if for_excel else ",")
@@ -53,7 +54,7 @@ def format_cell(value: Any) -> Any:
 
 
 def _escape_formula(text: str) -> str:
-    """Prefix an apostrophe, as OWASP advises against CSV injection. The importers remove it."""
+    """Prefix a cell that looks like a formula with an apostrophe, as OWASP advises. Imports remove it again."""
     return f"'{text}" if text and text[0] in FORMULA_PREFIXES and FORMULA.match(text) else text
 
 

@@ -2,7 +2,7 @@
 
 
 class TranslatableError(ValueError):
-    """Error that keeps its template and values apart: `gettext(error.message) % error.values`."""
+    """An error that can be translated later, with `gettext(error.message) % error.values`."""
 
     def __init__(self, sentence: str, **values: object) -> None:
         super().__init__(sentence % values)
@@ -11,5 +11,4 @@ class TranslatableError(ValueError):
 
 
 def gettext_noop(message: str) -> str:
-    """Mark a message for translation without importing Django."""
     return message

@@ -20,7 +20,7 @@ def get_by_unique_field(model: type[M], name: str, value: str | int) -> M | None
 
 
 def select(model: type[M], sql_suffix: str, *parameters: Any) -> list[M]:
-    """Return full instances; `sql_suffix` follows the table name and must never contain user input."""
+    """Run a SELECT and return model instances. `sql_suffix` follows the table name and must not hold user input."""
     statement, names, converters = _prepare_select(model, connection.vendor)
     with connection.cursor() as cursor:
         cursor.execute(f"{statement} {sql_suffix}", parameters)

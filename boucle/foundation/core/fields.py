@@ -20,9 +20,9 @@ class DateField(forms.DateField):
 
 
 class DateTimeField(forms.DateTimeField):
-    """Accepts the hour that occurs twice when summer time ends, which Django rejects and a browser cannot qualify.
+    """A datetime field that accepts the hour that occurs twice when summer time ends. Django's field rejects it.
 
-    It means its next occurrence or, with `is_past`, its latest one.
+    Such a time is taken as its next occurrence or, with `is_past`, as its most recent one.
     """
 
     widget = forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
@@ -71,9 +71,10 @@ class URLField(forms.URLField):
 
 
 class PhoneField(LineField):
-    """One or more complete numbers, kept as written. An unchanged initial value is always accepted.
+    """Validates one or more phone numbers and returns them as written. An unchanged initial value is accepted.
 
-    Numbers are read in the form's `phone_country` if it has one. `allows_short` also accepts 112 or 3114.
+    National numbers belong to the form's `phone_country`, if it has one. `allows_short` also accepts short numbers such
+    as 112 or 3114.
     """
 
     widget = forms.TextInput(attrs={"type": "tel"})
@@ -102,7 +103,7 @@ class PhoneField(LineField):
 
 
 class UncheckedPhoneField(LineField):
-    """For an agent taking a call: whatever they could note down is kept."""
+    """A phone field without validation, so that an agent on a call can save whatever they managed to note."""
 
     widget = forms.TextInput(attrs={"type": "tel"})
 

@@ -19,7 +19,7 @@ def _build_field(field: "models.Field[Any, Any]", **options: Any) -> forms.Field
 
 
 class ModelForm(forms.ModelForm):  # type: ignore[type-arg]  # generic only in the stubs
-    """Takes its fields from a model and its initial values from `instance`. Pass `cleaned_data` to an action."""
+    """A ModelForm that never modifies its instance. Pass its `cleaned_data` to an action, which does the saving."""
 
     class Meta:
         formfield_callback = _build_field

@@ -32,7 +32,12 @@ Headers = Mapping[str, str]
 
 
 class FetchError(OSError):
-    """`reason`: address, inner, name, silence, slow, heavy, certificate, broken or redirections."""
+    """A request failed.
+
+    `reason` is "address" (invalid URL), "inner" (forbidden IP address), "name" (DNS failure), "silence" (network
+    error), "slow" (timeout), "heavy" (body too large), "certificate", "broken" (invalid response) or "redirections"
+    (too many).
+    """
 
     def __init__(self, reason: str, detail: str = "") -> None:
         super().__init__(reason, detail)
@@ -41,7 +46,7 @@ class FetchError(OSError):
 
 @dataclass(frozen=True)
 class Response:
-    """HTTP response; `url` is the final URL, `is_moved` means that every redirect was permanent."""
+    """An HTTP response. `url` is the URL after redirects. `is_moved` is true if they were all permanent."""
 
     status: int
     url: str
@@ -83,10 +88,10 @@ def fetch(
     timeout: float = TIMEOUT_SECONDS,
     max_bytes: int = MAX_BYTES,
 ) -> Response:
-    """Send one request and, unless it has a body, follow its redirects.
+    """Send a request and return the response, whatever its status. Raise FetchError if no complete one arrives.
 
-    `max_bytes` limits the decompressed body; 0 skips it. Any status is returned. Raise FetchError if no complete
-    response arrives.
+    Redirects are followed unless the request has a body. `max_bytes` limits the decompressed response body, and 0 means
+    that the body is not read.
     """
     defaults = {"User-Agent": user_agent, "Accept": "*/*", "Accept-Encoding": "gzip", "Connection": "close"}
     fetcher = _Fetcher(method, {**defaults, **(headers or {})}, allows, timeout, max_bytes, body)
@@ -118,7 +123,7 @@ class _Fetcher:
     timed_out: bool = False
 
     def abort(self) -> None:
-        """Enforce the overall deadline: a server that trickles bytes never trips urllib3's timeouts."""
+        """Shut down the sockets at the overall deadline. urllib3's timeouts miss a server that sends bytes slowly."""
         self.timed_out = True
         for sock in list(self.sockets):
             with suppress(OSError):

@@ -15,7 +15,7 @@ FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
 
 
 class ImageError(ValueError):
-    """`code` is heavy, large or unreadable."""
+    """The image was rejected. `code` is "heavy" (too many bytes), "large" (too many pixels) or "unreadable"."""
 
     def __init__(self, code: str) -> None:
         super().__init__(code)
@@ -36,7 +36,7 @@ class EncodedImage:
 
 
 def reencode(data: bytes) -> EncodedImage:
-    """Apply the EXIF rotation, downscale and encode as WebP (first frame only); raise ImageError."""
+    """Apply the EXIF rotation, downscale and encode the first frame as WebP. Raise ImageError if it is unusable."""
     if len(data) > MAX_BYTES:
         raise ImageError("heavy")
     try:

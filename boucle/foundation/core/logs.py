@@ -24,7 +24,7 @@ EXTRA_FIELDS = (
 
 
 class JsonFormatter(logging.Formatter):
-    """Log the event, allowed extra fields, and an exception's type and location but never its message."""
+    """Formats a record as JSON. An exception is logged by type and location only, since its message may be personal."""
 
     def format(self, record: logging.LogRecord) -> str:
         entry: dict[str, object] = {
@@ -45,7 +45,7 @@ class JsonFormatter(logging.Formatter):
         return json.dumps(entry, ensure_ascii=False, default=str)
 
     def format_event(self, record: logging.LogRecord) -> str:
-        """Return the message; Django's are left uninterpolated because their arguments contain the path."""
+        """Return the record's message. Django's arguments are left out, because they contain the request path."""
         status = getattr(record, "status_code", None)
         if status is not None and record.name == "django.request":
             return responses.get(status, "Request failed")

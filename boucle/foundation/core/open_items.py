@@ -1,4 +1,4 @@
-"""Types in which a package lists its unfinished work for `watch.open_items` to show and escalate."""
+"""Types that packages use to list their unfinished work, which `watch.open_items` displays and escalates."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -33,7 +33,7 @@ class OpenItem:
 
 @dataclass(frozen=True, kw_only=True)
 class ItemSource:
-    """All open items of one kind, on the whole site. Callers filter and slice `rows`, then `build` what they show."""
+    """Provides all the open items of one kind. Callers filter and slice `rows`, then call `build` on each row."""
 
     kind: str
     label: str  # plural: "Requests for help"
@@ -42,7 +42,7 @@ class ItemSource:
     territory_field: str
     situation_field: str
     urgent: Q | None = None  # the rows whose item is urgent
-    # Rows that an overlapping crisis lists too, besides the urgent ones: residents do not choose between crises.
+    # Besides the urgent rows, these rows are also listed in overlapping crises, since residents do not choose one.
     shared: Q | None = None
     # Matches at least every row whose `unattended_since` has passed; None: staff are never notified.
     unattended: Q | None = None

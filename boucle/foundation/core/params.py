@@ -1,4 +1,4 @@
-"""Parse the numbers that a page sends back (ids, versions, page numbers), where no form field could show an error."""
+"""Parse integer request parameters, such as ids and page numbers, that have no form field to show an error."""
 
 from typing import TypeVar
 

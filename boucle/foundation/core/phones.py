@@ -27,13 +27,13 @@ MOBILE_TYPES = (PhoneNumberType.MOBILE, PhoneNumberType.FIXED_LINE_OR_MOBILE)
 
 
 def to_e164(text: str, country: str = "FR") -> str:
-    """Return "+33639980011", the same for every spelling of a number; "" if `text` is not one complete number."""
+    """Return a number in E.164 format ("+33639980011"), or "" if `text` is not exactly one complete number."""
     number = _parse(text, country)
     return phonenumbers.format_number(number, PhoneNumberFormat.E164) if number else ""
 
 
 def list_numbers(text: str, country: str = "FR") -> list[str]:
-    """Return in E.164 each complete number of a text such as "06 39 98 00 01 (soir), 04/200.00.15"."""
+    """Return the complete numbers in a text such as "06 39 98 00 01 (soir), 04/200.00.15", in E.164 format."""
     if number := to_e164(text, country):
         return [number]
     found = (to_e164(run, country) for part in split(text) for run in _list_runs(part))
@@ -45,18 +45,18 @@ def find_mobile(text: str, country: str = "FR") -> str:
 
 
 def normalize(text: str, country: str = "FR") -> str:
-    """Return a key to compare fields with: their complete numbers, else their digits, else their words."""
+    """Return a key for comparing phone fields: the complete numbers, else the digits, else the lower-case text."""
     return ",".join(sorted(list_numbers(text, country))) or _keep_digits(text) or text.strip().lower()
 
 
 def split(text: str) -> list[str]:
-    """Return each number of a field as written, with its label. "04/200.00.15" is one number."""
+    """Split a phone field into its numbers, each as written and with its label. "04/200.00.15" is one number."""
     parts = (part for piece in SEPARATOR.split(text.strip()) for part in _split_at_slashes(piece))
     return [number for part in parts if part for number in _split_at_spaces(part)]
 
 
 def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -> bool:
-    """Return whether `text` holds a number, and no incomplete one. Without a country, try France and Belgium."""
+    """Return whether `text` has at least one number and all are complete. The default countries are FR and BE."""
     countries = (country,) if country else COUNTRIES
     runs = [run for part in split(text) for run in _list_runs(part)]
     complete = {
@@ -67,7 +67,7 @@ def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -
 
 
 def to_dialable(text: str) -> str:
-    """Return what follows "tel:" for one number, or "". A national number stays national: its country is unknown."""
+    """Format one number for a `tel:` link, or return "". A national number gets no calling code."""
     run = max(_list_runs(text), key=lambda each: len(_keep_digits(each)), default="")
     digits = _keep_digits(run)
     if len(digits) < 2:
@@ -81,7 +81,7 @@ def to_dialable(text: str) -> str:
 
 
 def format_for_display(text: str, country: str = "FR") -> str:
-    """Return the usual grouping, with the calling code for a foreign number. Anything else is returned unchanged."""
+    """Format a number with the usual spacing, and its calling code if foreign. Invalid text is returned unchanged."""
     number = _parse(text, country)
     if number is None:
         return text
@@ -92,7 +92,7 @@ def format_for_display(text: str, country: str = "FR") -> str:
 
 
 def is_mobile(text: str, country: str = "FR") -> bool:
-    """Return False if in doubt: a call reaches any phone, but an SMS to a landline is lost without an error."""
+    """Return whether this is certainly a mobile number. An SMS to a landline would be lost without an error."""
     number = _parse(text, country)
     if number is None:
         return False

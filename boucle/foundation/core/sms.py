@@ -38,7 +38,7 @@ LETTER_REPLACEMENTS = {
 
 @dataclass(frozen=True)
 class MessageSize:
-    """Size of a message; any of the `non_gsm` characters cuts a segment from 160 characters to 70."""
+    """The size of a message. A single `non_gsm` character reduces an SMS from 160 characters to 70."""
 
     characters: int
     texts: int
@@ -51,7 +51,7 @@ class MessageSize:
 
 
 def compose_message(parts: Iterable[str]) -> str:
-    """Join sentences; add no full stop after a URL, which it would break."""
+    """Join sentences into a message. No full stop is added after a URL, because it would break the link."""
     return " ".join(_add_full_stop(part.strip()) for part in parts if part.strip())
 
 

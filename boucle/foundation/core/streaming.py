@@ -1,7 +1,7 @@
 """Gzip streaming responses, and make the download fail if the export raises.
 
-The web server ends a failed stream like any other (200 and a valid last chunk), so the body must show the failure: an
-invalid gzip block or, uncompressed, a trailer that no CSV or JSON parser takes for a valid end.
+The web server ends a failed stream as if it had succeeded, so the failure must show in the body. A gzipped stream ends
+with an invalid block. A plain one ends with a trailer that CSV and JSON parsers reject.
 """
 
 import logging

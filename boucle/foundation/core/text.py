@@ -38,10 +38,10 @@ def clean_email(value: str) -> str:
 
 
 def apply_french_spacing(value: str) -> str:
-    """Make the spaces around French punctuation non-breaking.
+    """Make the spaces around French punctuation non-breaking. No space is added, so English is unchanged.
 
-    Narrow before `? ! ;`, full width before `: »` and after `«` (Lexique des règles typographiques en usage à
-    l'Imprimerie nationale). No space is added, so English is unchanged.
+    The space is narrow before `? ! ;`, and full width before `: »` and after `«` (Lexique des règles typographiques en
+    usage à l'Imprimerie nationale).
     """
     return NO_BREAK_SPACE_POSITION.sub(NO_BREAK_SPACE, NARROW_SPACE_POSITION.sub(NARROW_SPACE, value))
 
@@ -66,7 +66,7 @@ def stem(word: str) -> str:
 
 
 def list_stems(value: str) -> list[str]:
-    """Return the stems in order, without stop words. Stemming precedes folding: the stemmer needs accents."""
+    """Return a text's stems in order, without stop words. Accents are removed after stemming, which needs them."""
     lowered = unicodedata.normalize("NFC", value.lower().replace("œ", "oe").replace("æ", "ae"))
     tokens = re.findall(r"[^\W_]+", lowered)
     return [stem(word) for word in tokens if fold(word) not in STOP_WORDS]

@@ -1,7 +1,7 @@
 """Throttle streaming exports while pages are being rendered.
 
-Threads share the GIL: a page releases it at each row it reads, and a CPU-bound export takes it each time. Exports
-therefore pause while requests are active, but only briefly, so that they finish under sustained load.
+A page's thread releases the GIL at each row that it reads, and a CPU-bound export would take it every time. Exports
+therefore pause while requests are active. Pauses are short, so that exports still finish under load.
 """
 
 import threading
@@ -15,7 +15,7 @@ Item = TypeVar("Item")
 
 
 class RequestCountMiddleware:
-    """WSGI middleware that counts a request as active until the application returns; streaming is not counted."""
+    """WSGI middleware that counts active requests. A request that is only streaming its body is not counted."""
 
     def __init__(self, application: Any) -> None:
         self.application = application
@@ -29,8 +29,6 @@ class RequestCountMiddleware:
 
 
 class ActiveRequests:
-    """Thread-safe count of the requests being handled by this process."""
-
     def __init__(self) -> None:
         self.count = 0
         self.lock = threading.Lock()
@@ -52,7 +50,7 @@ class ActiveRequests:
                 self.idle.set()
 
     def wait_until_idle(self) -> None:
-        """Wait briefly for other threads' requests; never wait inside a request."""
+        """Wait briefly for active requests to finish. Do nothing if the calling thread is itself handling one."""
         if not self.idle.is_set() and not getattr(self.local, "is_page", False):
             self.idle.wait(MAX_PAUSE_SECONDS)
 

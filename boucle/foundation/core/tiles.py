@@ -1,7 +1,7 @@
 """Spatial index: a point is stored as the Morton code of its web-map tile at zoom 24 (about 2 m).
 
-A tile or a box is then a few index ranges and a cluster is `GROUP BY tile >> n`, on both databases. Projection:
-spherical Mercator, EPSG:3857. Morton (Z-order) codes: G. M. Morton, IBM, 1966.
+On both databases, a box is then a few index ranges, and clustering is `GROUP BY tile >> n`. The projection is spherical
+Mercator (EPSG:3857). Morton (Z-order) codes are from G. M. Morton, IBM, 1966.
 """
 
 import math
@@ -13,8 +13,6 @@ EARTH_RADIUS_M = 6_371_008.8  # mean radius, IUGG
 
 
 class Box(NamedTuple):
-    """A box in degrees, WGS 84."""
-
     south: float
     west: float
     north: float
@@ -31,7 +29,7 @@ def to_column_row(lat: float, lon: float, zoom: int = ZOOM) -> tuple[int, int]:
 
 
 def spread_bits(value: int) -> int:
-    """Puts a zero bit between the bits of a 24-bit number."""
+    """Insert a zero bit between each pair of bits of a 24-bit number."""
     value = (value | value << 16) & 0x0000FFFF0000FFFF
     value = (value | value << 8) & 0x00FF00FF00FF00FF
     value = (value | value << 4) & 0x0F0F0F0F0F0F0F0F
@@ -80,7 +78,7 @@ def tile_box(zoom: int, column: int, row: int) -> Box:
 
 
 def tile_range(zoom: int, column: int, row: int) -> tuple[int, int]:
-    """First and last tile (both included) inside a web-map tile: one index range."""
+    """Return the first and last Morton codes (inclusive) inside a web-map tile."""
     shift = 2 * (ZOOM - zoom)
     first = interleave(column, row) << shift
     return first, first + (1 << shift) - 1

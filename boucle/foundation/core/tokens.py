@@ -1,6 +1,7 @@
-"""Signed tokens for private links, and the cookies by which a device keeps its secret.
+"""Signed tokens for private links, and cookies that store a device's secret.
 
-Changing a salt, or the format of a token, breaks every link that has been sent."""
+Changing a salt, or the format of a token, breaks every link that has been sent.
+"""
 
 from dataclasses import dataclass
 from datetime import timedelta

@@ -1,8 +1,8 @@
 """Wake the worker on commit, so that it need not poll the database.
 
-SQLite: poll the mtime and size of the `-wal` file, which every commit of any process changes (microseconds, five times
-a second). PostgreSQL: `NOTIFY` after commit and `LISTEN` on a dedicated connection, so the worker can run on another
-machine. A missed notification (some poolers drop them) is caught by the worker's next periodic check.
+On SQLite, the worker checks the mtime and size of the `-wal` file five times a second, since every commit changes them.
+On PostgreSQL, it uses `LISTEN` and `NOTIFY`, so it can run on another machine. If a pooler drops a notification, the
+worker's next periodic check finds the work.
 """
 
 import time
@@ -23,7 +23,7 @@ def wake_workers() -> None:
 
 
 def _notify() -> None:
-    """Send NOTIFY, never inside a transaction: PostgreSQL serializes the commits of those that notify."""
+    """Send NOTIFY. Call this outside a transaction, because PostgreSQL serializes the commits that notify."""
     with connection.cursor() as cursor:
         cursor.execute(f"NOTIFY {CHANNEL}")
 

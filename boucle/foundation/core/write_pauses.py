@@ -16,7 +16,7 @@ PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
 
 
 class WritePauses:
-    """Execute wrapper that sleeps before a transaction after a burst of writes."""
+    """A database execute wrapper. After a burst of writes, it sleeps before the next transaction begins."""
 
     def __init__(self) -> None:
         self.began = self.last = 0.0

@@ -1,4 +1,4 @@
-"""Install the optional model atomically: its folder is either complete and verified, or unchanged."""
+"""Install the optional danger detection model. If anything fails, the model's folder is left unchanged."""
 
 import hashlib
 import importlib.util

@@ -15,7 +15,7 @@ BORDERLINE_SCORE = -1.0
 
 class Grade(Enum):
     CALM = auto()
-    BORDERLINE = auto()  # not flagged, but most missed emergencies score here, so it is read before the calm ones
+    BORDERLINE = auto()  # not flagged, but read before calm messages: most missed emergencies score here
     DANGER = auto()
 
 
@@ -34,7 +34,7 @@ def get_model_folder() -> Path:
 
 
 def has_model() -> bool:
-    """Whether the optional model is installed. Loads nothing."""
+    """Return whether the optional model is installed, without loading it."""
     return get_model_folder().is_dir()
 
 

@@ -1,11 +1,11 @@
-"""The question that every form for a report or a request asks."""
+"""The "Is anyone in danger?" question, shared by every report and request form."""
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
 
 class DangerForm(forms.Form):
-    """Rendered by `site/danger_question.html`. No answer, or any answer, is accepted."""
+    """Adds the optional danger question, which never fails validation. `site/danger_question.html` renders it."""
 
     in_danger = forms.CharField(
         label=_("Is anyone in danger?"),
@@ -15,5 +15,5 @@ class DangerForm(forms.Form):
 
     @property
     def declares_danger(self) -> bool:
-        """Return whether the user reports a danger. A "no" never overrules the detector, since people understate."""
+        """Whether the user answered yes. A "no" must not overrule the detector, because people understate danger."""
         return self.cleaned_data.get("in_danger") == "yes"

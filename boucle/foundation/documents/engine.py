@@ -84,10 +84,10 @@ def _get_parser() -> MarkdownIt:
 
 
 def render_markdown(text: str, images: Mapping[str, Image] | None = None, key: str = "") -> str:
-    """Return safe HTML with French no-break spaces; headings are shifted so that the highest is h3.
+    """Render Markdown as safe HTML, with French non-breaking spaces. Headings are shifted to start at h3.
 
-    `images` maps allowed sources to images; any other is replaced by its alt text. `key` keeps footnote ids unique when
-    a page shows several texts.
+    `images` maps the allowed sources to images. Any other image is replaced by its alt text. `key` keeps footnote ids
+    unique when a page shows several texts.
     """
     environment = {"docId": key} if key else {}
     tokens = _get_parser().parse(text, environment)
@@ -102,7 +102,7 @@ def render_markdown(text: str, images: Mapping[str, Image] | None = None, key: s
 
 
 def _resolve_images(tokens: list[Token], images: Mapping[str, Image]) -> None:
-    """Set each allowed image's URL and size; turn the others into their alt text."""
+    """Set the URL and size of each allowed image, and replace the other images with their alt text."""
     for token in tokens:
         if token.type != "image":
             continue
@@ -190,7 +190,7 @@ def _sanitize_html(rendered: str, tags: set[str]) -> str:
 
 
 def build_qr_path(url: str) -> tuple[int, str]:
-    """Return a QR code's side in modules, quiet zone included, and its SVG path (ISO/IEC 18004, level M)."""
+    """Return a QR code's width in modules, including its quiet zone, and its SVG path (ISO/IEC 18004, level M)."""
     buffer = io.BytesIO()
     segno.make(url, error="m", micro=False).save(buffer, kind="svg", border=4, xmldecl=False, svgns=False)
     root = ElementTree.fromstring(buffer.getvalue())

@@ -30,5 +30,5 @@ def render_pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, b
 
 @lru_cache(maxsize=1)
 def _load_fonts() -> typst.Fonts:
-    """Load the bundled fonts only, so that output is identical on every machine."""
+    # Only the bundled fonts, so that the output is identical on every machine.
     return typst.Fonts(include_system_fonts=False)

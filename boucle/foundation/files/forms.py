@@ -25,7 +25,7 @@ class SpreadsheetField(forms.FileField):
 
 
 class ColumnMappingForm(forms.Form):
-    """One choice among `targets` per column. `mapping` gives each column's current target, "" to ignore it."""
+    """A form with one choice among `targets` per column. `mapping` gives the initial choices ("" to ignore)."""
 
     def __init__(self, *args: Any, mapping: Mapping[str, str], targets: Mapping[str, Any], **options: Any) -> None:
         super().__init__(*args, **options)

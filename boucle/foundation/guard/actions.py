@@ -1,4 +1,4 @@
-"""Hourly rate-limit counters per hashed network, and single use of proofs of work."""
+"""Hourly request counters per hashed network, and the check that a proof of work is used only once."""
 
 from django.core.cache import cache
 from django.http import HttpRequest
@@ -11,14 +11,13 @@ HOUR_SECONDS = 60 * 60
 def record_submission(*, network: str, scope: str = "sent") -> int:
     key = rules.build_throttle_key(network, scope)
     count = int(cache.get(key, 0)) + 1
-    cache.set(
-        key, count, HOUR_SECONDS
-    )  # not `incr`: on our backends it replaces the timeout with the default five minutes
+    # Not `incr`: on our backends it replaces the timeout with the default five minutes.
+    cache.set(key, count, HOUR_SECONDS)
     return count
 
 
-def is_within_limit(request: HttpRequest, *, scope: str, limit: int) -> bool:
-    """Count this request against its client's hourly `limit` for one kind of action."""
+def allow_request(request: HttpRequest, *, scope: str, limit: int) -> bool:
+    """Count this request, and return whether its client is within the hourly `limit` for the action `scope`."""
     return record_submission(network=rules.hash_network(rules.get_client_ip(request)), scope=scope) <= limit
 
 

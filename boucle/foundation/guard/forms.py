@@ -70,7 +70,7 @@ class GuardedForm(forms.Form):
         return 429 if self.has_error(NON_FIELD_ERRORS, "throttled") else 422
 
     def _check_help_request(self, data: dict[str, Any]) -> None:
-        # Nobody can correct a field that they do not see.
+        # Ignore errors in the hidden fields, because the user cannot correct them.
         damaged = [name for name in GuardedForm.base_fields if self.errors.pop(name, None)]
         is_suspect = bool(damaged or data.get("website")) or _get_form_age(data.get("stamp") or "") is None
         self.needs_review = is_suspect or self.visitor.is_busy or self.visitor.failed_csrf
@@ -119,9 +119,10 @@ class GuardedForm(forms.Form):
 
 
 class HelpRequestForm(GuardedForm):
-    """A report or a request for help. What looks like spam is accepted, with `needs_review` set.
+    """Base form for reports and requests for help. It accepts suspected spam, and sets `needs_review` instead.
 
-    Decorate its view with `guard.views.accepts_help_requests`."""
+    Decorate its view with `guard.views.accepts_help_requests`.
+    """
 
     needs_proof = False
 

@@ -52,7 +52,7 @@ def get_visitor(request: HttpRequest) -> Visitor:
 
 
 def get_client_ip(request: HttpRequest) -> str:
-    """Return the client's IP address; behind trusted proxies, the one that the outermost saw."""
+    """Return the client's IP address, read from X-Forwarded-For if the site is behind a trusted proxy."""
     nearest = str(request.META.get("REMOTE_ADDR", ""))
     addresses = [each.strip() for each in request.headers.get("X-Forwarded-For", "").split(",") if each.strip()]
     if not settings.BOUCLE["BEHIND_PROXY"]:
@@ -76,7 +76,6 @@ def _is_in_networks(ip: str, networks: Iterable[str]) -> bool:
 
 
 def _is_private_ip(ip: str) -> bool:
-    """Return whether the IP address is private. Such a peer is a proxy, so its X-Forwarded-For can be trusted."""
     try:
         return ipaddress.ip_address(ip).is_private
     except ValueError:
@@ -84,7 +83,7 @@ def _is_private_ip(ip: str) -> bool:
 
 
 def _record_undeclared_proxy() -> None:
-    """Log once a day, and leave a flag for `boucle doctor`."""
+    """Log a warning, once a day, that BOUCLE_BEHIND_PROXY is not set. `boucle doctor` reports it too."""
     if cache.add(UNDECLARED_PROXY_KEY, True, DAY_SECONDS):
         log.warning("a proxy stands in front and BOUCLE_BEHIND_PROXY is not set: all visitors share one limit")
 
@@ -94,7 +93,7 @@ def has_undeclared_proxy() -> bool:
 
 
 def hash_network(ip: str) -> str:
-    """Hash an IPv4 address or IPv6 /56 with a daily salt, so that two days cannot be linked."""
+    """Hash an IPv4 address or IPv6 /56. The salt changes daily, so that a visitor cannot be tracked across days."""
     try:
         address = ipaddress.ip_address(ip)
     except ValueError:
@@ -105,7 +104,7 @@ def hash_network(ip: str) -> str:
 
 
 def build_throttle_key(network: str, scope: str = "sent") -> str:
-    """Return a key that changes every clock hour, so that new attempts cannot prolong a block."""
+    """Return the cache key of a network's counter. It changes every hour, so new attempts cannot prolong a block."""
     return f"guard:{scope}:{network}:{int(clock.now().timestamp()) // 3600}"
 
 

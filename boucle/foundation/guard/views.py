@@ -22,10 +22,11 @@ def issue_challenge(request: HttpRequest) -> JsonResponse:
 
 
 def accepts_help_requests(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Run a public view even when the CSRF check fails, as it does when cookies are blocked.
+    """Decorate a public view so that it runs even if the CSRF check fails, as happens when cookies are blocked.
 
-    The request is then anonymous, so a forged one can do nothing that its author could not do directly. A
-    `HelpRequestForm` accepts it for review; any other guarded form is shown again with its input."""
+    The request is then treated as anonymous, so forging one gains nothing. A `HelpRequestForm` accepts it for review.
+    Any other guarded form is shown again with its input.
+    """
     check = _LenientCsrfCheck(view)
 
     @wraps(view)

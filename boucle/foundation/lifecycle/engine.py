@@ -28,7 +28,7 @@ def compute_hash(entry: ChainEntry, previous_hash: str) -> str:
 
 
 def find_chain_break(entries: Iterable[tuple[ChainEntry, str, str]]) -> int | None:
-    """Return the number of the first invalid entry, or None; takes ordered `(entry, previous_hash, hash)`."""
+    """Return the number of the first invalid entry, or None. Pass `(entry, previous_hash, hash)` tuples in order."""
     expected_previous, expected_number = "", 1
     for entry, previous_hash, hash_ in entries:
         if (

@@ -46,7 +46,7 @@ class Origin(models.TextChoices):
 
 
 class Reason(models.TextChoices):
-    """The published charter: the only reasons for which a fiche is rejected."""
+    """The only reasons for which a fiche may be rejected. The moderation charter publishes them."""
 
     OFF_TOPIC = "off_topic", _("Outside the territory or the subject")
     UNVERIFIABLE = "unverifiable", _("Impossible to verify")

@@ -8,7 +8,7 @@ from boucle.foundation.guard.forms import copy_with_value
 
 
 class VersionedForm(forms.Form):
-    """Carries the last transition number that the user saw, to detect concurrent changes."""
+    """A form that includes the last transition number that the user saw, to detect concurrent changes."""
 
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 

@@ -221,7 +221,7 @@ class Revision(models.Model):
 
 
 class KindQuerySet(models.QuerySet[KindRow]):
-    """For the table that a kind adds to `Contribution`."""
+    """Base queryset for a kind's own table, which has a one-to-one link to `Contribution`."""
 
     def published(self) -> Self:
         return self.filter(contribution__state=State.PUBLISHED)

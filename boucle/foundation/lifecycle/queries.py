@@ -95,7 +95,7 @@ def build_detail_path(kind: str, reference: str) -> str:
 
 @lru_cache
 def _split_detail_path(url_name: str) -> tuple[str, str]:
-    """Return the path's prefix and suffix, so that a list needs one `reverse` rather than one per row."""
+    """Return the parts of a detail path before and after the reference, to avoid calling `reverse` for each row."""
     before, _, after = reverse(url_name, args=[PLACEHOLDER_REFERENCE]).partition(PLACEHOLDER_REFERENCE)
     return before, after
 
@@ -113,7 +113,7 @@ def _is_uid(text: str) -> bool:
 
 
 def is_valid_secret(contribution: Contribution, secret: str) -> bool:
-    """Check an author's secret; old secrets fail once the contribution is handed to somebody else."""
+    """Return whether `secret` opens the author's private page. Transferring the fiche revokes earlier secrets."""
     if not secret or not contribution.secret_hash:
         return False
     if ":" in secret:
@@ -122,7 +122,7 @@ def is_valid_secret(contribution: Contribution, secret: str) -> bool:
 
 
 def build_signed_secret(contribution: Contribution) -> str:
-    """Derive a secret that opens the private page, for use in emails. The original secret is not stored."""
+    """Derive a secret for the private page's link in emails. It is needed because the original is not stored."""
     return tokens.TokenSigner(f"boucle.author.{contribution.secret_hash}").sign(contribution.uid.hex)
 
 

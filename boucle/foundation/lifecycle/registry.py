@@ -32,7 +32,7 @@ class Panel:
 
 @dataclass(frozen=True)
 class Kind:
-    """How shared code handles one kind of contribution."""
+    """Describes one kind of contribution to the code that all kinds share."""
 
     code: str  # value of Contribution.kind
     number: int  # a small integer for indexes; never reused
@@ -67,7 +67,7 @@ class Kind:
     panels: Sequence[Callable[[Contribution], Panel | None]] = ()  # on the moderation page
     # `check` is an extra rule, run after the transition table's. It raises rules.NotAllowedError.
     check: Callable[[Contribution, str], None] = lambda contribution, verb: None
-    # If `is_silent` is true, publishing reveals only that the contribution exists, and its author is told so.
+    # If `is_silent` is true, publishing reveals only that the contribution exists. The author is told so.
     is_silent: Callable[[Contribution], bool] = lambda contribution: False
     # `before_erase` removes what other rows of the kind's package copied from the contribution.
     before_erase: Callable[[Contribution], None] = lambda contribution: None
@@ -103,7 +103,7 @@ class PeriodicTask:
 
 @dataclass(frozen=True)
 class Fact:
-    """A statistic of a situation, for debriefs; never user-written text."""
+    """A statistic about a situation, for debriefs. It never contains text written by users."""
 
     what: Any  # lazy: what is counted
     figure: float | None  # None: nothing to count yet
@@ -146,7 +146,7 @@ def get_kind(code: str) -> Kind:
 
 
 def match_hidden(kinds: Iterable[str] | None = None) -> models.Q:
-    """Match contributions of these kinds (None: all) that must never be public; see `Kind.closed`."""
+    """Match the contributions that `Kind.closed` hides from the public. `kinds=None` covers every kind."""
     condition = models.Q(pk__in=())
     for each in KINDS.values() if kinds is None else [KINDS[code] for code in kinds]:
         if each.closed is not None:

@@ -22,7 +22,7 @@ PostsByRight = Mapping[Right, Collection[str]]
 
 @dataclass(frozen=True)
 class Principal:
-    """Who acts: a signed-in member, the holder of a private or emailed link, or the system."""
+    """Whoever performs an action: a signed-in member, the holder of a private or emailed link, or the system."""
 
     user: User | None = None
     secret: str = ""
@@ -65,9 +65,9 @@ def find_role(
     right: Right = Right.DECIDE,
     posts: PostsByRight | None = None,
 ) -> Role | None:
-    """Return the first allowed role that the principal has: system, author, coordinator, referent.
+    """Return the first role in `allowed` that `by` has, trying system, author, coordinator and referent in turn.
 
-    A post counts only if it carries `right`. Pass preloaded `posts` to avoid a query.
+    A coordinator or referent must also have `right`. Pass preloaded `posts` to avoid a query.
     """
     if Role.SYSTEM in allowed and by.is_system:
         return Role.SYSTEM
@@ -117,7 +117,7 @@ def check_move(
     check_not_claimed(contribution, by, acting_role)
     registry.get_kind(contribution.kind).check(contribution, verb)
     if verb == Verb.RESTORE and acting_role == Role.AUTHOR:
-        # An author who is also a decider restores it as a decider.
+        # An author who is also a moderator restores the contribution as a moderator.
         acting_role = (
             find_role(contribution, by, move.roles & transitions.DECIDERS, _get_required_right(verb), posts)
             or acting_role
@@ -128,7 +128,7 @@ def check_move(
 
 
 def _check_closed_situation(contribution: Contribution, verb: Verb) -> None:
-    """Allow only withdrawing and archiving, except for kinds that survive closure."""
+    """In a closed situation, forbid every verb but withdraw and archive. KINDS_SURVIVING_CLOSURE are exempt."""
     survives_closure = contribution.kind in KINDS_SURVIVING_CLOSURE and contribution.nature in PUBLIC_NATURES
     if not survives_closure and verb not in {Verb.WITHDRAW, Verb.ARCHIVE}:
         raise NotAllowedError(get_closed_message())
@@ -167,7 +167,7 @@ def _format_state_error(contribution: Contribution, verb: Verb) -> str:
 
 
 def check_not_claimed(contribution: Contribution, by: Principal, acting_role: Role) -> None:
-    """Reject a decider while another's claim is active; authors are never locked out."""
+    """Raise NotAllowedError if another moderator has an active claim. Authors are never blocked by a claim."""
     holder = contribution.held_by
     if acting_role not in transitions.DECIDERS or holder is None or holder == by.user:
         return

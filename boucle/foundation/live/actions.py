@@ -19,7 +19,7 @@ NEXT_NUMBER_SQL = """
 
 @transaction.atomic
 def broadcast(channel: str, **data: Any) -> int:
-    """Publish an event, visible on commit, and return its number."""
+    """Publish an event and return its number. Pages see it once the transaction commits."""
     with connection.cursor() as cursor:
         cursor.execute(NEXT_NUMBER_SQL, [channel])
         channel_id, number = cursor.fetchone()
@@ -28,5 +28,5 @@ def broadcast(channel: str, **data: Any) -> int:
 
 
 def purge_events() -> int:
-    """Delete old events and return how many; each channel's latest remains, so that a page can detect a gap."""
+    """Delete old events and return the count. Each channel's latest event is kept, so that pages can detect a gap."""
     return Event.objects.filter(at__lt=clock.now() - RETENTION).exclude(number=F("channel__last")).delete()[0]

@@ -1,4 +1,4 @@
-"""Answer polls from memory, ahead of Django: 300 open pages send 600 requests a second."""
+"""WSGI middleware that serves polls from memory, without Django: 300 open pages send 600 requests a second."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -35,7 +35,7 @@ class LiveMiddleware:
 
 
 def build_poll_body(ticket: queries.Ticket, last: str, query: str) -> bytes:
-    """Return the events after `last` (Last-Event-ID) or, before the first event, after the `after` parameter."""
+    """Return the events that follow the Last-Event-ID header (`last`), or the `after` parameter if it is empty."""
     if ticket.expires_at < clock.now().timestamp():
         return queries.EXPIRED_EVENT
     seen = last or query.removeprefix("after=")

@@ -4,7 +4,7 @@ from django.db import models
 
 
 class Channel(models.Model):
-    """`last` is the latest event number. Publishing locks this row until commit, so numbers appear in order."""
+    """A stream of numbered events. Publishing locks this row until commit, so events become visible in order."""
 
     name = models.CharField(max_length=60, unique=True)
     last = models.PositiveBigIntegerField(default=0)

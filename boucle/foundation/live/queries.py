@@ -42,9 +42,9 @@ buffers: OrderedDict[str, EventBuffer] = OrderedDict()
 
 
 def sign_ticket(channel: str, *, is_brief: bool = False) -> str:
-    """Return a bearer ticket for a channel.
+    """Return a signed ticket that lets its holder poll a channel.
 
-    Use `is_brief` for private channels: the ticket expires, and only reloading the page yields another.
+    Pass `is_brief` for a private channel. The ticket then expires, and the page must be reloaded to get a new one.
     """
     if not is_brief:
         return TICKET_SIGNER.sign(channel)
@@ -59,7 +59,7 @@ def parse_ticket(ticket: str) -> Ticket | None:
 
 
 def get_last_event_number(channel: str) -> int:
-    """Call this before reading a page's content, so that concurrent writes arrive as events."""
+    """Return a channel's latest event number. Call it before loading the page's data, so that no write is missed."""
     return Channel.objects.filter(name=channel).values_list("last", flat=True).first() or 0
 
 

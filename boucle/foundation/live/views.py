@@ -22,5 +22,5 @@ def is_background_write(request: HttpRequest) -> bool:
 
 
 def acknowledge(error: str = "") -> HttpResponse:
-    """Answer a background write. Success is a 204, because sign-in pages and captive portals also answer 200."""
+    """Respond to a background write. Success is a 204, because sign-in pages and captive portals also return 200."""
     return JsonResponse({"error": error}, status=422) if error else HttpResponse(status=204)

@@ -39,7 +39,7 @@ class SMTPClient(smtplib.SMTP):
 
 
 class SMTPSSLClient(SMTPClient, smtplib.SMTP_SSL):
-    """The same with implicit TLS."""
+    """The implicit TLS variant of `SMTPClient`."""
 
 
 class SMTPBackend(smtp.EmailBackend):
@@ -48,7 +48,7 @@ class SMTPBackend(smtp.EmailBackend):
         return SMTPSSLClient if self.use_ssl else SMTPClient
 
     def open(self) -> bool | None:
-        """Connect and send EHLO at once, so that a silent server is a connection failure rather than an email's."""
+        """Connect and send EHLO at once, so that an unresponsive server is reported as a connection failure."""
         is_new = super().open()
         if is_new and self.connection is not None:
             self.connection.ehlo_or_helo_if_needed()
@@ -56,7 +56,7 @@ class SMTPBackend(smtp.EmailBackend):
 
 
 class Waiting(BaseEmailBackend):
-    """Queue emails for the worker; fail at once if the server is down, so that users can sign in another way."""
+    """Backend that queues emails for the worker. It raises if the mail server is down, so that views can say so."""
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         if queries.is_mail_server_down():

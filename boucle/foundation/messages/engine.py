@@ -81,7 +81,7 @@ def _classify_enhanced_status(subject: int, detail: int) -> ErrorClassification:
 
 
 def _classify_basic_code(step: str, code: int, reply: str) -> ErrorClassification:
-    """550, 551 and 553 after RCPT mean an unknown mailbox, unless the text suggests a policy error."""
+    """Classify a reply by its basic code. 550, 551 and 553 after RCPT usually mean that the mailbox is unknown."""
     if step != STEP_RCPT or code == 554 or SERVER_POLICY_PATTERN.search(reply.lower()):
         return ErrorClassification(ErrorType.SERVER, False)
     return ErrorClassification(ErrorType.MAILBOX, code in (550, 551, 553))

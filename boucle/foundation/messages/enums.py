@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Template(models.TextChoices):
-    """Each names `templates/messages/mail/<value>.txt`, whose first line is the subject."""
+    """Email templates. Each value names `templates/messages/mail/<value>.txt`, whose first line is the subject."""
 
     RECEIPT = "receipt", _("receipt of a proposal, with its private link")
     RETURNED = "returned", _("a referent asks a question")
@@ -57,7 +57,7 @@ class ErrorType(models.TextChoices):
 
 
 class DeliveryState(models.TextChoices):
-    """What is known of an email or SMS. Sent means that the server accepted it, not that somebody read it."""
+    """The delivery status of an email or SMS. "Sent" means that the server accepted it, not that it was read."""
 
     PENDING = "pending", _("waiting to be sent")
     SENT = "sent", _("message sent")

@@ -48,7 +48,7 @@ def send_all_due() -> int:
 
 
 def _close_quietly(backend: BaseEmailBackend) -> None:
-    """Close the connection, ignoring errors on QUIT: the emails were already accepted."""
+    # Errors on QUIT do not matter, because the emails were already accepted.
     with suppress(OSError, smtplib.SMTPException):
         backend.close()
 

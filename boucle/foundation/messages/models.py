@@ -36,7 +36,7 @@ class OutgoingEmail(models.Model):
     error = models.CharField(max_length=120, blank=True)  # type and code of the last failure, never an address
     trouble = models.CharField(max_length=7, choices=ErrorType.choices, blank=True)  # empty: no error so far
     taken_by = models.CharField(max_length=120, blank=True)  # host and pid of the worker that claimed it
-    is_bulk = models.BooleanField(default=False)  # leaves after all the others
+    is_bulk = models.BooleanField(default=False)  # sent after all other emails
 
     class Meta:
         db_table = "outgoing_letter"
@@ -70,7 +70,7 @@ class OutgoingEmail(models.Model):
 
     @property
     def delivery_state(self) -> DeliveryState:
-        """An email counts as failed from its first error, even if it is retried, so that staff phone at once."""
+        """The status shown to staff. It is "failed" from the first error, so that they can phone without waiting."""
         if self.sent_at is not None:
             return DeliveryState.SENT
         if self.trouble or self.next_at is None or clock.now() - self.created_at > MAX_PENDING:
@@ -87,7 +87,7 @@ class Subscription(models.Model):
     rhythm = models.CharField(max_length=6, choices=Frequency.choices, default=Frequency.DAILY)
     created_at = models.DateTimeField()
     confirmed_at = models.DateTimeField(null=True, blank=True)
-    told_until = models.DateTimeField(null=True, blank=True)  # earlier publications are already notified
+    told_until = models.DateTimeField(null=True, blank=True)  # publications up to this time were notified
     next_at = models.DateTimeField(null=True, blank=True)  # next check; null: not confirmed
 
     class Meta:

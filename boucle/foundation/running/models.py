@@ -15,7 +15,7 @@ class Heartbeat(models.Model):
 
 
 class Failure(models.Model):
-    """Daily count of one exception at one location, without user or input."""
+    """The daily count of one exception type at one place in the code. It records no user and no input."""
 
     day = models.DateField()
     route = models.CharField(max_length=80)

@@ -22,7 +22,7 @@ class Phase(models.TextChoices):
 
 
 class Hazard(models.TextChoices):
-    """The hazard of a plan section or library article; blank there means every hazard."""
+    """The hazard that a plan section or library article is about. A blank value means every hazard."""
 
     SHEDDING = "shedding", _("load shedding, power cut")
     FLOOD = "flood", _("flood")

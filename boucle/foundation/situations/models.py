@@ -128,7 +128,7 @@ class Situation(models.Model):
 
     @property
     def label(self) -> str:
-        """Return the name, with the nature unless it is real: an exercise often has the name of a real crisis."""
+        """The name, plus the nature unless the situation is real. An exercise often has the name of a real crisis."""
         return self.name if self.nature == Nature.REAL else f"{self.name} ({self.get_nature_display()})"
 
     @property

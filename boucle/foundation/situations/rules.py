@@ -1,4 +1,4 @@
-"""State checks on situations, independent of the user."""
+"""Checks on a situation's state. They do not depend on the user."""
 
 from datetime import date
 

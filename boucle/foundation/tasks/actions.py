@@ -28,7 +28,7 @@ MAX_LENGTHS = {"title": 160, "detail": 2000, "role": 60, "means": 300, "evidence
 
 @dataclass(frozen=True)
 class TaskDraft:
-    """A task's input; it needs a role, an owner or both. `due_at` is timezone-aware."""
+    """The input for creating a task. It needs a role, an owner or both. `due_at` must be timezone-aware."""
 
     title: str
     role: str = ""
@@ -167,7 +167,7 @@ def reopen_task(*, task: Task, by: User) -> Task:
 
 @transaction.atomic
 def assign_task(*, task: Task, by: User, to: User | None, role: str = "") -> Task:
-    """Assign an open task to a person, or to its role if `to` is None. An empty `role` leaves it unchanged."""
+    """Assign an open task to the user `to`, or only to a role if `to` is None. An empty `role` keeps the old role."""
     locked = _lock_task(task)
     rules.check_assign(locked, by, to)
     rules.check_task_open(locked)
@@ -185,7 +185,7 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "") -> Tas
 
 @transaction.atomic
 def update_task(*, task: Task, draft: TaskDraft) -> Task:
-    """Update an open task from its origin's new content; an ended one is left alone."""
+    """Update a task's texts, deadline and assignee from a draft. A task that has ended is left unchanged."""
     locked = _lock_task(task)
     if not locked.is_open:
         return locked
@@ -205,7 +205,7 @@ def assign_to_contact(*, tasks: Sequence[Task], contact: Contact) -> None:
 
 @transaction.atomic
 def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus, evidence: str = "") -> Task:
-    """Start or finish a task for an assigned contact; a no-op if it is already in that status, or done."""
+    """Start or finish a task on behalf of an assigned contact. Do nothing if it has that status or is done."""
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)
     if locked.standing == TaskStatus.DROPPED:
@@ -220,7 +220,7 @@ def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus
 
 @transaction.atomic
 def report_failure(*, task: Task, contact: Contact, note: str) -> Task:
-    """Put a task that the contact cannot do back to "to do", and raise an urgent signal in the crisis room."""
+    """Record that a contact cannot do a task: reset it to "to do", and raise an urgent signal in the crisis room."""
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)
     rules.check_task_open(locked)
@@ -246,7 +246,7 @@ def _set_status(task: Task, target: TaskStatus, by: User | None, note: str = "")
 
 
 def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> Task:
-    """Append a history step; the caller holds the row lock."""
+    # The caller holds the row lock.
     last = task.steps.order_by("-number").values_list("number", flat=True).first() or 0
     Step.objects.create(
         task=task,

@@ -23,10 +23,10 @@ class TaskLike(Protocol):
 
 @dataclass(frozen=True)
 class TaskCounts:
-    """Counts at one time; `total` is done + dropped + under_way + to_do.
+    """Task counts at a given time. `total` is done + dropped + under_way + to_do.
 
-    `on_time` and `late_done` split the done tasks; `late_open` are open and overdue. A task without a deadline is never
-    late.
+    A done task counts in `on_time` or `late_done`. `late_open` counts the open tasks that are overdue. A task without a
+    deadline is never late.
     """
 
     total: int = 0
@@ -75,7 +75,7 @@ def is_past_deadline(task: TaskLike, timestamp: datetime | None) -> bool:
 
 
 def is_immediate(task: TaskLike) -> bool:
-    """Return whether a task is due at about its creation time, and so is shown as “at once”."""
+    """Return whether a task was due within ten minutes of its creation. Its deadline is shown as “at once”."""
     return task.due_at is not None and abs(task.due_at - task.created_at) < IMMEDIATE_GRACE
 
 

@@ -1,4 +1,4 @@
-"""Signals for the packages above this one."""
+"""Django signals that higher-level packages listen to."""
 
 from django.dispatch import Signal
 

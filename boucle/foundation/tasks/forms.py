@@ -27,7 +27,7 @@ class ReasonForm(forms.Form):
 
 
 class AssignForm(forms.Form):
-    """Choose a member who can see the territory; blank assigns the task to its role."""
+    """Assigns a task to a member who can see its territory or, if left blank, to its role."""
 
     to = forms.ModelChoiceField(
         label=gettext_lazy("Who does it"),

@@ -105,8 +105,6 @@ class Entrusted(models.Model):
 
 
 class Step(models.Model):
-    """An append-only history entry of a task."""
-
     task = models.ForeignKey(Task, models.PROTECT, related_name="steps")
     number = models.PositiveSmallIntegerField()  # 1 is the creation
     source = models.CharField(max_length=9, choices=TaskStatus.choices, blank=True)

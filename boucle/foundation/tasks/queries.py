@@ -26,7 +26,7 @@ DEADLINE_ORDER = (IS_EXERCISE, "-is_rescue", F("due_at").asc(nulls_last=True), "
 
 @dataclass(frozen=True)
 class RoleGroup:
-    """One role's tasks; an empty role groups those assigned only to people."""
+    """The tasks of one role. Tasks that have only an owner are grouped under the empty role."""
 
     role: str
     tasks: list[Task]
@@ -84,7 +84,7 @@ def list_possible_owners(task: Task) -> QuerySet[User]:
 
 
 def build_contact_path(contact: Contact) -> str:
-    """Return a contact's signed task path; it has no expiry, but stops working when the contact is purged."""
+    """Return the signed path of a contact's task list. It works until the contact is purged."""
     return reverse("tasks:entrusted", args=[SIGNER.sign(contact.pk)])
 
 

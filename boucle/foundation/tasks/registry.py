@@ -1,4 +1,4 @@
-"""Checks through which the packages above say who may fill a task's role."""
+"""Registry of the checks that higher-level packages provide to decide who may fill a task's role."""
 
 from collections.abc import Callable
 

@@ -1,7 +1,7 @@
 """Permissions on tasks.
 
-They go to the owner, the territory's coordinators and, for a role task, whoever fills the role: members who see every
-theme there, or those whom a registered check accepts.
+A task's owner and the territory's coordinators may act on it. If it is assigned to a role, so may members who see every
+theme in the territory, and users accepted by a check in `registry`.
 """
 
 from django.utils.translation import gettext as _
@@ -56,7 +56,7 @@ def check_drop(task: Task, user: AnyUser) -> None:
 
 
 def check_assign(task: Task, user: User, to: User | None) -> None:
-    """Owners may pass a task on, role holders may take it, and coordinators may assign it to anybody."""
+    """Require the user to own or manage the task, or to hold its role and be assigning it to themselves."""
     if is_owner(task, user) or (to == user and can_act_for_role(task, user)) or can_manage(task, user):
         return
     raise ForbiddenError(_("A task is given by its owner, or by whoever coordinates the territory."))

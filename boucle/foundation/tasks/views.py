@@ -107,7 +107,8 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
         return _update_as_contact(request, contact)
     tasks = list(queries.list_contact_tasks(contact)[:MAX_LISTED_TASKS])
     if tasks:
-        # The exercise ribbon says that nothing on the page is real, so use a real task's layout if there is one.
+        # The exercise ribbon says that nothing on the page is real, so take the layout from a real task if there is
+        # one.
         real = (
             task for task in tasks if task.situation is None or not layout.is_exercise_or_test(task.situation.nature)
         )

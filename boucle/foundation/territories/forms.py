@@ -1,7 +1,7 @@
-"""Location fields: commune, address and coordinates.
+"""Form fields for a location: commune, address and coordinates.
 
-Addresses are geocoded where an address database is loaded. An ambiguous one gets no point in imports and the API; pages
-ask the user to choose (see `AddressChoiceForm`).
+Addresses are geocoded where an address database is loaded. If an address is ambiguous, web pages ask the user to choose
+(see `AddressChoiceForm`), while imports and the API save it without a point.
 """
 
 from typing import Any
@@ -27,7 +27,7 @@ class GeocodingMixin(forms.BaseForm):
     asks_address = False
 
     def geocode_address(self, field: str, entered: str, around: Territory, chosen: str) -> geocoder.Address | None:
-        """Return the chosen or unambiguous match; add a field error if the user must choose."""
+        """Return the address that the user chose, or the only good match. Add a field error if they must choose."""
         if not geocoder.has_addresses(around):
             return None
         result = geocoder.geocode(entered, inside=around)
@@ -72,7 +72,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
     candidates: tuple[queries.Candidate, ...] = ()  # when the commune's name is ambiguous
 
     def resolve_place(self) -> tuple[float | None, float | None]:
-        """Set `place` and return the point, adding any error to its field."""
+        """Set `self.place` to the entered commune and return the latitude and longitude. Errors go on their fields."""
         entered = self.cleaned_data
         point = self.resolve_point(entered)
         commune = self.resolve_commune(entered.get("territory") or "", entered.get("commune") or "", point)

@@ -163,7 +163,7 @@ class StreetWord(models.Model):
 
 
 class StreetWordUse(models.Model):
-    """Inverted index entry; it repeats the commune so that a common word is searched in one commune only."""
+    """Links a word to a street. The commune is repeated here, so that a word can be searched within one commune."""
 
     word = models.ForeignKey(StreetWord, models.CASCADE, related_name="uses", db_index=False)
     territory = models.ForeignKey(Territory, models.DO_NOTHING, related_name="+", db_index=False, db_constraint=False)

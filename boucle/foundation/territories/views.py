@@ -17,7 +17,7 @@ DAY_SECONDS = 86_400
 @require_safe
 @cache_control(public=True, max_age=DAY_SECONDS)
 def suggest_communes(request: HttpRequest) -> HttpResponse:
-    """Return datalist options for the communes matching `?q=`, those in the territory `?dans=` first."""
+    """Return datalist options for the communes that match `?q=`. Communes in the territory `?dans=` come first."""
     query = request.GET.get("q", "")
     inside = queries.find_by_slug(request.GET.get("dans", ""))
     matches = (

@@ -86,10 +86,7 @@ def build_home_url(territory: Territory | None) -> str:
 
 
 def build_links(entries: Iterable[Entry], territory: Territory | None, package: str = "") -> list[NavLink]:
-    """Build the navigation links.
-
-    `package` is the current view's; entries that need a missing territory are skipped.
-    """
+    """Build the navigation links. `package` is the current view's package, and decides which link is current."""
     found = [(entry, _build_entry_url(entry, territory)) for entry in entries]
     return [
         NavLink(entry.label, url, bool(entry.package) and package.startswith(entry.package))

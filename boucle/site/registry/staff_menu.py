@@ -107,7 +107,7 @@ STAFF_MENU = (
 
 
 def build_staff_menu(request: HttpRequest) -> list[navigation.NavLink]:
-    """Return the menu items that the user's scopes allow, with the queue count; two queries in their own territory."""
+    """Return the menu items that the user's scopes allow. The queue's item includes its count."""
     scopes = list(accounts_queries.list_scopes(request.user))
     place = _pick_coordinated_territory(request, scopes)
     is_of_page = place is not None and place == getattr(request, "territory", None)

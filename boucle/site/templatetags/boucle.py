@@ -35,7 +35,7 @@ def home_url(context: Context) -> str:
 
 @register.simple_tag(takes_context=True)
 def rooms(context: Context) -> list[navigation.NavLink]:
-    """Return the main menu; a view outside its packages may set `menu_folder` to mark an entry current."""
+    """Return the main menu's links. A view may set `menu_folder` in its context to choose the current link."""
     request = context.get("request")
     folder = context.get("menu_folder") or (navigation.get_view_module(request) if request else "")
     return navigation.build_links(navigation.MAIN_MENU, context.get("home_territory"), folder)

@@ -30,19 +30,19 @@ def _to_local(value: datetime | date) -> datetime | date:
 
 @register.filter
 def day(value: datetime | date | None) -> str:
-    """`mardi 19 janvier 2027`; in English `Tuesday 19 January 2027`."""
+    """Format a date as `mardi 19 janvier 2027` or `Tuesday 19 January 2027`."""
     return _format_date(value, "l {} F Y")
 
 
 @register.filter
 def plain_day(value: datetime | date | None) -> str:
-    """`19 janvier 2027`."""
+    """Format a date as `19 janvier 2027`."""
     return _format_date(value, "{} F Y")
 
 
 @register.filter
 def short_day(value: datetime | date | None) -> str:
-    """`19 janvier`, with the year when it is not this one."""
+    """Format a date as `19 janvier`, adding the year if it is not the current one."""
     if value is None:
         return ""
     return _format_date(value, "{} F" if _to_local(value).year == clock.today().year else "{} F Y")
@@ -58,7 +58,7 @@ def _format_date(value: datetime | date | None, pattern: str) -> str:
 
 @register.filter
 def hour(value: datetime | None) -> str:
-    """`10 h 40`, `10 h`; in English `10:40`."""
+    """Format a time as `10 h 40` or `10 h` in French, and as `10:40` in English."""
     if value is None:
         return ""
     local_value = _to_local(value)
@@ -70,13 +70,13 @@ def hour(value: datetime | None) -> str:
 
 @register.filter
 def moment(value: datetime | None) -> str:
-    """`mardi 19 janvier 2027, 10 h 40`."""
+    """Format a datetime as `mardi 19 janvier 2027, 10 h 40`."""
     return f"{day(value)}, {hour(value)}" if value else ""
 
 
 @register.filter
 def ago(value: datetime | date | None) -> str:
-    """Relative calendar time: `ce matin`, `hier`, `il y a 3 jours`, `il y a 5 semaines`."""
+    """Format a time relative to today: `ce matin`, `hier`, `il y a 3 jours`, `il y a 5 semaines`."""
     if value is None:
         return ""
     local_value = _to_local(value)
@@ -113,7 +113,7 @@ def _format_days_ago(days: int) -> str:
 
 @register.filter
 def waiting(value: datetime | timedelta | None) -> str:
-    """A duration, or the time since a datetime: `50 min`, `31 h`, `5 jours`."""
+    """Format a duration, or the time since a datetime, as `50 min`, `31 h` or `5 jours`."""
     if value is None:
         return ""
     span = value if isinstance(value, timedelta) else clock.now() - value
@@ -128,7 +128,7 @@ def waiting(value: datetime | timedelta | None) -> str:
 
 @register.filter
 def kilometres(metres: float | None) -> str:
-    """`850 m`, `1,2 km`, `12 km`."""
+    """Format a distance as `850 m`, `1,2 km` or `12 km`."""
     if metres is None:
         return ""
     rounded = round(metres / 10) * 10

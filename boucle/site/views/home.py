@@ -22,7 +22,7 @@ MAX_SEARCH_LENGTH = 200
 
 @require_safe
 def site_home(request: HttpRequest) -> HttpResponse:
-    """Show the only open territory, else a territory chooser, else how to get started."""
+    """Show the home page of the only open territory, a chooser if there are several, or setup help if none."""
     open_territories = list(territories_queries.list_open_territories())
     if not open_territories:
         return render(request, "site/start.html")
@@ -49,9 +49,9 @@ def _render_chooser(request: HttpRequest, open_territories: list[Territory]) -> 
 
 
 def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
-    """`?situation=` selects another situation than the current one; it is the only way to reach an exercise.
+    """Render the home page of a territory or, if it is not open, of the nearest open territory that contains it.
 
-    A commune that is not open gets its enclosing territory's home, with the situations that concern it.
+    `?situation=` selects a situation other than the current one. It is the only way to reach an exercise.
     """
     place = territories_queries.find_nearest_open(visited)
     ongoing = situations_queries.list_overlapping(visited)

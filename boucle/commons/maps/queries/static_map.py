@@ -17,13 +17,13 @@ from boucle.foundation.territories.models import Territory
 WIDTH, HEIGHT = 440, 560
 SMALL_WIDTH, SMALL_HEIGHT = 300, 170
 DETAIL_RADIUS_METRES = 1200  # around a contribution's pin
-STREET_RADIUS_METRES = 140  # the same with street tiles
+STREET_RADIUS_METRES = 140  # replaces DETAIL_RADIUS_METRES when street tiles exist
 MIN_PIN_SPACING = 25  # drawing units
 CLUSTER_MARGIN = 30  # drawing units, so that the largest disc is not clipped
 
 
 class MapLabels(NamedTuple):
-    """Builders of accessible labels: a pin's from its number and title, a cluster's from its count."""
+    """Functions that build the screen reader labels: `pin(number, title)` and `group(count)`."""
 
     pin: Callable[[int, str], str]
     group: Callable[[int], str]
@@ -39,7 +39,7 @@ class Pin:
 
     @property
     def y_text(self) -> float:
-        """The centre of the pin's head; its tip is the point."""
+        """The y coordinate of the pin's number, which is drawn above the pin's tip."""
         return round(self.y - 17, 1)
 
 
@@ -74,9 +74,10 @@ class StaticMap:
 def build_list_map(
     page: pagination.ListPage, labels: MapLabels, start: int = 1, *, by_commune: bool = False
 ) -> StaticMap | None:
-    """Pin a page's rows and cluster the others; None if there is no area to show.
+    """Build a map with a pin for each row of the page and clusters for the other rows.
 
-    With `by_commune`, rows without a point are placed at their commune's centre.
+    Return None if there is no area to show. With `by_commune`, rows without a point are placed at their commune's
+    centre.
     """
     search_filter = page.filter
     points = [_get_row_point(row, by_commune=by_commune) for row in page.rows]

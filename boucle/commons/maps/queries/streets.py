@@ -18,7 +18,7 @@ class StreetTile:
 
 
 def place_tiles(view: outlines.Viewport) -> list[StreetTile]:
-    """Position the local tiles under the map. Without a local basemap return []: static maps call no other server."""
+    """Position the local tiles under the map. Return [] without a local basemap: no other server is ever used."""
     config = tile_source.get_tile_config()
     if not config["zooms"]:
         return []

@@ -1,7 +1,7 @@
-"""Close a situation: freeze it, then snapshot each fiche and archive it or hand it over.
+"""Close a situation, then take a snapshot of each fiche and either archive it or hand it over.
 
-The hand-over choice is saved with the closing. Fiches are then processed in one transaction each, so the worker can
-resume after a crash without repeating any.
+A fiche that is handed over is detached from the situation and stays in use. Each fiche is processed in its own
+transaction, so the worker can resume after a crash without repeating any.
 """
 
 from typing import Any
@@ -34,9 +34,10 @@ BATCH_SIZE = 50  # fiches processed during the request, then per worker run
 
 @transaction.atomic
 def close_situation(*, situation: Situation, by: User, hand_over: HandOver | None = None) -> Situation:
-    """Close the situation, saving its figures and hand-over choice; no-op if already closed.
+    """Close the situation, and save its statistics and the choice of fiches to hand over.
 
-    Raises PermissionDenied for non-coordinators. An exercise hands nothing over.
+    Does nothing if it is already closed. An exercise's fiches are never handed over. Raises PermissionDenied for
+    non-coordinators.
     """
     accounts_rules.check_coordinate(by, situation.territory_id)
     locked = situations_situation.lock_situation(situation)
@@ -90,7 +91,7 @@ def _load_hand_over(situation: Situation) -> HandOver:
 
 @transaction.atomic
 def close_fiche(situation: Situation, pk: int, *, stays: bool) -> bool:
-    """Snapshot a fiche, then hand it over or archive it. Return False if another worker did first."""
+    """Snapshot a fiche, then hand it over if `stays`, else archive it. Return False if there was nothing to do."""
     if not situations_situation.lock_situation(situation).is_closed:  # reopened meanwhile
         return False
     contribution = record.lock(Contribution(pk=pk))

@@ -23,10 +23,10 @@ ASSIGNMENT_DURATION = timedelta(hours=24)
 
 @transaction.atomic
 def assign(*, contribution: Contribution, by: User, to: User) -> Contribution:
-    """Claim a fiche on behalf of `to` for a day, and email them.
+    """Reserve a fiche for the user `to` for one day, and email them.
 
-    Raises PermissionDenied for non-coordinators, NotAllowedError if `to` may not decide on it or it is no longer
-    pending.
+    Raises PermissionDenied for non-coordinators. Raises NotAllowedError if the fiche is no longer pending or `to` may
+    not decide on it.
     """
     accounts_rules.check_coordinate(by, contribution.territory_id)
     locked = record.lock(contribution)
@@ -42,9 +42,10 @@ def assign(*, contribution: Contribution, by: User, to: User) -> Contribution:
 
 @transaction.atomic
 def remind(*, contribution: Contribution, by: User) -> int:
-    """Email the author or the assigned referents, at most once a day each; return the recipient count.
+    """Email a reminder to the author of a returned fiche, or else to its referents. Return the recipient count.
 
-    Raises PermissionDenied for non-coordinators, NotAllowedError if there is no recipient.
+    Each person gets at most one a day. Raises PermissionDenied for non-coordinators, and NotAllowedError if there is no
+    recipient.
     """
     accounts_rules.check_coordinate(by, contribution.territory_id)
     locked = record.lock(contribution)

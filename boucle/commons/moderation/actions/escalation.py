@@ -42,7 +42,7 @@ def _escalate(id_: int) -> bool:
 
 
 def _save_assignment(contribution: Contribution, before: ScopeKey) -> None:
-    """Save, and notify only if the assigned scope changed (it does not at the top level)."""
+    """Save the assignment, and notify the assignees if it differs from `before`."""
     contribution.save(update_fields=ASSIGNMENT_FIELDS)
     if (contribution.asked_territory_id, contribution.asked_theme_id) != before:
         messages_actions.notify_assignees(contribution=contribution)

@@ -1,4 +1,4 @@
-"""Undo the closing of a situation. As when closing, its fiches follow in batches that the worker continues."""
+"""Reopen a closed situation. The worker then restores its fiches in batches."""
 
 from datetime import datetime
 

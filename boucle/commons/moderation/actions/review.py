@@ -19,13 +19,13 @@ from boucle.foundation.messages.models import OutgoingEmail
 
 MAX_NOTICE_DAYS = 7
 GRACE_PERIOD = timedelta(days=14)
-LINK_MAX_AGE = timedelta(days=120)  # outlives archiving: the same link restores the fiche
+LINK_MAX_AGE = timedelta(days=120)  # outlasts archiving, so that the link can also restore the fiche
 SALT = "boucle.still-true"
 BATCH_SIZE = 500
 
 
 def _select_due(until: date) -> QuerySet[Contribution]:
-    """Published fiches due for review by `until`, except in closed situations or of kinds that never expire."""
+    """Select published fiches due for review by `until`. Skip closed situations and kinds that never expire."""
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     kinds = [kind.code for kind in registry.KINDS.values() if kind.archives_when_overdue]
     contributions = Contribution.objects.filter(is_open, state=State.PUBLISHED, review_on__lte=until, kind__in=kinds)
@@ -33,9 +33,10 @@ def _select_due(until: date) -> QuerySet[Contribution]:
 
 
 def send_review_requests() -> int:
-    """Email authors once per fiche and review date, up to a week ahead; return how many were due.
+    """Email the authors of fiches due for review within a week, and return the number of fiches.
 
-    Crisis review intervals are short, so the email waits until half of the interval has passed.
+    One email is sent per fiche and review date. It waits until half of the review interval has passed, because
+    intervals are short in a crisis.
     """
     today = clock.today()
     is_due = Q(review_on__lte=today)
@@ -88,7 +89,7 @@ def _ensure_notice_elapsed(contribution: Contribution) -> bool:
 
 
 def build_confirmation_path(contribution: Contribution) -> str:
-    """Return the signed path for the email; using it proves access to the author's mailbox."""
+    """Return the signed path of the confirmation link that is emailed to the author."""
     token = signing.dumps(str(contribution.uid), salt=SALT, compress=True)
     return reverse("moderation:still_true", args=[token])
 

@@ -35,9 +35,9 @@ def activate(
     form_key: UUID | None = None,
     **fields: Unpack[queries.SituationFields],
 ) -> Situation:
-    """Activate a situation and invite its referents; idempotent on `form_key`.
+    """Activate a situation and invite `guests` as referents. Idempotent on `form_key`.
 
-    Raises PermissionDenied for non-coordinators, ValidationError with a message per field.
+    Raises PermissionDenied for non-coordinators, and ValidationError for invalid fields.
     """
     accounts_rules.check_coordinate(by, territory.pk)
     is_replay = form_key is not None and Situation.objects.filter(form_key=form_key).exists()

@@ -19,7 +19,7 @@ def send_end_review_reminders() -> int:
 
 @transaction.atomic
 def _remind(*, situation: Situation) -> bool:
-    """Send once per review date; a mail failure rolls back, so it is retried."""
+    """Email the coordinators, once per end review date. Return False if no reminder was due."""
     if not situations_actions.mark_reminded(situation=situation):
         return False
     path = reverse("moderation:situation", args=[situation.territory.slug, situation.slug])

@@ -1,1 +1,1 @@
-"""Moderation exports, some with non-public rows that need the export right."""
+"""Moderation exports. Those that include non-public rows require the export right."""

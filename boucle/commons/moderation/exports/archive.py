@@ -1,4 +1,4 @@
-"""Stream a closed situation's archive: its open data columns as of the last day, in constant memory."""
+"""Stream a closed situation's archive, which holds the open data columns of its fiches at closing time."""
 
 from collections.abc import Iterable, Iterator
 from itertools import chain

@@ -13,7 +13,7 @@ NO_REASON = ("", _("Choose a reason"))
 
 
 class DecisionForm(forms.Form):
-    """`seen` is the number of the last transition that the page showed, to detect stale forms."""
+    """A decision on one item. `seen` is the last transition number that the page showed, to detect a stale form."""
 
     verb = forms.ChoiceField(choices=[(verb.value, verb.label) for verb in SINGLE_ITEM_VERBS], widget=forms.HiddenInput)
     seen = forms.IntegerField(min_value=0, widget=forms.HiddenInput)

@@ -9,7 +9,7 @@ from boucle.commons.moderation.queries.situation import HandOver, ThemeGroup
 
 
 class IdSetField(forms.MultipleChoiceField):
-    """Cleans to a set of ids, dropping those that have disappeared since the page was opened."""
+    """Returns the submitted ids as a set, ignoring those that have disappeared since the page was opened."""
 
     widget = forms.CheckboxSelectMultiple
 

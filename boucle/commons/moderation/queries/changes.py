@@ -45,7 +45,7 @@ class FieldDiff:
 
 @dataclass(frozen=True)
 class Changes:
-    """Every field as it would be published, and those changed relative to `since`."""
+    """The fields of a contribution as they would be published, and the subset that has changed."""
 
     fields: tuple[FieldDiff, ...]
     changed: tuple[FieldDiff, ...]

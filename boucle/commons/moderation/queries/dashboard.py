@@ -39,7 +39,7 @@ class StuckItem:
     contribution: Contribution
     since: datetime
     why: StuckReason
-    absent_until: date | None = None  # of the closest referent
+    absent_until: date | None = None  # when the closest referent's absence ends
 
 
 @dataclass(frozen=True)

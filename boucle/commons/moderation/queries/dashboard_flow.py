@@ -20,7 +20,10 @@ class DailyFlow:
 
 
 def compute_flow(scope: stats.Scope, to_decide: int, count: int = 11) -> list[DailyFlow]:
-    """Return daily submissions, publications and backlog in one query; the backlog is derived back from today's."""
+    """Return the submissions, publications and backlog of the last `count` days, in one query.
+
+    Past backlogs are computed backwards from `to_decide`, which is today's backlog.
+    """
     span = stats.list_last_days(count)
     bucket = Case(
         *(When(at__gte=clock.start_of_day(day), then=Value(rank)) for rank, day in reversed(list(enumerate(span)))),

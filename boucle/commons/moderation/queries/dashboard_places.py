@@ -39,7 +39,7 @@ class CommuneStats:
 
 @dataclass(frozen=True)
 class CommuneSummary:
-    """Commune statistics. `shown` holds the most populated, the recently active and the first few inactive ones."""
+    """Per-commune statistics. `shown` is a sample of the largest, the recently active and a few inactive communes."""
 
     shown: list[CommuneStats]
     total: int

@@ -53,7 +53,7 @@ class Decision:
 
 @dataclass(frozen=True)
 class DelayPercentiles:
-    """In seconds; None if nothing was decided."""
+    """Percentiles of the decision delay, in seconds. They are None if nothing was decided."""
 
     decided: int
     median: int | None
@@ -81,7 +81,7 @@ def measure_delays(scope: Scope, since: datetime) -> DelayPercentiles:
 
 
 def _select_first_decisions(scope: Scope, since: datetime) -> QuerySet[Transition]:
-    """Each fiche's first deciding transition, if after `since`, annotated with `seconds`."""
+    """Select the first decisions on fiches that were made after `since`, annotated with their delay in `seconds`."""
     earlier = Transition.objects.filter(
         contribution=OuterRef("contribution"), number__lt=OuterRef("number"), verb__in=FIRST_DECISIONS
     )
@@ -97,7 +97,7 @@ def _select_first_decisions(scope: Scope, since: datetime) -> QuerySet[Transitio
 
 
 def _build_percentile_aggregate(share: int) -> Min:
-    """SQL counterpart of `percentile` (`share` in percent), over rows annotated with `rank` and `among`."""
+    """Build the SQL version of `compute_percentile`. `share` is a percentage, and rows need `rank` and `among`."""
     return Min("seconds", filter=Q(GreaterThanOrEqual(F("rank") * 100, F("among") * share)))
 
 

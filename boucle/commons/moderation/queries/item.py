@@ -24,7 +24,7 @@ DECIDING_VERBS = frozenset(DECISIONS) - {Verb.REVISE}
 class HistoryEntry:
     transition: Transition
     done: Any
-    who: Any  # a name, or "" for the author, None for Boucle
+    who: Any  # a name; "" for the author; None for the system
 
 
 @dataclass(frozen=True)

@@ -26,7 +26,7 @@ ScopeKey = tuple[int, int | None]  # territory, theme
 
 @dataclass(frozen=True)
 class QueueEntry:
-    """One row of the queue; `due_in` and `hold_left` are remaining times."""
+    """One row of the queue. `due_in` and `hold_left` are the time left until the deadline and the claim's end."""
 
     row: Contribution
     kind: Any  # lazy label
@@ -43,7 +43,7 @@ class QueueEntry:
 
     @property
     def is_over(self) -> bool:
-        """Past its deadline but not yet escalated by the worker."""
+        """Whether the item is past its deadline but not yet escalated by the worker."""
         return self.due_in is not None and self.due_in <= timedelta(0)
 
     @property
@@ -69,7 +69,7 @@ class Queue:
         return "".join(self.order[max(0, index - 1) : index]), "".join(self.order[index + 1 : index + 2])
 
     def page(self, *, shown: str = "", after: str = "", size: int = PAGE_SIZE) -> tuple[str, ...]:
-        """Return the page following `after`, else the one containing `shown`, else the first."""
+        """Return the page of references that follows `after`, else the page containing `shown`, else the first."""
         start = 0
         if (at := self.place(after)) is not None:
             start = at + 1
@@ -127,7 +127,7 @@ def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
 
 
 def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
-    """Return the user's deciding scopes; a deputy's count only while all other holders are absent."""
+    """Return the scopes whose items are assigned to the user. A deputy gets them only if the others are absent."""
     held = [scope for scope in scopes if scope.can_decide]
     as_deputy = {scope.territory_id for scope in held if scope.is_deputy}
     staffed: set[ScopeKey] = set()
@@ -142,7 +142,10 @@ def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
 
 
 def _order_queue(contributions: Rows, user: User) -> "QuerySet[Any]":
-    """Order by own claims, urgency, then age; annotate the last transition's time (`since`) and number (`seen`)."""
+    """Sort the user's claimed items first, then urgent ones, then the oldest.
+
+    Rows are annotated with their last transition's time (`since`) and number (`seen`).
+    """
     mine = Case(When(held_by=user, held_until__gt=clock.now(), then=Value(0)), default=Value(1))
     last = Transition.objects.filter(contribution=OuterRef("pk")).order_by("-number")
     found = contributions.annotate(

@@ -19,7 +19,7 @@ MAX_LISTED_FICHES = 200  # beyond this the page is too heavy, and the choice is 
 
 @dataclass(frozen=True)
 class HandOver:
-    """The root themes and individual fiches that outlive a situation; the rest is archived."""
+    """The root themes and individual fiches to keep when a situation closes. Other fiches are archived."""
 
     theme_ids: frozenset[int] = frozenset()
     contribution_ids: frozenset[int] = frozenset()
@@ -45,7 +45,7 @@ class ClosingPreview:
 
 
 def select_live(situation: Situation) -> QuerySet[Contribution]:
-    """The published or pending fiches that closing affects; real requests and notices are excluded."""
+    """Select the published and pending fiches that closing the situation will archive or hand over."""
     contributions = Contribution.objects.filter(situation=situation, state__in=LIVE_STATES, erased_at__isnull=True)
     if can_hand_over(situation):
         contributions = contributions.exclude(kind__in=KINDS_SURVIVING_CLOSURE)
@@ -137,6 +137,6 @@ def count_remaining(situation: Situation) -> int:
 
 
 def select_archive(situation: Situation) -> QuerySet[ArchiveRow]:
-    """The closing snapshot, minus fiches withdrawn or erased since."""
+    """Select the rows archived at closing, except those whose fiche has since been withdrawn or erased."""
     gone = Contribution.objects.filter(Q(erased_at__isnull=False) | Q(state=State.WITHDRAWN)).values("uid")
     return ArchiveRow.objects.filter(situation=situation).exclude(uid__in=gone).order_by("id")

@@ -23,7 +23,7 @@ HOURS_LABEL = pgettext_lazy("facts", "hours")
 
 @dataclass(frozen=True)
 class SituationCounts:
-    """`decisions` counts all decisions by verb; `delay` covers each fiche's first decision only."""
+    """A situation's moderation counts. `decisions` includes every decision, and `delay` only each fiche's first."""
 
     proposed: int
     decisions: dict[str, int]

@@ -33,7 +33,7 @@ class LatestRow:
 
 
 def _select_listed(scope: Scope) -> QuerySet[Contribution]:
-    """The fiches of the public list to which this page's counts link."""
+    """Select the fiches that the public list shows, so that this page's counts agree with that list."""
     return stats.select_contributions(scope).filter(state=State.PUBLISHED, kind=parser.get_default_kind())
 
 

@@ -1,4 +1,4 @@
-"""Database aggregates of a territory's submissions, backlog and stuck items. Nothing is per person."""
+"""Aggregate queries on a territory's submissions, backlog and stuck items. No figure is broken down by person."""
 
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -50,7 +50,7 @@ def select_descendant_ids(territory: Territory) -> QuerySet[Within, Any]:
 
 
 def match_fiches(path: str = "") -> Q:
-    """Leave out residents' reports, needs and offers, which are private, and the crisis room's own notices."""
+    """Match fiches only, excluding private kinds (reports, needs, offers) and the crisis room's notices."""
     private = [code for code, kind in registry.KINDS.items() if not kind.is_moderated and not kind.url_name]
     return ~Q(**{f"{path}kind__in": [*private, "notice"]})
 
@@ -93,8 +93,8 @@ def select_in_territories(scope: Scope, places: Any) -> QuerySet[Contribution]:
 @dataclass(frozen=True)
 class Counts:
     proposed: int  # in the last seven days
-    published: int  # of these
-    rejected: int  # of these
+    published: int  # among those proposed
+    rejected: int  # among those proposed
     waiting: int
     late: int  # overdue or unassigned
     to_decide: int  # currently proposed; the daily backlog is derived from it
@@ -149,7 +149,7 @@ def get_oldest_wait(scope: Scope) -> datetime | None:
 
 
 def _match_stuck(scope: Scope) -> Q:
-    """Overdue, unassigned, or returned without an answer; needs the `since` annotation."""
+    """Match overdue, unassigned and long-unanswered items. The queryset must be annotated with `since`."""
     now = clock.now()
     late = WAITING & (Q(due_at__lt=now) | Q(climbs__gt=0) | UNASSIGNED)
     silent = Q(state=State.RETURNED, since__lt=now - timedelta(hours=scope.decision_hours))

@@ -61,7 +61,7 @@ def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
 
 
 def _get_bounding_territory(contribution: Contribution) -> Territory:
-    """Return the territory in which the fiche must stay: its situation's, else its parent territory."""
+    """Return the territory within which the fiche may be moved: its situation's, or else the parent of its own."""
     return (
         contribution.situation.territory
         if contribution.situation

@@ -38,7 +38,7 @@ def get_tab(request: HttpRequest) -> Tab:
 
 
 def get_item_or_404(request: HttpRequest, reference: str) -> Contribution:
-    """Return a fiche that is in the user's scope, even a merged one. Raises PermissionDenied outside that scope."""
+    """Return the fiche with this reference, without following merges. Raises PermissionDenied if out of scope."""
     rules.check_moderate(current_user.get_member(request))
     contribution = lifecycle_queries.find_by_reference(reference)
     if contribution is None or contribution.erased_at is not None:
@@ -122,7 +122,7 @@ def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queu
 
 
 def set_page_context(request: HttpRequest, user: User) -> None:
-    """Show in the header the open territory that contains the user's first scope, which may have no site of its own."""
+    """If the page has no territory yet, use the nearest open territory that contains the user's first scope."""
     scope = accounts_queries.list_scopes(user).first()
     if scope is not None and getattr(request, "territory", None) is None:
         layout.set_page_context(request, territories_queries.find_nearest_open(scope.territory), None)

@@ -12,10 +12,10 @@ from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 
-BATCH_SIZE = 50  # rows per transaction; other writers get in between
+BATCH_SIZE = 50  # rows per transaction, so that other writers do not wait long
 MAX_MESSAGE_LENGTH = 500
 RESULT_FIELDS = ("outcome", "sentence", "title", "contribution", "key", "has_personal_data")
-MAX_PLACES = 200  # as many as one person would correct
+MAX_PLACES = 200  # unresolved places saved for the user to correct
 
 
 @transaction.atomic
@@ -40,7 +40,7 @@ def _start_stage(run: ImportRun, stage: Stage) -> None:
 
 @transaction.atomic
 def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
-    """Process the next rows and return their count; 0 if none is left or another worker has the run."""
+    """Process the next rows and return their count. Return 0 if none is left or another worker holds the run."""
     run = _lock_run(run_id)
     if run is None or run.stage not in (Stage.DRY_RUNNING, Stage.WAITING):
         return 0

@@ -8,10 +8,10 @@ from boucle.foundation.territories.models import Territory
 
 
 class CommuneResolver:
-    """`resolve("86000", "Poitiers")` returns the code of the territory's only matching commune, or "".
+    """Finds the code of the commune that a postal code and a name refer to, within one territory.
 
-    `answers` holds the user's corrections, `unknown` the unresolved places, and `overruled` the (postal code, name)
-    pairs where the code belongs to another commune.
+    `answers` holds the user's corrections. `unknown` collects the places that were not found. `overruled` collects the
+    (postal code, name) pairs whose postal code belongs to another commune.
     """
 
     def __init__(self, territory: Territory, answers: Mapping[str, str]) -> None:

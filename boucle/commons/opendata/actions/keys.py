@@ -46,7 +46,7 @@ def revoke_key(*, name: str) -> None:
 
 @transaction.atomic
 def record_call(*, key: ApiKey) -> None:
-    """Count one write, whether or not it succeeds. Raises RateLimitError over the hourly limit."""
+    """Count one write attempt against the key's hourly limit. Raises RateLimitError if the limit is exceeded."""
     now = clock.now()
     hour = now.replace(minute=0, second=0, microsecond=0)
     with connection.cursor() as cursor:

@@ -1,4 +1,4 @@
-"""Match import rows to existing fiches: by identifier, else title and place, else title alone."""
+"""Match import rows to existing fiches: by identifier, then by title and place, then by title alone."""
 
 import uuid
 from collections import Counter, defaultdict
@@ -17,7 +17,7 @@ MAX_EARLIER_RUNS = 50  # previous imports of the territory to compare with
 
 
 class FicheMatcher:
-    """Loads the candidates for a whole batch. Titles in `run.namesakes` are never matched alone."""
+    """Finds the existing fiches for a batch of rows. A title listed in `run.namesakes` is not enough to match."""
 
     def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
         self.run = run

@@ -85,12 +85,12 @@ class RowImporter:
         row.has_personal_data = bool(details)
         publishes = self.run.publishes and (self.run.publishes_personal_data or not details)
         result = self.save_fiche(self.form, draft, notes, publishes=publishes)
-        return self._warn_of_details(result, details) if details else result
+        return self._add_privacy_warning(result, details) if details else result
 
-    def _warn_of_details(self, verdict: RowResult, details: list[str]) -> RowResult:
+    def _add_privacy_warning(self, verdict: RowResult, details: list[str]) -> RowResult:
         """Add a personal data warning to a row's result.
 
-        Only a dry run quotes the data, as an import's report is stored.
+        The data is quoted only in a dry run, as reports are stored.
         """
         fiche = verdict.contribution
         if self.run.stage == Stage.DRY_RUNNING:
@@ -144,7 +144,7 @@ class RowImporter:
         return notes
 
     def choose_theme(self, draft: drafts.Draft, notes: list[str]) -> str:
-        """Use the chosen mapping, else guess from the row, else from the whole file; guesses add a note."""
+        """Return the row's theme: the user's choice, else a guess from the row or file. A guess adds to `notes`."""
         decided = self.run.themes.get(draft.category) if draft.category else ""
         if decided or self.run.default_theme:
             return decided or self.run.default_theme
@@ -205,7 +205,7 @@ class RowImporter:
     def update_existing(
         self, contribution: Contribution, content: dict[str, Any], draft: drafts.Draft, *, publishes: bool
     ) -> RowResult:
-        """Revise an already imported fiche, unless the row equals one of its revisions."""
+        """Revise an already imported fiche, unless one of its revisions has the same content as the row."""
         title = content["title"]
         if contribution.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or contribution.merged_into_id:
             message = _("Already there, and now: %(state)s.") % {"state": contribution.get_state_display().lower()}

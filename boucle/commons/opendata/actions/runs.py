@@ -168,14 +168,14 @@ def _check_columns(run: ImportRun, choices: ImportChoices, targets: dict[str, ob
 
 @transaction.atomic
 def stop_run(*, run: ImportRun) -> None:
-    """Stop the run. Rows that are already imported stay."""
+    """Stop the run. Rows that are already imported are kept."""
     ImportRun.objects.filter(pk=run.pk).update(stage=Stage.STOPPED, finished_at=clock.now())
     ImportRow.objects.filter(run=run).update(cells={})
 
 
 @transaction.atomic
 def delete_run(*, run: ImportRun) -> None:
-    """Delete the run, but not the contributions that it created."""
+    """Delete the run. The contributions that it created are kept."""
     run.delete()
 
 

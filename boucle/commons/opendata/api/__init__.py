@@ -1,1 +1,1 @@
-"""The REST API, `/api/v1/`: reads are open, submissions need a key, tracking needs the fiche's secret."""
+"""The REST API, `/api/v1/`. Reading is open. Submitting needs an API key, and tracking needs the fiche's secret."""

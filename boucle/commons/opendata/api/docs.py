@@ -46,7 +46,6 @@ def _build_operation_context(path: str, verb: str, content: dict[str, Any]) -> d
 
 
 def _split_code_spans(text: str) -> list[dict[str, Any]]:
-    """Split a text on backticks into plain and code parts."""
     return [{"text": part, "is_code": index % 2 == 1} for index, part in enumerate(text.split("`"))]
 
 

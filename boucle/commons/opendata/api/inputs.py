@@ -21,7 +21,7 @@ MAX_KEY_LENGTH = 200
 
 
 class KeyBearer(HttpBearer):
-    """`Authorization: Bearer boucle_…`: an API key."""
+    """Authenticates a request by API key: `Authorization: Bearer boucle_…`."""
 
     openapi_description = "The key of a program: `boucle apikey create NAME`."
 
@@ -30,7 +30,7 @@ class KeyBearer(HttpBearer):
 
 
 class SecretBearer(HttpBearer):
-    """`Authorization: Bearer <secret>`: a private link's secret. Never in the URL, which is logged."""
+    """Authenticates an author by their private link's secret. It is sent as a bearer token because URLs get logged."""
 
     openapi_description = "The secret of a fiche: what its private link ends with."
 
@@ -39,7 +39,7 @@ class SecretBearer(HttpBearer):
 
 
 def resolve_territory(value: str) -> Territory:
-    """Return an open territory by code or slug, by default the only open one. Raises InvalidInputError."""
+    """Find an open territory by code or slug, or the only open one if `value` is empty. Raises InvalidInputError."""
     if value:
         territory = territories_queries.find_by_code(value) or territories_queries.find_by_slug(value)
         if territory is None or not territory.is_open:

@@ -17,7 +17,7 @@ CONTENT_TYPE = "application/problem+json"
 
 
 class InvalidInputError(Exception):
-    """`errors` maps field names to messages."""
+    """The request has invalid fields. `errors` maps field names to messages."""
 
     def __init__(self, errors: Mapping[str, list[str]]) -> None:
         super().__init__("invalid")
@@ -30,7 +30,7 @@ def _build_problem(status: int, title: str, **more: Any) -> HttpResponse:
 
 
 def register_handlers(api: NinjaAPI) -> None:
-    """Map the API's exceptions to problem responses, never HTML or a traceback."""
+    """Register handlers that return the API's exceptions as problem details, never as HTML or a traceback."""
 
     def on(exception: type[Exception], answer: Any) -> None:
         api.exception_handler(exception)(lambda request, error: answer(error))
@@ -52,7 +52,6 @@ def handle_invalid_input(error: InvalidInputError) -> HttpResponse:
 
 
 def _handle_validation_error(error: ValidationError) -> HttpResponse:
-    """Report a parameter that django-ninja could not parse; its name is the last part of `loc`."""
     return handle_invalid_input(InvalidInputError({str(each["loc"][-1]): [str(each["msg"])] for each in error.errors}))
 
 

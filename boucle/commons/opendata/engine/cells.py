@@ -14,13 +14,13 @@ MAX_TITLE_LENGTH = 120
 
 
 def normalize_degrees(value: str) -> str:
-    """`45,77` becomes `45.77`; anything else is left for the form to reject."""
+    """Replace a decimal comma, so that `45,77` becomes `45.77`. Invalid values are left for the form to reject."""
     squeezed = value.replace("\u00a0", "").replace(" ", "").replace("°", "")
     return squeezed.replace(",", ".") if DECIMAL.match(squeezed) else value
 
 
 def parse_start_date(value: str) -> ParsedCell[str]:
-    """`31/12/2026` becomes `2026-12-31`; an unclear date is left for the form to reject."""
+    """Convert a date such as `31/12/2026` to `2026-12-31`. An unclear date is left for the form to reject."""
     return _to_iso_date(value, dates.parse_date(value))
 
 
@@ -34,12 +34,12 @@ def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
 
 
 def normalize_boolean(value: str) -> str:
-    """Return "true" or "false": the form would read any other word as true."""
+    """Return "true" or "false", because the form would treat any other word as true."""
     return "false" if scalars.parse_boolean(value) is False else "true"
 
 
 def truncate_title(title: str) -> tuple[str, str]:
-    """Return (title cut at a word boundary, full title if it was cut else "")."""
+    """Return the title, cut between words if it is too long, and the full title if it was cut (otherwise "")."""
     title = text.clean_line(title)
     if len(title) <= MAX_TITLE_LENGTH:
         return title, ""
@@ -52,7 +52,7 @@ def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
 
 
 def normalize_postal_code(value: str) -> str:
-    """Normalise a postal code without adding a leading zero: only the commune can tell if `1000` means 01000."""
+    """Strip the decimals that a spreadsheet adds. No leading zero is restored, because `1000` may be Brussels."""
     return value.split(".")[0].strip()
 
 

@@ -35,10 +35,10 @@ DESCRIPTION_FALLBACKS = ("theme", synonyms.KEYWORDS, synonyms.DETAILS)  # target
 
 @dataclass
 class Draft:
-    """A row ready for its form.
+    """A row converted to form data.
 
-    `fixes` holds codes ("title_cut", "title_made", "text_made"); `readings` holds the parser's notes on ambiguous
-    cells.
+    `fixes` lists the automatic corrections: "title_cut", "title_made" or "text_made". `readings` holds the parsers'
+    notes on ambiguous cells.
     """
 
     data: dict[str, str]
@@ -55,9 +55,9 @@ class Draft:
 
 
 def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Container[str] = ()) -> Draft:
-    """Group the cells by target; `data["theme"]` is still the file's own category.
+    """Convert a row's cells to a draft, using the column mapping. The theme is not resolved yet.
 
-    `shared` holds identifiers used by several rows, such as one request number for three items.
+    `shared` lists the identifiers that several rows use. The title is appended to them to make each row's key unique.
     """
     readings: list[ParsedCell[str]] = []
     fields = _group_cells(cells, mapping, readings)
@@ -123,10 +123,10 @@ def _build_title(fields: Mapping[str, str], category: str, fixes: list[str]) -> 
 def _build_text(
     fields: Mapping[str, str], cells: Mapping[str, str], mapping: Mapping[str, str], fixes: list[str]
 ) -> str:
-    """Return the description, preceded by the full title if that was truncated.
+    """Return the description, preceded by the full title if the title was truncated.
 
-    Falls back on the DESCRIPTION_FALLBACKS columns, then the title, never on unmapped columns: they may hold personal
-    data.
+    Without a description, use the DESCRIPTION_FALLBACKS columns, then the title. Unmapped columns are never used,
+    because they may hold personal data.
     """
     parts: Iterable[str] = [fields.get("text", "")]
     if not fields.get("text"):

@@ -1,4 +1,4 @@
-"""Guess the target of each column, and the theme or choice that a cell means."""
+"""Guess which form field (its *target*) each column fills, and which theme or choice a cell refers to."""
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -58,9 +58,10 @@ def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str,
 
 
 def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
-    """Map columns about a person to private contact targets, dropping their other details.
+    """Map the columns that hold a person's name, phone or email to the private contact fields.
 
-    Next to a first name column, a name column holds people, not titles.
+    Other columns about a person are dropped. If the file has a first name column, its "name" column is taken for a
+    surname rather than a title.
     """
     guessed = {}
     has_first_names = any(name in synonyms.FIRST_NAME_HEADERS for name in folded.values())
@@ -84,9 +85,9 @@ def _guess_place_title(folded: Mapping[str, str]) -> dict[str, str]:
 
 
 def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
-    """Return the slug of the theme that a category means, or "".
+    """Return the slug of the theme that matches a category in the file, or "".
 
-    Tries the slug, the name, shared stems, then synonyms; a theme that is not offered falls back on its parent.
+    Compare slugs, then names, then stems, then synonyms. If the matching theme is not offered, use its parent.
     """
     value = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", value)  # as programs join words: `faceShields`
     folded = text.fold(value).strip()
@@ -99,7 +100,7 @@ def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
 
 
 def _match_by_stems(source: set[str], themes: Sequence[ThemeNames]) -> str:
-    """Pick the theme sharing the most stems; a tie gives the parent within one branch, "" across branches."""
+    """Return the theme that shares the most stems with `source`. A tie gives the common parent, or "" if none."""
     parents = {theme.slug: theme.parent for theme in themes}
     scored = [
         (_score_stems((source - IGNORED_STEMS) & set(_list_stems([theme.slug, *theme.names]))), theme.slug)
@@ -115,7 +116,7 @@ def _match_by_stems(source: set[str], themes: Sequence[ThemeNames]) -> str:
 
 
 def _score_stems(shared: Collection[str]) -> int:
-    """Score shared stems. WEAK_STEMS only break ties, so that "a loan of bicycles" is classed under bicycles."""
+    """Score a set of shared stems. WEAK_STEMS count half, so that "a loan of bicycles" is classed under bicycles."""
     return sum(1 if word in WEAK_STEMS else 2 for word in shared)
 
 
@@ -131,9 +132,9 @@ def _match_by_synonym(source: str, themes: Sequence[ThemeNames]) -> str:
 
 
 def match_choices(source: str, offered: Mapping[str, Sequence[str]]) -> tuple[list[str], list[str]]:
-    """Return (choice values that a cell matches, unmatched parts).
+    """Return the choice values that a cell matches, and the parts of the cell that match none.
 
-    `offered` maps each value to its labels. "Everybody" selects nothing and is not reported.
+    `offered` maps each value to its labels. A word such as "everybody" is ignored.
     """
     matched: dict[str, None] = {}
     unmatched = []

@@ -48,7 +48,7 @@ CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
 
 def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]) -> bool:
-    """Return whether the headers or the titles show that rows are people. A contact person's column does not count."""
+    """Return whether the headers or the titles show that each row is a person. Contact columns are not evidence."""
     headers = (name for name in map(files.normalize_header, columns) if not CONTACT_WORDS & set(name.split()))
     return any(map(PERSON_HEADER.search, headers)) or bool(_find_name_columns(mapping, rows))
 
@@ -56,7 +56,7 @@ def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: 
 def make_private(
     mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]
 ) -> dict[str, str]:
-    """Adapt a guessed mapping so that nothing public names, reaches or locates the people listed."""
+    """Change a guessed mapping so that the listed people's names, contact details and addresses stay private."""
     private = dict(mapping)
     for column, target in mapping.items():
         if target in PRIVATE_TARGETS:
@@ -84,7 +84,7 @@ def make_private(
 
 
 def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
-    """The public values of a row that may belong to an individual."""
+    """Return the values that the row would publish and that may identify an individual."""
     mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
     found = [match for value in data.values() for pattern in (mobile, WEBMAIL) for match in pattern.findall(value)]
     if _is_person_name(data["title"]):
@@ -104,7 +104,7 @@ def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, s
 
 
 def _is_person_name(value: str) -> bool:
-    """True for "Mme Roux", "Anne Roux" or "ROUX Anne", but not "Salle Jean Moulin" or "Chez Anne"."""
+    """Return True for a personal name such as "Mme Roux" or "ROUX Anne", but not for "Salle Jean Moulin"."""
     parts = [files.normalize_header(part).partition(" ")[0] for part in value.split()]
     if not 2 <= len(parts) <= 4:
         return False

@@ -56,9 +56,8 @@ HEADERS: dict[str, str] = {
 }
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
 
-PLACE_HEADERS = frozenset(
-    "lieu place site location endroit".split()
-)  # a title, if there is an address and no other title
+# A title, if there is an address and no other title.
+PLACE_HEADERS = frozenset("lieu place site location endroit".split())
 ADDRESS_HEADERS = frozenset({"adresse", "address", "adresse complete", "adresse postale", "rue", "numero et voie"})
 
 # Filler words in headers: “Téléphone de la structure” is a telephone.

@@ -25,7 +25,7 @@ Xml.register_namespace("georss", GEORSS_NS)
 def render_feed(
     records: Iterable[Record], *, title: str, feed_url: str, page: str, language: str, updated: datetime
 ) -> bytes:
-    """`page` is the URL of the HTML list; `updated` is used if there is no record."""
+    """Render records as an Atom feed. `page` is the HTML list's URL, and `updated` is the date of an empty feed."""
     entries = list(records)
     root = Xml.Element(f"{{{ATOM_NS}}}feed", {XML_LANG: language})
     add_element(root, "id", uuid.uuid5(uuid.NAMESPACE_URL, feed_url).urn)

@@ -17,7 +17,7 @@ PRESERVED_PARAMETERS = ("territory", "kind", "format")  # query parameters that 
 
 
 def serialize_page(request: HttpRequest, search_filter: BaseFilter) -> dict[str, Any]:
-    """`next` and `previous` are URLs or None; `total` is capped at 1,000."""
+    """Return one page of records as JSON values, with pagination URLs and a total that is capped at 1,000."""
     page: pagination.ListPage | results.GlobalPage
     if isinstance(search_filter, GlobalFilter):
         page = results.get_global_page(search_filter)

@@ -41,9 +41,9 @@ def parse_format(request: HttpRequest) -> str:
 def list_export_links(
     search_filter: BaseFilter, offered: Iterable[tuple[str, Any]], *, for_people: bool
 ) -> list[tuple[Any, str, str]]:
-    """Return (label, query string, content type) for each offered (format, label).
+    """Return a (label, query string, content type) tuple for each (format, label) pair in `offered`.
 
-    `for_people` links to the Excel-friendly CSV instead of the standard one.
+    With `for_people`, the CSV link points to the variant for Excel.
     """
     for_spreadsheet = "1" if for_people else ""
     return [
@@ -78,7 +78,7 @@ def export_response(request: HttpRequest, search_filter: BaseFilter, format_name
 
 
 def _compute_etag(request: HttpRequest, search_filter: BaseFilter) -> str:
-    """Compute the ETag from the URL, language, territory revision and day (or minute, with the open-now filter)."""
+    """Hash the URL, language, territory revision and date. With the open-now filter, the minute is included too."""
     now = clock.now()
     period = f"{now:%Y-%m-%dT%H:%M}" if search_filter.is_open_now else f"{now:%Y-%m-%d}"
     parts = [request.get_full_path(), translation.get_language() or "", str(search_filter.territory.revision), period]

@@ -102,7 +102,7 @@ def format_run_notes(run: ImportRun) -> list[str]:
 
 
 def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]]:
-    """Return the file's categories, then its repeated titles and the ids shared by different titles."""
+    """Return the file's categories, and the titles and identifiers that are ambiguous because rows share them."""
     categories: dict[str, None] = {}
     titles: Counter[str] = Counter()
     named: dict[str, int] = {}  # identifier → hash of its first title, to save memory
@@ -124,7 +124,7 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
 
 
 def guess_default_theme(run: ImportRun, themes: Sequence[mapping.ThemeNames]) -> str:
-    """Guess the theme of a file without a theme column: that of most of its first rows, else of its source name."""
+    """Guess one theme for a file without a theme column, from its first rows or else from its source name."""
     text_columns = [column for column, target in run.mapping.items() if target in ("title", "text", synonyms.KEYWORDS)]
     rows = run.rows.filter(problem="").values_list("cells", flat=True)[:MAX_CATEGORIES]
     content = [" ".join(cells[column] for column in text_columns if cells.get(column)) for cells in rows]

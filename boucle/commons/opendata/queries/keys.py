@@ -12,6 +12,6 @@ def find_api_key(token: str) -> ApiKey | None:
 
 
 def find_by_secret(token: str) -> tuple[Contribution, str] | None:
-    """Return (fiche, secret), or None; the holder of the secret acts as the author."""
+    """Return the fiche whose private link has this secret, together with the secret, or None."""
     contribution = lifecycle_queries.find_by_secret(token)
     return (contribution, token) if contribution is not None else None

@@ -1,6 +1,6 @@
-"""Read published contributions as lightweight records, a few hundred at a time.
+"""Load published contributions as lightweight records, in chunks.
 
-Only SHARED_FIELDS, the kind's table and its lookups are selected, so nothing else can be exported.
+Only SHARED_FIELDS, the kind's table and its lookups are selected, so no other data can be exported by mistake.
 """
 
 from collections import namedtuple
@@ -85,7 +85,7 @@ def get_record(contribution: Contribution) -> Record | None:
 
 
 def restrict_to_shareable(search_filter: filters.BaseFilter) -> filters.BaseFilter:
-    """Exclude rows whose authors refused open data; in a global search, RecordLoader excludes them instead."""
+    """Narrow a single-kind filter to the rows whose authors agreed to open data. Other filters are unchanged."""
     if not isinstance(search_filter, filters.Filter):
         return search_filter
     name = registry.get_kind(search_filter.kind).open_data_filter
@@ -94,7 +94,7 @@ def restrict_to_shareable(search_filter: filters.BaseFilter) -> filters.BaseFilt
 
 
 class RecordLoader:
-    """Loads one kind's public columns in one query, two if rows may be withheld. Never returns exercise rows."""
+    """Loads the public columns of one kind. It skips exercise rows and rows that may not be shared as open data."""
 
     def __init__(self, code: str) -> None:
         self.kind = registry.get_kind(code)
@@ -125,7 +125,7 @@ class RecordLoader:
         return [self.build_record(found[pk]) for pk in ids if pk in found]
 
     def filter_shareable(self, ids: Sequence[int]) -> Sequence[int]:
-        """Keep the ids that may be shared as open data. Every list is checked, so consent never depends on the URL."""
+        """Return the ids that may be shared as open data. This runs for every export, whatever its filter."""
         if not ids or not (self.kind.open_data_filter or self.kind.closed):
             return ids
         contributions = Contribution.objects.filter(pk__in=ids).exclude(registry.match_hidden())

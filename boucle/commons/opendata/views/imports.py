@@ -36,7 +36,7 @@ MAX_RECENT_RUNS = 10
 
 @dataclass
 class FicheImport(ImportWizard[ImportRun]):
-    """Stores the rows as an ImportRun; the worker does both the dry run and the import."""
+    """The import wizard for fiches. It stores the rows in an ImportRun, which the worker then processes."""
 
     territory: Territory
     upload_template = "opendata/import.html"

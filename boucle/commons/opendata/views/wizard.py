@@ -16,9 +16,10 @@ MAX_ROWS_SHOWN = 100
 
 @dataclass
 class ImportWizard(ABC, Generic[Upload]):
-    """One request of an import. A subclass decides where the upload is held between steps, and what its rows become.
+    """Base class that handles one request of a file import.
 
-    Any step may raise NotAllowedError, whose message is shown on the form.
+    A subclass decides where the upload is stored between steps and what is created from its rows. Any step may raise
+    NotAllowedError, whose message is shown on the form.
     """
 
     request: HttpRequest
@@ -59,7 +60,7 @@ class ImportWizard(ABC, Generic[Upload]):
         return self.render_page(template, context, form_actions.STATUS_INVALID if context["form"].errors else 200)
 
     def build_mapping_form(self, upload: Upload, data: QueryDict | None) -> forms.Form:
-        """By default there is nothing to choose: columns are recognised by their names."""
+        """Return the column mapping form. The default has no fields, because columns are recognised by name."""
         return forms.Form(data)
 
     @abstractmethod
@@ -67,7 +68,7 @@ class ImportWizard(ABC, Generic[Upload]):
 
     @abstractmethod
     def accept_upload(self, form: Any) -> HttpResponse:
-        """Hold the file of a valid upload form, and go on to the review."""
+        """Store the file of a valid upload form, and continue to the review step."""
 
     @abstractmethod
     def build_preview_context(self, upload: Upload, form: Any) -> dict[str, Any]: ...

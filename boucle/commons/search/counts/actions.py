@@ -26,7 +26,7 @@ PERSONAL_DATA = re.compile(r"\S*@\S*|\S*\d\S*|\S*//\S*|\bwww\.\S*")  # emails, U
 MAX_QUERY_LENGTH = 80
 EMPTY_SEARCHES = "empty searches"
 SEARCHER_RETENTION = timedelta(days=14)
-IPV6_PREFIX_LENGTH = 64  # the part that stays when a device rotates its address
+IPV6_PREFIX_LENGTH = 64  # the part of an address that survives address rotation
 
 
 def record_empty_search(*, territory: Territory, q: str, address: str) -> None:
@@ -59,7 +59,7 @@ def _anonymize_query(q: str) -> str:
 
 @transaction.atomic
 def save_searchers(counts: Mapping[tuple[int, str, date, str], int]) -> None:
-    """Save hashed searches; a query is stored in clear only once MIN_SEARCHERS people made it."""
+    """Save zero-result searches as hashes. The query's text is stored only once MIN_SEARCHERS people have made it."""
     Searcher.objects.bulk_create(
         (
             Searcher(territory_id=territory, words=_compute_hmac(words), person=person, day=day)
@@ -123,7 +123,7 @@ def list_search_facts(situation: Situation) -> list[Fact]:
 
 
 def _count_empty_searches(situation: Situation) -> dict[str, int | None]:
-    """Return the total of zero-result searches during the situation (None if none) and the frequent queries' count."""
+    """Count the situation's zero-result searches (`all`, None if there are none) and frequent queries (`often`)."""
     last = timezone.localdate(situation.closed_at) if situation.closed_at else clock.today()
     days = (timezone.localdate(situation.activated_at), last)
     empty_searches = EmptySearch.objects.filter(territory__outward__outside=situation.territory_id, day__range=days)

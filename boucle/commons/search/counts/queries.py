@@ -33,7 +33,7 @@ class Totals:
 
 
 def _build_base_filter(territory: Territory, situation: Situation | None = None, kind: str = "") -> Filter:
-    """Filter for all of a territory's content. A public situation uses the public lane, an exercise its own."""
+    """Build a filter for a territory's public content or, if the situation is an exercise, for that exercise's."""
     is_isolated = situation is not None and situation.nature not in PUBLIC_NATURES
     return Filter(territory, kind=kind or parser.get_default_kind(), situation=situation if is_isolated else None)
 
@@ -96,6 +96,6 @@ def list_latest(
 
 
 def get_revision(territory_id: int) -> int | None:
-    """Return a territory's revision. Uses raw SQL, because it runs before every cached page is served."""
+    # Raw SQL, because this runs before every cached page is served.
     rows = fetch_rows("SELECT revision FROM territories_territory WHERE id = %s", [territory_id])
     return int(rows[0][0]) if rows else None

@@ -1,6 +1,6 @@
-"""Full-text matching: rows with every query word, plus partial matches if those are few.
+"""Find the rows that contain every query word, and add partial matches if there are few.
 
-Rows are read newest first in blocks of 1,000; the sort order applies within each block.
+Rows are read newest first, in blocks of 1,000. The sort order applies within each block.
 """
 
 import math
@@ -17,7 +17,7 @@ from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
 from boucle.foundation.territories.enums import Level
 
 MAX_PARTIAL_SCORED = 120  # scoring more would cost more than it helps
-MAX_FULL_SCORED = 40  # two pages
+MAX_FULL_SCORED = 40  # two pages of results
 FIRST_PAGE_LIMIT = 300  # also the cap on a text search's count
 MIN_FULL_MATCHES = 5  # with fewer, partial matches are shown too
 FULL_MATCH_BONUS = 1 << 40  # ranks full matches before partial ones
@@ -65,7 +65,7 @@ def get_query_groups(search_filter: BaseFilter, after: Cursor | None) -> tuple[e
 def match_groups(
     search_filter: BaseFilter, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
 ) -> Matches:
-    """Return the newest rows matching these stems, up to `limit` + 1, with ids under `below` if it is set."""
+    """Return up to `limit` + 1 of the newest rows that match the stem groups. `below` is an upper bound on ids."""
     words = [group for group in groups if group]
     full, rest = (
         _fetch_matches(search_filter, words, limit + 1, below)
@@ -129,9 +129,10 @@ def _fetch_matches(
 def _scan_newest_documents(
     groups: Sequence[engine.StemGroup], where: conditions.Conditions, limit: int, below: int
 ) -> list[Match]:
-    """Look only in the newest documents, if they should contain enough matches.
+    """Search only the newest documents. Return [] if the words are too rare for that to find enough matches.
 
-    PostgreSQL reads every GIN match before sorting, and a common word has hundreds of thousands.
+    This is a shortcut for common words: PostgreSQL reads every GIN match before sorting, and there may be hundreds of
+    thousands.
     """
     share = math.prod(min(1.0, sum(engine.estimate_document_frequency(word) for word in group)) for group in groups)
     number = round(2 * limit / share)
@@ -143,9 +144,9 @@ def _scan_newest_documents(
 
 
 def list_scope_tokens(search_filter: BaseFilter) -> tuple[list[list[str]], list[str]]:
-    """Return the groups of scope tokens that a row must have, and the regional suffixes for its stems.
+    """Return the full-text tokens and stem suffixes that restrict a search to the filter's territory and theme.
 
-    A whole region or department needs no territory token: its suffix is enough.
+    A row must have one token of each group. A whole region or department is selected by its suffix alone.
     """
     territory, theme = conditions.get_territory_and_theme(search_filter)
     themes = [[engine.theme_token(theme)]] if theme else []
@@ -161,7 +162,7 @@ def list_scope_tokens(search_filter: BaseFilter) -> tuple[list[list[str]], list[
 def find_partial_matches(
     search_filter: BaseFilter, groups: Sequence[engine.StemGroup], full: Iterable[Match]
 ) -> list[Match]:
-    """Return rows with the two rarest words, then with each word, until there are enough to score."""
+    """Return rows that match only some query words. Try the two rarest words together, then each word alone."""
     matches: dict[int, Match] = {}
     asked_together = [groups[:2]] if len(groups) > 2 else []
     for subset in [*asked_together, *([group] for group in groups)]:

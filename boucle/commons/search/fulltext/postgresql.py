@@ -21,7 +21,7 @@ CONDITION = "s.terms @@ %s::tsquery"
 
 
 def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]) -> str:
-    """Build a tsquery requiring a token of each scope and a suffixed stem of each group."""
+    """Build a tsquery that requires one token from each of `scopes` and one suffixed stem from each of `groups`."""
     alternatives = [[word.stem + suffix for suffix in suffixes for word in group] for group in groups]
     return " & ".join(_build_any_of(words) for words in [*scopes, *alternatives])
 
@@ -29,7 +29,7 @@ def build_query(groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[st
 def build_two_of_query(
     groups: Sequence[engine.StemGroup], scopes: Sequence[Sequence[str]], suffixes: Sequence[str]
 ) -> str:
-    """Build a tsquery requiring a token of each scope and at least two of the groups."""
+    """Build a tsquery that requires one token from each of `scopes` and a stem from at least two of `groups`."""
     pairs = (build_query(pair, (), suffixes) for pair in itertools.combinations(groups, 2))
     alternatives = " | ".join(f"({pair})" for pair in pairs)
     return " & ".join([*(_build_any_of(words) for words in scopes), f"({alternatives})"])

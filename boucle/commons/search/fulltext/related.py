@@ -56,9 +56,10 @@ def list_related(
     situation: Situation | None = None,
     limit: int = DEFAULT_LIMIT,
 ) -> list[ListRow]:
-    """Return a kind's published contributions most similar to a text, in a bounded number of queries.
+    """Return the published contributions of one kind that are most similar to a text.
 
-    `exclude` is the id of the text's own contribution. With a model, its ranking is fused with the stems'.
+    `exclude` is the id of the text's own contribution. If an embedding model is installed, its ranking is fused with
+    the ranking by stems.
     """
     groups, total_weight = _extract_key_stems(text, known_once=exclude is None)
     search_filter = Filter(territory, kind=kind, sort=Sort.RELEVANCE, situation=situation)
@@ -110,10 +111,10 @@ def _weigh_shared_stems(weights: Mapping[str, int], stems: str) -> int:
 
 
 def _extract_key_stems(text: str, *, known_once: bool = True) -> tuple[tuple[engine.StemGroup, ...], int]:
-    """Return a text's top TF-IDF stems that are in the index, rarest first, and a reference weight.
+    """Return a text's most distinctive indexed stems (by TF-IDF), rarest first, and a total weight.
 
-    The reference is the total weight of its top stems, indexed or not. Pass `known_once=False` if the text is itself
-    indexed, to ignore stems found in only one document.
+    The total also counts the distinctive stems that are not indexed. Pass `known_once=False` if the text is itself
+    indexed, to ignore the stems that occur in only one document.
     """
     frequencies = Counter(engine.stem_text(text[:MAX_TEXT_LENGTH]).split())
     return select_key_stems(frequencies, vocabulary.estimate_document_count(), known_once=known_once)

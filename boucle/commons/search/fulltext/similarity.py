@@ -28,7 +28,7 @@ MAX_WAITING = 300  # newest pending contributions compared
 SAME_PLACE_METRES = 200.0
 SIMILAR_TITLE_SCORE, SAME_TITLE_SCORE = 0.45, 0.8  # Dice coefficient of the titles' stems
 SIMILAR_TEXT_SCORE = 0.35
-MAX_KEY_STEMS = 6  # two must match: fifteen pairs
+MAX_KEY_STEMS = 6  # two stems must match, which makes fifteen pairs
 MAX_CANDIDATES = 60
 MAX_RELATED = 4
 MIN_SHARED_WEIGHT = 0.35  # share of the key stems' weight; below it, overlap is chance
@@ -40,7 +40,7 @@ OWN_DOCUMENT_SQL = (
 
 @dataclass(frozen=True)
 class Similar:
-    """A possible duplicate; `row` is a ListRow if public, else a Contribution."""
+    """A possible duplicate. `row` is a ListRow if the duplicate is public, and a Contribution otherwise."""
 
     row: ListRow | Contribution
     why: str
@@ -92,7 +92,7 @@ def list_similar(
 
 
 def _find_exercise(situation: Situation | None) -> Situation | None:
-    """Return the situation if it is an exercise or a test, whose data is compared only with its own; else None."""
+    """Return the situation if it is an exercise or a test, else None. Exercises are searched in isolation."""
     return situation if situation is not None and situation.nature not in PUBLIC_NATURES else None
 
 
@@ -149,9 +149,9 @@ def _measure_distance_m(point: Point | None, contribution: Contribution) -> int 
 def list_related_results(
     contribution: Contribution, place: Territory, *, besides: str = "", limit: int = MAX_RELATED
 ) -> list[results.SearchResult]:
-    """Return a territory's public contributions most similar to a public one, except those of kind `besides`.
+    """Return the public contributions in `place` that are most similar to this one, except those of kind `besides`.
 
-    Empty for exercise data and unindexed contributions.
+    Return [] if the contribution belongs to an exercise or is not indexed.
     """
     if contribution.nature not in PUBLIC_NATURES:
         return []

@@ -53,9 +53,9 @@ def expand_query(query: str) -> tuple[engine.StemGroup, ...]:
 
 
 def expand_alert_query(query: str) -> list[list[str]]:
-    """Return each word's stems for matching future texts, rarest first.
+    """Return the stems that a saved search should match for each query word, rarest word first.
 
-    A word not indexed yet keeps its own stems, plus the guessed ones.
+    A word that is not indexed yet gets both its own stems and its prefix or typo matches.
     """
     words = [engine.stem_variants(word) for word in engine.tokenize_query(query)]
     counts = get_document_frequencies(stem for stems in words for stem in stems)
@@ -74,7 +74,7 @@ def estimate_document_count() -> int:
 
 
 def get_document_frequencies(stems: Iterable[str]) -> dict[str, int]:
-    """Return how many documents hold each term. Uses raw SQL, because it runs on every search."""
+    # Raw SQL, because this runs on every search.
     wanted = sorted(set(stems))
     placeholders = ",".join(["%s"] * len(wanted))
     sql = f"SELECT word, documents FROM search_term WHERE word IN ({placeholders}) AND documents > 0"
@@ -82,7 +82,7 @@ def get_document_frequencies(stems: Iterable[str]) -> dict[str, int]:
 
 
 def _guess_stems(stems: Sequence[str]) -> list[tuple[str, int, int]]:
-    """Return (stem, documents, weight) for prefix matches, else typo matches, most frequent first."""
+    """Return (stem, document count, weight) for the terms that start with these stems, or else are one typo away."""
     for find, share in ((_find_prefix_matches, PREFIX_WEIGHT), (_find_typo_matches, TYPO_WEIGHT)):
         found = {word: number for stem in stems for word, number in find(stem)}
         if found:

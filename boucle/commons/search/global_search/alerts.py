@@ -92,7 +92,7 @@ def build_new_contribution(contribution: Contribution) -> NewContribution:
 
 
 def _compute_phases(contribution: Contribution) -> frozenset[str]:
-    """Return the contribution's crisis phases: its own if its kind has a phase filter, else its kind's."""
+    """Return the contribution's crisis phases. They come from its kind, unless the kind has a phase filter."""
     kind = registry.get_kind(contribution.kind)
     narrow = kind.filters.get(PHASE_FILTER)
     all_phases = frozenset(PHASES)
@@ -103,7 +103,7 @@ def _compute_phases(contribution: Contribution) -> frozenset[str]:
 
 
 def list_candidate_alerts(new: NewContribution, at: datetime) -> list[Alert]:
-    """Return the alerts confirmed by `at` that match its kind, phase, theme, situation, territory and key stem."""
+    """Return the alerts that may match a new contribution, among those confirmed by the time `at`."""
     keys = AlertKey.objects.filter(stem__in=["", *sorted(new.stems)], territory_id__in=list(new.territories))
     alerts = Alert.objects.filter(kind__in=["", new.kind], phase__in=["", *sorted(new.phases)])
     alerts = alerts.filter(Q(theme__isnull=True) | Q(theme__in=list(new.themes)))

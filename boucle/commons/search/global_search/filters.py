@@ -45,7 +45,7 @@ class GlobalFilter(filters.BaseFilter):
 
     @property
     def lanes(self) -> tuple[int, ...]:
-        """One lane per matching kind, or the always-empty lane if there is none."""
+        """Return one lane per matching kind, or the always-empty lane if no kind matches."""
         situation = self.situation.pk if self.situation else 0
         return tuple(engine.compute_lane(kind.number, situation) for kind in self.kinds) or (engine.NO_LANE,)
 
@@ -65,7 +65,7 @@ class GlobalFilter(filters.BaseFilter):
         return [kind for kind in self.kinds if PHASE_FILTER in kind.filters] if self.phase else []
 
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Filter by phase the kinds whose rows have their own phase, and keep every row of the other kinds."""
+        """Return the querysets that apply the phase filter. Kinds without a per-row phase are not filtered."""
         phased_kinds = self.list_phased_kinds()
         contributions = Contribution.objects.order_by()
         phased = [kind.filters[PHASE_FILTER](contributions.filter(kind=kind.code), self.phase) for kind in phased_kinds]

@@ -1,4 +1,4 @@
-"""Global search results, matched once for the page, the counts by kind and the histogram."""
+"""Global search results. The text query runs once, and serves the page, the counts by kind and the histogram."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -26,7 +26,7 @@ RESULT_FIELDS = (
 
 @dataclass(frozen=True)
 class TextMatches:
-    own: matching.Matches  # of the kind that is chosen; of every kind when none is
+    own: matching.Matches  # matches of the chosen kind, or of every kind if none is chosen
     every: matching.Matches
 
 
@@ -63,7 +63,7 @@ class SearchResult:
 
 @dataclass(frozen=True)
 class GlobalPage:
-    """`next` and `previous` are query strings (`?…`), empty at either end."""
+    """One page of results. `next` and `previous` are query strings (`?…`), or "" if there is no such page."""
 
     filter: GlobalFilter
     ids: list[int]  # in list order

@@ -188,7 +188,7 @@ def _format_busiest_month(names: Sequence[str], counts: Sequence[int]) -> str:
 
 
 def _describe_months(names: Sequence[str], counts: Sequence[int]) -> str:
-    """The chart's text alternative; it skips empty months, which the table lists."""
+    """Return the chart's text alternative, leaving out the empty months."""
     return ", ".join(f"{name}: {number}" for name, number in zip(names, counts, strict=True) if number)
 
 
@@ -236,7 +236,7 @@ def _render_follow_form(
 
 
 def _save_search_from_form(form: BaseSubscriptionForm, search_filter: GlobalFilter) -> None:
-    """Save the search, unless the honeypot field is filled: that submission is silently discarded."""
+    """Save the search. If the honeypot field is filled, discard it silently."""
     if form.cleaned_data["website"]:
         return
     save_search(

@@ -34,9 +34,10 @@ class Cluster:
 def list_clusters(
     search_filter: Filter, zoom: int | None = None, box: tiles.Box | None = None, *, has_rows: bool = True
 ) -> list[Cluster]:
-    """Return the non-empty cells; `has_rows=False` skips loading single rows.
+    """Return one cluster per non-empty grid cell. A one-row cluster includes its row if `has_rows` is true.
 
-    The box is the filter's, else `box`, else the territory's. The grid follows `zoom`, coarsened to at most MAX_CELLS.
+    The area is the filter's box, else `box`, else the whole territory. The cell size depends on `zoom`, and is
+    increased if there would be more than MAX_CELLS.
     """
     viewport = search_filter.box or box or find_territory_box(search_filter.narrowest)
     if viewport is None:
@@ -59,7 +60,7 @@ def list_clusters(
 
 
 def list_commune_clusters(search_filter: Filter, box: tiles.Box) -> list[Cluster]:
-    """Cluster rows located only by commune at its centre, each cluster with one sample row."""
+    """Return a cluster at each commune's centre for the rows that have no point. Each includes one sample row."""
     unbounded = search_filter.changed(box=None, after=None)
     left, top, right, bottom = *tiles.to_column_row(box.north, box.west), *tiles.to_column_row(box.south, box.east)
     if search_filter.q:
@@ -99,10 +100,7 @@ def find_territory_box(territory: Territory) -> tiles.Box | None:
 
 
 def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Count rows by map cell, without a text query.
-
-    A circle is tested per row, or per cell if there are too many rows.
-    """
+    """Count rows per map cell. With a radius, test each row against it, or each cell if there are too many rows."""
     if search_filter.point is None or search_filter.distance is None:
         return _count_cells_in_index(search_filter, bits, box)
     inner, parameters = sorting.build_candidates_sql(search_filter, limit=MAX_MEASURED_ROWS + 1)
@@ -115,7 +113,7 @@ def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]
 
 
 def _count_cells_in_index(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Count each cell up to just above CELL_COUNT_LIMIT: at most MAX_CELLS short index ranges, at any size."""
+    """Count rows per map cell in SQL. Each count stops just above CELL_COUNT_LIMIT, which bounds the query's cost."""
     cells = _list_cells(box, bits)
     where = conditions.match_index_key(search_filter).join(conditions.match_age_and_area(search_filter))
     within = f"FROM search_shelf s WHERE {where.sql} AND s.tile BETWEEN g.first AND g.last"
@@ -144,7 +142,7 @@ def _list_cells(box: tiles.Box, bits: int) -> list[int]:
 
 
 def _count_text_match_cells(search_filter: Filter, bits: int) -> tuple[list[Cell], bool]:
-    """Return the cells of the newest 1,000 text matches, and whether there are more."""
+    """Count the newest 1,000 text matches per map cell. Also return whether there are more matches."""
     matches, is_truncated = matching.locate_matches(search_filter)
     return _group_into_cells(((match.tile, match.id) for match in matches), bits), is_truncated
 

@@ -13,7 +13,7 @@ from boucle.commons.search.lists.filters import BaseFilter, Cursor
 from boucle.foundation.core import tiles
 
 MAX_KEY = 1 << 62  # above every key
-COUNT_LIMIT = 1000  # beyond, show "more than 1,000": counting would cost more than reading
+COUNT_LIMIT = 1000  # larger totals are shown as "more than 1,000", because counting is slow
 Ranges = list[tuple[int, int]]
 
 
@@ -31,7 +31,7 @@ def fetch_rows(sql: str, parameters: Sequence[Any]) -> list[Any]:
 
 
 def slice_at_cursor(rows: Iterable[FoundRow], after: Cursor | None, number: int) -> list[FoundRow]:
-    """Return the first rows after the cursor or, going back, before it and nearest first."""
+    """Return the `number` rows that follow the cursor. A backward cursor gets the preceding rows, closest first."""
     if after is None:
         return sorted(rows, reverse=True)[:number]
     anchor = FoundRow(after.key, after.id)
@@ -69,7 +69,7 @@ def match_index_key(search_filter: BaseFilter) -> Conditions:
 
 
 def get_territory_and_theme(search_filter: BaseFilter) -> tuple[int, int]:
-    """Return the ids under which matching rows are indexed; theme 0 means all."""
+    """Return the territory and theme ids under which matching rows are indexed. Theme 0 means all themes."""
     return search_filter.narrowest.pk, search_filter.theme.pk if search_filter.theme else 0
 
 
@@ -100,9 +100,9 @@ def match_extras(search_filter: BaseFilter) -> Conditions:
 def add_extras_column(
     search_filter: BaseFilter, inner: str, parameters: Sequence[Any], columns: str
 ) -> tuple[str, list[Any]]:
-    """Append to a bounded query a column telling whether the kind's filters match.
+    """Wrap the query `inner`, adding a column that says whether each row matches the kind's own filters.
 
-    Unlike a WHERE, it never reads past the query's limit, however few rows match.
+    A WHERE clause could scan far past the inner query's limit when few rows match, and a column cannot.
     """
     extras = match_extras(search_filter)
     return f"SELECT {columns}, ({extras.sql}) FROM ({inner}) s", [*extras.parameters, *parameters]
@@ -135,7 +135,7 @@ def match_box(box: tiles.Box) -> Conditions:
 
 
 def list_tile_ranges(box: tiles.Box, *, is_exact: bool) -> Ranges:
-    """Return tile ranges covering at least a box; unless `is_exact`, also those of commune-only rows."""
+    """Return tile ranges that cover a box. Unless `is_exact`, add the ranges of the rows located only by commune."""
     ranges = tiles.box_ranges(box)
     if is_exact:
         return ranges
@@ -150,14 +150,14 @@ def list_area_ranges(search_filter: BaseFilter) -> Ranges | None:
 
 
 def join_ranges(ranges: Ranges) -> tuple[str, str]:
-    """Return tables and a condition that scan the index range by range; with ORs, SQLite would scan it all."""
+    """Return the FROM and WHERE fragments of a join on the tile ranges. With ORs, SQLite would scan the index."""
     values = ",".join(f"({first},{last})" for first, last in ranges)
     tables = f"(VALUES {values}) r CROSS JOIN search_shelf s"
     return tables, "s.tile BETWEEN r.column1 AND r.column2"
 
 
 def build_circle_test(search_filter: BaseFilter) -> Callable[[int], bool]:
-    """Return a tile predicate for the requested circle; unlocated rows always pass."""
+    """Return a function that tests whether a tile is within the filter's radius. Rows without a location pass."""
     if search_filter.point is None or search_filter.distance is None:
         return lambda tile: True
     circle = engine.Circle(search_filter.point, search_filter.distance * 1000)
@@ -165,5 +165,5 @@ def build_circle_test(search_filter: BaseFilter) -> Callable[[int], bool]:
 
 
 def match_age_and_area(search_filter: BaseFilter) -> Conditions:
-    """The conditions that the index can answer; for the kind's filters, see `add_extras_column`."""
+    """Return the conditions on verification date and location, both of which the index can evaluate."""
     return match_age(search_filter).join(_match_area(search_filter))

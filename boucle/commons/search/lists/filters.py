@@ -31,7 +31,7 @@ PAGE_SIZE = 20
 
 @dataclass(frozen=True)
 class Cursor:
-    """Keyset pagination position; `key` is the sort key (rank, score or distance)."""
+    """A position for keyset pagination. `key` is the value of the sort key (rank, score or distance)."""
 
     sort: str
     key: int
@@ -101,7 +101,7 @@ class BaseFilter(ABC):
 
     @property
     def is_open_now(self) -> bool:
-        """Always False here: only the filters of kinds with opening hours support this."""
+        """Always False here. The filters of kinds with opening hours override it."""
         return False
 
     @property
@@ -111,7 +111,7 @@ class BaseFilter(ABC):
 
     @abstractmethod
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return querysets whose union is what the extras match; empty if they match everything."""
+        """Return querysets whose union is the rows that match `extras`. Return none if every row matches."""
 
     @abstractmethod
     def list_parameters(self) -> dict[str, object]:
@@ -124,10 +124,7 @@ class BaseFilter(ABC):
 
     @property
     def narrowest(self) -> Territory:
-        """Return the territory to search in.
-
-        A chosen commune does not narrow it: it only sets the origin of distances.
-        """
+        """The territory to search in: the chosen `place`, unless the search is around a point, else the page's."""
         return self.territory if self.place is None or self.point is not None else self.place
 
     @property
@@ -139,7 +136,7 @@ class BaseFilter(ABC):
         return {name: str(value) for name, value in {**known, **changes}.items() if value not in (None, "")}
 
     def to_query(self, **changes: object) -> str:
-        """Return the shareable query string, with `?`; any change resets pagination."""
+        """Return the filter as a query string that starts with `?`. Passing any change resets the pagination."""
         return "?" + urlencode(self.parameters(**changes), safe=",")
 
     def changed(self, **fields: Any) -> Self:
@@ -155,7 +152,7 @@ class Filter(BaseFilter):
 
     @property
     def index_key(self) -> tuple[int, int, int]:
-        """(lane, territory, theme) under which every matching row is indexed."""
+        """The (lane, territory, theme) key under which every matching row is indexed."""
         situation = self.situation
         lane = engine.compute_lane(registry.get_kind(self.kind).number, situation.pk if situation else 0)
         return lane, self.narrowest.pk, self.theme.pk if self.theme else 0

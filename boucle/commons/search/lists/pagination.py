@@ -22,7 +22,7 @@ MAX_OFFSET_DIGITS = 6
 
 @dataclass(frozen=True)
 class ListPage:
-    """`next` and `previous` are query strings, empty at either end; `total` is capped at 1,000 (300 for text)."""
+    """One page of a list. `next` and `previous` are query strings. `total` is capped at 1,000 (300 for text)."""
 
     filter: Filter
     ids: list[int]  # in list order
@@ -34,7 +34,7 @@ class ListPage:
 
     @cached_property
     def rows(self) -> list[ListRow]:
-        """The rows that are still public; lazy, because exports load their own."""
+        """The page's rows that are still public. They are loaded on first use, because exports do not need them."""
         return projection.get_projection(self.filter.kind).rows(self.ids, self.filter.point)
 
 
@@ -133,7 +133,7 @@ def _build_batch(
 
 
 def count_rows(search_filter: BaseFilter) -> int:
-    """Count the matching rows, up to 1,001."""
+    """Count the matching rows, stopping at 1,001."""
     return matching.find_matches(search_filter).total if search_filter.q else sorting.count_matching(search_filter)
 
 
@@ -156,7 +156,7 @@ def list_first_rows(search_filter: Filter, limit: int) -> list[ListRow]:
 
 @dataclass(frozen=True)
 class NumberedPage:
-    """The number of a page's first row, and its links with their own `rang` parameter."""
+    """The number of a page's first row, and its next and previous links with the row number added as `rang`."""
 
     first: int
     next: str

@@ -142,7 +142,7 @@ class FilterParser:
         return situation
 
     def parse_distance(self, fields: dict[str, Any]) -> dict[str, Any]:
-        """Parse the radius. By default it covers the commune, or AROUND_ME_KM for a text search around a point."""
+        """Parse the radius. It defaults to the chosen commune's size, or AROUND_ME_KM for a text search at a point."""
         raw, point, place = self.get_text("distance"), fields.get("point"), fields.get("place")
         if raw and point is None:
             if raw != "0":

@@ -27,7 +27,7 @@ DEFERRED_FIELDS = frozenset(
 
 
 class ListRow:
-    """A published contribution in a list; `contribution` builds the model and its relations with no query."""
+    """A published contribution in a list. `contribution` builds the model instance without another query."""
 
     __slots__ = ("__dict__", "distance_m", "projection", "values")
 
@@ -104,7 +104,7 @@ class ListRow:
 
     @property
     def own(self) -> Any:
-        """The kind's own row: `row.own.hours`."""
+        """The contribution's row in its kind's table, such as its `Initiative`."""
         return getattr(self.contribution, self.contribution.kind)
 
     def public(self) -> dict[str, Any]:
@@ -125,7 +125,7 @@ class ListRow:
 
 
 class Projection:
-    """Columns of one kind, by alias: contribution (c), kind (k), theme (h), territory (t)."""
+    """Selects one kind's list columns. The table aliases are c (contribution), k (kind), h (theme), t (territory)."""
 
     def __init__(self, kind: registry.Kind) -> None:
         self.kind = kind

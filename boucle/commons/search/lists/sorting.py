@@ -1,6 +1,7 @@
-"""Query strategies for each sort order.
+"""Fetch list rows in each sort order.
 
-Freshest first: scan the index, or sort a small area. Nearest first: search widening circles.
+For "freshest first", scan the index, or sort the rows if the area is small. For "nearest first", search in widening
+circles.
 """
 
 from typing import Any, NamedTuple
@@ -48,7 +49,7 @@ def fetch_freshest(search_filter: BaseFilter, after: Cursor | None, number: int)
 
 
 def _is_crowded(search_filter: BaseFilter, ranges: conditions.Ranges) -> bool:
-    """Return whether the area's widest range alone has too many rows to sort; one seek."""
+    """Return whether the widest of the tile ranges has more than MAX_SORTED_ROWS rows."""
     first, last = max(ranges, key=lambda each: each[1] - each[0])
     where = conditions.match_index_key(search_filter).add("s.tile BETWEEN %s AND %s", first, last)
     sql = f"SELECT 1 FROM search_shelf s WHERE {where.sql} LIMIT 1 OFFSET {MAX_SORTED_ROWS}"
@@ -60,7 +61,6 @@ def _is_sql_only(search_filter: BaseFilter) -> bool:
 
 
 def _scan_index(search_filter: BaseFilter, after: Cursor | None, number: int) -> ScanResult:
-    """Scan in growing batches until enough rows match."""
     accepts = conditions.build_circle_test(search_filter)
     operator, direction, anchor = _get_cursor_comparison(after)
     matched: list[FoundRow] = []
@@ -84,7 +84,7 @@ def _get_cursor_comparison(after: Cursor | None) -> tuple[str, str, FoundRow | N
 def build_keyset_sql(
     search_filter: BaseFilter, operator: str, direction: str, anchor: FoundRow | None, limit: int
 ) -> tuple[str, list[Any]]:
-    """Select the first rows past `anchor`. Each lane is its own index range, so several are merged by UNION."""
+    """Build the query for the first rows after `anchor`. Several lanes are read separately and merged by UNION."""
     where = Conditions().add(
         "s.territory_id = %s AND s.theme_id = %s", *conditions.get_territory_and_theme(search_filter)
     )
@@ -153,7 +153,7 @@ def count_matching(search_filter: BaseFilter) -> int:
 def build_candidates_sql(
     search_filter: BaseFilter, columns: str = "s.contribution_id, s.tile, s.lane", limit: int = MAX_ROWS_TO_COUNT
 ) -> tuple[str, list[Any]]:
-    """Select the rows that the index alone matches, unordered."""
+    """Build an unordered query for the rows that match the filter, ignoring its text and the kind's own filters."""
     where = conditions.match_index_key(search_filter).join(conditions.match_age_and_area(search_filter))
     tables, ranges = "search_shelf s", conditions.list_area_ranges(search_filter)
     if ranges is not None:

@@ -49,7 +49,7 @@ def _get_week_start() -> date:
 
 
 def refresh_spans() -> int:
-    """Rebuild this week's spans for hours that vary (seasons, holidays, sunsets); return how many. Idempotent."""
+    """Rebuild this week's spans for hours that vary (seasons, holidays, sunsets), and return the count."""
     varying = Initiative.objects.filter(has_varying_hours=True).select_related("contribution__territory").order_by("pk")
     count = 0
     for initiative in varying.iterator(chunk_size=CHUNK_SIZE):

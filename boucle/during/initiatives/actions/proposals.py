@@ -1,4 +1,4 @@
-"""Propose, revise and erase an initiative: lifecycle verbs plus its photo and emails."""
+"""Propose, revise and erase an initiative. These wrap the lifecycle's actions to handle photos and emails."""
 
 from datetime import timedelta
 from typing import Any
@@ -74,7 +74,7 @@ def revise_initiative(
     photo: images.EncodedImage | None = None,
     description: str = "",
 ) -> Contribution:
-    """Revise the initiative. A new photo awaits moderation with the revision; the public one stays meanwhile."""
+    """Revise an initiative. A new photo is moderated with the revision, and the old one stays public until then."""
     changed = {**content, "photo": photo.key} if photo else content
     text = "\n".join(filter(None, (content.get("title"), content.get("text"), note)))
     if detector.may_be_in_danger(text):

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 
-from opening_hours import OpeningHours, ParserError, State  # type: ignore[attr-defined]  # its stub forgets the error
+from opening_hours import OpeningHours, ParserError, State  # type: ignore[attr-defined]  # missing from the stubs
 
 from boucle.during.initiatives.engine import semantics
 from boucle.foundation.files.cells.weekly_hours import DAYS, MINUTES_PER_DAY, Span
@@ -21,10 +21,10 @@ Interval = tuple[datetime, datetime, str]  # start, end, comment such as "by app
 
 @dataclass(frozen=True)
 class OpenState:
-    """Whether a place is open at a given time, its next change, and its later spans that day.
+    """Whether a place is open at a given time, when that next changes, and its later opening hours that day.
 
-    `unknown_comment` is not None if the current or next opening is uncertain: it holds the rule's comment ("by
-    appointment"), or "".
+    `unknown_comment` is None unless the current or next opening is uncertain. It then holds the rule's comment, such as
+    "by appointment", or "".
     """
 
     is_open: bool
@@ -51,7 +51,7 @@ def _parse_expression(expression: str, country: str = "FR") -> OpeningHours:
 
 
 def list_open_spans_by_day(expression: str, monday: date, country: str = "FR") -> list[list[Span]]:
-    """Return each day's certain spans for the week of `monday`. A span past midnight belongs to its first day."""
+    """Return each day's definite opening spans in the week of `monday`. An overnight span goes with its first day."""
     return [
         [day_span.span for day_span in day if day_span.is_certain]
         for day in list_spans_by_day(expression, monday, country)
@@ -129,7 +129,6 @@ def _merge_spans(ordered: list[Span]) -> list[Span]:
 
 
 def get_state(expression: str, at: datetime, country: str = "FR") -> OpenState:
-    """Return the opening state at a local, naive datetime."""
     hours = _parse_expression(expression, country)
     if hours.is_open(at):
         change = _find_next_change(hours, at)

@@ -3,7 +3,7 @@
 import re
 from datetime import date
 
-from opening_hours import OpeningHours, ParserError  # type: ignore[attr-defined]  # its stub forgets it
+from opening_hours import OpeningHours, ParserError  # type: ignore[attr-defined]  # missing from the stubs
 
 from boucle.during.initiatives.engine import hours, semantics
 from boucle.during.initiatives.engine.semantics import DAY_NAMES
@@ -15,9 +15,9 @@ ANY_MONDAY = date(2024, 1, 1)
 
 
 def normalise(expression: str) -> str:
-    """Return the stored form of an expression; raise HoursError if it is invalid or too long.
+    """Return an expression in its stored form. Raise HoursError if it is invalid or too long.
 
-    Accepts `Mo, We, Fr 09:00-12:00`, and `09:00-12:00 / 14:00-18:00` as some exports write it.
+    Also accept two variants found in exports: `Mo, We, Fr 09:00-12:00` and `09:00-12:00 / 14:00-18:00`.
     """
     text = " ".join(expression.split())
     if not text:
@@ -36,10 +36,10 @@ def normalise(expression: str) -> str:
 
 
 def _preserve_meaning(text: str, normalised: str) -> str:
-    """Undo what the library's normalisation loses.
+    """Return the library's normalised expression, or a replacement if normalising changed the meaning.
 
-    It drops `open` before a comment, making the opening uncertain, and reads "holidays on these days" as all of both.
-    Under the strict syntax, a day's rule also ends the previous night at midnight.
+    The library drops `open` before a comment, and misreads holidays that fall on given weekdays, so such a text is kept
+    as it is. Overnight hours are reformatted so that the next day's rule does not end them at midnight.
     """
     if re.search(r'\bopen\s*"', text) or semantics.HOLIDAY_ON_WEEKDAY.search(text):
         return text

@@ -65,14 +65,14 @@ def _parse_rules(expression: str) -> list[Rule]:
 def fix_list_spacing(expression: str) -> str:
     """Remove the spaces in lists such as `Mo, We, Fr 09:00-12:00` and `Mo 08:00-12:00, 14:00-18:00`.
 
-    Read strictly, the first is open all day on Mondays, and the second every afternoon of the week.
+    In the strict syntax, a comma followed by a space starts a new rule, which would change the meaning.
     """
     listed = re.sub(rf"\b({DAY_SELECTOR}),\s+(?=(?:{DAY_NAMES}|PH|SH)\b)", r"\1,", expression)
     return re.sub(r"(?<=\d),\s+(?=\d{1,2}:\d\d)", ",", listed)
 
 
 def rewrite_for_evaluation(expression: str) -> str:
-    """Rewrite the expression so that the library evaluates it as intended."""
+    """Rewrite an expression so that opening-hours-py evaluates it as its author intended."""
     all_rules = _parse_rules(expression)
     # The library would match all holidays and all such days.
     parsed = [rule for rule in all_rules if not HOLIDAY_ON_WEEKDAY.search(rule.days)]
@@ -95,9 +95,10 @@ def add_explicit_unknown(expression: str) -> str:
 
 
 def _rewrite_rule(rule: Rule, day_start: int) -> str:
-    """Rewrite one rule. With overnight hours, a day begins at minute `day_start`, when the latest night ends.
+    """Rewrite one rule for the library, so that it does not cut short the previous day's overnight hours.
 
-    A later rule then replaces only what begins on that day.
+    `day_start` is the minute at which the latest overnight opening ends. The rule overrides earlier ones only from then
+    on.
     """
     state = "unknown" if rule.is_uncertain else rule.state
     if rule.separator == "||" and rule.days == "24/7":  # `24/7` would end the evaluation
@@ -116,7 +117,7 @@ def has_overnight_hours(expression: str) -> bool:
 
 
 def _get_overnight_end(times: str) -> int:
-    """Return the latest closing minute after midnight, or 0 if no range passes midnight."""
+    """Return the latest closing time after midnight, in minutes, or 0 if no range passes midnight."""
     latest = 0
     for match in TIME_RANGE.finditer(times):
         from_hour, from_minute, to_hour, to_minute = map(int, match.groups())
@@ -127,7 +128,7 @@ def _get_overnight_end(times: str) -> int:
 
 
 def varies_by_week(expression: str) -> bool:
-    """Return whether two weeks can differ: seasons, holidays, sunsets, the first Monday of a month."""
+    """Return whether the hours differ from week to week, for example with seasons, holidays or sunsets."""
     return any(
         WEEKDAYS_ONLY.fullmatch(rule.days) is None or re.search(SOLAR, rule.times) is not None
         for rule in _parse_rules(expression)
@@ -135,9 +136,9 @@ def varies_by_week(expression: str) -> bool:
 
 
 def extract_school_holiday_hours(expression: str) -> str:
-    """Return the school holiday hours as an everyday expression, or "" if there are none.
+    """Return the hours that apply during school holidays: "" if none are given, "unknown" if they vary by day.
 
-    The library has no school calendar and ignores such rules.
+    They are extracted because the library has no school calendar and ignores such rules.
     """
     holiday_rules = (
         [rule for rule in _parse_rules(expression) if re.search(r"\bSH\b", rule.days)] if "SH" in expression else []

@@ -6,7 +6,7 @@ from django import forms
 
 
 class ThemeField(forms.ChoiceField):
-    """Display the broadest themes but accept any in `known`: an import or a referent may be more precise."""
+    """Shows only the broadest themes, but accepts any slug in `known`, since imports may use narrower ones."""
 
     widget = forms.RadioSelect
     known: frozenset[str] = frozenset()

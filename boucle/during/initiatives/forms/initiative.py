@@ -147,9 +147,10 @@ class InitiativeForm(PlaceForm, HoursForm):
 def _build_theme_choices(
     situation: Situation | None, *, current: str, submitted: str
 ) -> tuple[list[tuple[str, str]], frozenset[str]]:
-    """Return the displayed choices and the accepted slugs: the situation's themes and their descendants, or all.
+    """Return the theme choices to display, and the larger set of slugs to accept.
 
-    The fiche's current theme is always accepted and shown; the submitted one is shown if it is accepted.
+    If the situation has themes, only those and their descendants are accepted. The fiche's current theme is always
+    accepted and displayed. The submitted theme is displayed if it is accepted.
     """
     chosen = set(situation.themes.values_list("pk", flat=True)) if situation else set()
     shown: list[tuple[str, str]] = []

@@ -38,7 +38,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
     def clean(self) -> dict[str, Any]:
         data = super().clean()
         if self.is_urgent:
-            for name in {"phone", "public_phone"} & set(self.errors):  # an emergency is never refused for its phone
+            for name in {"phone", "public_phone"} & set(self.errors):  # a bad phone number must not block an emergency
                 del self.errors[name]
                 data[name] = self.fields[name].to_python(self.data.get(name))[:30]  # type: ignore[index]  # never None
             return data

@@ -13,7 +13,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 
 
 class FreeTextForm(DangerForm, GuardedForm):
-    """A form that is not meant for emergencies, but may be the first one that somebody in danger finds."""
+    """Base for visitors' text forms. It detects danger, since somebody in an emergency may use the wrong form."""
 
     @cached_property
     def is_urgent(self) -> bool:
@@ -25,7 +25,7 @@ class FreeTextForm(DangerForm, GuardedForm):
 
 
 class ReportForm(FreeTextForm):
-    needs_proof = False  # only referents read it; better some spam than a blocked report
+    needs_proof = False  # only referents read it, and spam is better than a blocked report
     text = TextField(
         label=gettext_lazy("What is wrong"),
         help_text=gettext_lazy("For example: the door is closed on Mondays. Write no name: referents read this."),

@@ -1,4 +1,4 @@
-"""Figures on a situation's unmet needs, as far as its fiches show them."""
+"""Statistics on a situation's unmet needs, computed from its fiches."""
 
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
@@ -16,7 +16,7 @@ OFFERS_HELP = Q(side__in=[Side.NEED, Side.BOTH])
 
 
 def list_unmet_need_facts(situation: Situation) -> list[Fact]:
-    """Count initiatives short of helpers and themes without help. Empty if no fiche was published."""
+    """Return facts on initiatives that lacked helpers and themes that lacked help, or [] if nothing was published."""
     initiatives = _select_ever_published(situation)
     counts = initiatives.aggregate(
         all=Count("pk"),
@@ -34,13 +34,12 @@ def list_unmet_need_facts(situation: Situation) -> list[Fact]:
 
 
 def _select_ever_published(situation: Situation) -> QuerySet[Initiative]:
-    """Return the situation's initiatives that were published at some point, even if archived since."""
     initiatives = Initiative.objects.filter(contribution__situation=situation, contribution__published_at__isnull=False)
     return initiatives.filter(contribution__erased_at__isnull=True).order_by()
 
 
 def _count_uncovered_themes(situation: Situation, initiatives: QuerySet[Initiative]) -> int:
-    """Count the situation's themes in which no fiche offers help, descendants included."""
+    """Count the situation's themes for which no fiche offers help, either in the theme or in its subthemes."""
     covered = set(initiatives.filter(OFFERS_HELP).values_list("contribution__theme", flat=True).distinct())
     return sum(
         not covered & {theme.pk for theme in branch.list_themes()}

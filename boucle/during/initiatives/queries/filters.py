@@ -15,7 +15,7 @@ Rows = QuerySet[Any]
 
 
 def _filter_by_audience(rows: Rows, value: str) -> Rows:
-    """`public=families`: fiches for that audience, and those for everybody."""
+    """Keep the fiches for the given audience (`public=families`), and the fiches for everybody."""
     bit = enums.encode_audiences([value])
     if not bit:
         return rows

@@ -30,7 +30,7 @@ class OpenBadge:
 
 
 class Schedule(NamedTuple):
-    """OpenStreetMap hours, first and last days, and the country whose public holidays apply."""
+    """An initiative's opening hours, its first and last days, and the country whose public holidays apply."""
 
     hours: str
     starts_on: date | None
@@ -71,7 +71,7 @@ def _get_country(initiative: Initiative) -> str:
 
 
 def _add_school_holiday_caveat(status: OpenBadge) -> OpenBadge:
-    """Add "outside school holidays" to the badge: their dates vary by region and year, and are not known here."""
+    """Add "outside school holidays" to the badge, because Boucle does not know the dates of school holidays."""
     return _build_badge(
         status.css,
         _("%(words)s, outside school holidays") % {"words": status.words},
@@ -163,9 +163,9 @@ def _format_school_holidays(hours: str, day: date) -> list[str]:
 
 
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
-    """Return one label if all days are alike and have no times (`Jour et nuit`, `Sur rendez-vous`), else "".
+    """Return a single label, such as `Jour et nuit`, if all days have the same label without times. Otherwise "".
 
-    For a week that is entirely closed, return the next opening.
+    If every day is closed, return the text of the status badge, which gives the next opening.
     """
     status = {row.words for row in rows}
     if len(status) != 1 or any(character.isdigit() for character in rows[0].words):

@@ -44,7 +44,7 @@ def number_rows(rows: Iterable[projection.ListRow], start: int = 1) -> list[Numb
 
 
 def _get_row_schedule(row: projection.ListRow) -> hours.Schedule:
-    """Read the row's raw columns: building model instances would cost more than rendering the row."""
+    # Raw columns are much faster than model instances.
     return hours.Schedule(
         row.value("k.hours"), row.value("k.starts_on"), row.value("k.ends_on"), row.value("t.country")
     )
@@ -80,14 +80,14 @@ def format_heading(search_filter: filters.Filter) -> str:
 
 @dataclass(frozen=True)
 class Origin:
-    """The point that distances are measured from: its name on the map, and the text that follows a distance."""
+    """Labels for the point that distances are measured from. `name` goes on the map, `after` follows a distance."""
 
     name: str
     after: str
 
 
 def get_origin(search_filter: filters.Filter) -> Origin | None:
-    """Return the point from which distances are measured. It is "you" only if the reader's device gave its position."""
+    """Return the labels of the point that distances are measured from. They say "you" only for a device position."""
     if search_filter.point is None:
         return None
     if search_filter.is_around_me:
@@ -161,7 +161,7 @@ def list_sort_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
 
 
 def list_suggestions(search_filter: filters.Filter) -> list[Suggestion]:
-    """For an empty list, suggest the smallest wider distance with results, then the removal of each filter."""
+    """Suggest ways to widen a search that found nothing: a larger distance first, then removing each filter."""
     suggestions = [_suggest_wider_distance(search_filter)] if search_filter.distance else []
     if search_filter.is_open_now:
         suggestions.append(_suggest_without_filter(search_filter, {"ouvert": ""}, _("Remove “open now”")))

@@ -1,4 +1,4 @@
-"""Messages and reports about a fiche that may mean danger, until a referent has handled them."""
+"""List the reports and messages that may signal danger and that no referent has handled yet."""
 
 from django.db.models import Q
 from django.urls import reverse

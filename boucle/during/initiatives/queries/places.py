@@ -11,7 +11,7 @@ ARTICLES = {"Le ": "du ", "Les ": "des ", "L’": "de L’", "L'": "de L’"}
 
 
 def format_of_place(territory: Territory) -> str:
-    """`de Villeurbanne`, `d’Oullins`, `du Puy-en-Velay`; the name alone in brackets for what is not a commune."""
+    """Return "of <place>". French contracts it (`d’Oullins`, `du Puy-en-Velay`), or brackets a non-commune's name."""
     name = territory.name
     if not (get_language() or "").startswith("fr"):
         return _("of %(place)s") % {"place": name}

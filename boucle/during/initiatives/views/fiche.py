@@ -98,7 +98,7 @@ def _render_gone(request: HttpRequest, contribution: Contribution) -> HttpRespon
 
 
 def set_page_context(request: HttpRequest, contribution: Contribution) -> None:
-    """Show the fiche's nearest open territory, and its own situation or else the current one."""
+    """Set the layout to the fiche's nearest open territory, and to its situation or else the current one."""
     place = fiche.get_home_territory(contribution)
     layout.set_page_context(request, place, contribution.situation or situations_queries.get_current_situation(place))
 

@@ -141,7 +141,7 @@ def _find_similar(
 def _submit_proposal(
     request: HttpRequest, form: propose.ProposeForm, situation: Situation | None
 ) -> ProposalResult | HttpResponse:
-    """Submit the proposal or, without an anti-bot proof, hold it until its sender opens an emailed link."""
+    """Submit the proposal. If the form has no valid proof of work, store it until it is confirmed by email."""
     data = form.cleaned_data
     common: dict[str, Any] = {
         "territory": form.place,

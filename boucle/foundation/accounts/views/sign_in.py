@@ -28,14 +28,14 @@ BLOCKING_EMAILS = ("login_code", "password_reset_key", "email_confirmation", "em
 
 class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth has no types
     def is_open_for_signup(self, request: HttpRequest) -> bool:
-        """Accounts are created by invitation only."""
+        # Accounts are created by invitation only.
         return False
 
     def get_login_redirect_url(self, request: HttpRequest) -> str:
         return reverse("moderation:queue" if queries.list_scopes(request.user).exists() else "accounts:space")
 
     def get_client_ip(self, request: HttpRequest) -> str:
-        """Rate-limit by the same IP address as forms."""
+        # Use the same IP address as the spam guard.
         return guard_rules.get_client_ip(request)
 
     def render_mail(self, *args: Any, **kwargs: Any) -> EmailMessage:
@@ -45,7 +45,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
         return mail
 
     def send_mail(self, template_prefix: str, email: str, context: dict[str, Any]) -> None:
-        """Log a failure; also answer 503 if the user needs this email to continue."""
+        """Send an email and log any failure. If the user cannot continue without that email, respond with a 503."""
         try:
             super().send_mail(template_prefix, email, context)
         except (SMTPException, OSError):
@@ -56,7 +56,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
 
 class SecondFactorAdapter(DefaultMFAAdapter):  # type: ignore[misc]  # allauth has no types
     def build_totp_svg(self, url: str) -> str:
-        """Draw black on white even in dark mode, or phones cannot scan it."""
+        """Draw the QR code black on white even in dark mode, because phones cannot scan it otherwise."""
         buffer = io.BytesIO()
         segno.make_qr(url).save(buffer, kind="svg", scale=4, border=4, dark="black", light="white")
         return buffer.getvalue().decode()
@@ -64,7 +64,7 @@ class SecondFactorAdapter(DefaultMFAAdapter):  # type: ignore[misc]  # allauth h
 
 class SingleSignOnAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  # allauth has no types
     def is_open_for_signup(self, request: HttpRequest, sociallogin: Any) -> bool:
-        """Single sign-on also requires an invitation."""
+        # Single sign-on also requires an invitation.
         return False
 
 

@@ -1,4 +1,4 @@
-"""Give and withdraw consent; only the actor can, and it takes effect at once."""
+"""Give and withdraw consent to be listed. Only the actor can do so, and no moderation delays a withdrawal."""
 
 from django.db import transaction
 from django.db.models import Q

@@ -19,10 +19,10 @@ from boucle.foundation.messages.enums import Template
 def request_meeting(
     *, asker: Actor, asked: Actor, words: str, by: Principal, form_key: UUID, answer: PathBuilder
 ) -> Meeting:
-    """Email a request without disclosing any address; sending it counts as consent. Idempotent on `form_key`.
+    """Create a meeting request and email it, without disclosing either address. Idempotent on `form_key`.
 
-    `answer` builds the response page's path from a secret. The request is rejected if one between the two actors is
-    pending, or if the asker's previous one has not been purged yet.
+    `answer` builds the response page's path from a secret. Raise NotAllowedError if a request between the two actors is
+    pending, or if the asker already made one that has not been purged yet.
     """
     existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
     if existing is not None:

@@ -18,9 +18,10 @@ CLOSED_STATUSES = (RequestStatus.DECLINED, RequestStatus.ENDED, RequestStatus.EX
 
 
 def request_tie(*, asker: Actor, asked: Actor, by: Principal, answer: PathBuilder, theme: Theme | None = None) -> Tie:
-    """Ask the other actor to confirm; `answer` builds the response page's path from a secret.
+    """Create a tie and ask the other actor to confirm it. `answer` builds the response page's path from a secret.
 
-    The request is rejected if a tie is pending or accepted, or if the asker's previous one has not been purged yet.
+    Raise NotAllowedError if a tie between the two is pending or accepted, or if the asker already made a request that
+    has not been purged yet.
     """
     rules.check_request(asker, asked, by, Tie)
     if Tie.objects.filter(asker=asker, asked=asked, answer__in=CLOSED_STATUSES).exists():
@@ -59,7 +60,7 @@ def _create_tie(asker: Actor, asked: Actor, theme: Theme | None, path: PathBuild
 
 @transaction.atomic
 def accept_tie(*, tie: Tie) -> Tie:
-    """Accept and publish a tie; the emailed link is the authorization."""
+    """Accept and publish a tie. There is no permission check, because the caller has verified the emailed link."""
     locked = requests.lock_open_request(tie)
     if not (locked.asker.contribution.is_public and locked.asked.contribution.is_public):
         raise NotAllowedError(_("One of the two is no longer in the directory."))

@@ -1,7 +1,7 @@
-"""Score how well two actors match, symmetrically.
+"""Score how well two actors match. The score is the same in both directions.
 
-Themes that one seeks and the other offers or knows count most, then up to three shared themes. Proximity and pairing
-research with practice are only bonuses: actors with no theme in common never match.
+Themes that one actor seeks and the other offers or knows count most, followed by up to three shared themes. Being
+nearby, or pairing research with practice, only adds a bonus: actors with no theme in common never match.
 """
 
 from collections.abc import Iterable
@@ -15,7 +15,7 @@ BRIDGE_POINTS = 2  # research paired with practice
 
 
 class ReasonType(StrEnum):
-    """Why two actors match, seen from the first."""
+    """Why two actors match, from the point of view of the first."""
 
     THEY_OFFER = "they_offer"
     THEY_KNOW = "they_know"
@@ -71,7 +71,7 @@ def compute_match(profile: Profile, other: Profile) -> Match | None:
 
 
 def _list_theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
-    """List why two actors match. A theme gives one reason per direction: offered, else known, else shared."""
+    """List the themes on which two actors match, grouped by reason: offered, known or merely shared."""
     they_offer = profile.seeks & other.offers
     they_know = (profile.seeks & other.knows) - they_offer
     you_offer = profile.offers & other.seeks

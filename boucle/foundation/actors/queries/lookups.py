@@ -50,7 +50,7 @@ def find_actor_contact(actor: Actor) -> Contact | None:
 
 
 def find_actor_email(actor: Actor) -> str:
-    """Return the actor's email or ""; use it only for emails that they consented to."""
+    """Return the actor's email address, or "". Use it only for emails that the actor has consented to."""
     found = find_actor_contact(actor)
     if found is not None:
         return found.email

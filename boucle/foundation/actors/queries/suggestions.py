@@ -84,7 +84,7 @@ def _list_candidate_ids(profile: Profile, around: Sequence[int]) -> list[int]:
 
 
 def _build_points_expression(profile: Profile) -> Case:
-    """Score one Subject row like the engine, except that a theme may count twice."""
+    """Build SQL that scores one Subject row against the profile. Unlike the engine, it may count a theme twice."""
     return Case(
         When(
             Q(side=Side.OFFERS, theme__in=profile.seeks) | Q(side=Side.SEEKS, theme__in=profile.offers),
@@ -100,7 +100,7 @@ def _build_points_expression(profile: Profile) -> Case:
 
 
 def _load_profiles(ids: Sequence[int], close: frozenset[int]) -> dict[int, Profile]:
-    """Load profiles in two queries; actors inside a `close` territory count as neighbours."""
+    """Load the actors' profiles in two queries. Actors in one of the `close` territories count as neighbours."""
     themes_by_side: dict[int, dict[Side, set[int]]] = {}
     where: dict[int, tuple[str, int]] = {}
     subjects = Subject.objects.filter(actor__in=ids).order_by()

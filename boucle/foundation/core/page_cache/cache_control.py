@@ -17,7 +17,7 @@ Response = TypeVar("Response", bound=HttpResponseBase)
 
 
 class HasRevision(Protocol):
-    """A territory as loaded when the view began, so that anything read later is at least as new."""
+    """A territory's id and revision. Load it before the page's data, so that the page is at least that recent."""
 
     pk: Any
     revision: int
@@ -26,9 +26,9 @@ class HasRevision(Protocol):
 def mark_public(
     response: HttpResponse, territory: HasRevision | None, *, seconds: int = DEFAULT_TTL_SECONDS
 ) -> HttpResponse:
-    """Mark a response as cacheable until the territory's revision changes or the next multiple of `seconds`.
+    """Mark a response as cacheable. It must contain no secret, token or visitor's name.
 
-    It must contain no secret, no token and no visitor's name.
+    It expires when the territory's revision changes, or when the clock reaches the next multiple of `seconds`.
     """
     territory_id, revision = (territory.pk, territory.revision) if territory is not None else (0, 0)
     response[CACHE_HEADER] = f"{territory_id}.{revision}.{seconds}"
@@ -40,7 +40,7 @@ def mark_public(
 
 
 def mark_private(response: Response) -> Response:
-    """Forbid caching and indexing.
+    """Forbid caching and indexing of a response.
 
     The URL may contain a secret, so the referrer is sent only to our own origin, which needs it for the CSRF check.
     """

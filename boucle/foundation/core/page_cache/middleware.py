@@ -57,7 +57,7 @@ class PageCache:
         return pages.serve(page, environ, start)
 
     def is_under_maintenance(self) -> bool:
-        """Check the maintenance file, but not on every request: each disk access would stall other threads."""
+        """Return whether the maintenance file exists. The result is cached briefly, to avoid disk access."""
         now = time.monotonic()
         if now - self.closed[0] > RECHECK_SECONDS:
             self.closed = (now, self.maintenance.exists())
@@ -81,7 +81,7 @@ class PageCache:
         return known
 
     def call_application(self, environ: Environ, start: StartResponse) -> tuple[CachedPage | None, Iterable[bytes]]:
-        """Call Django; return a page if the response is cacheable, else the response itself."""
+        """Call Django. Return `(page, ())` if its response is cacheable, and `(None, response)` otherwise."""
         captured: list[Any] = []
 
         def look(status: str, headers: Headers, exc_info: Any = None) -> Callable[[bytes], object]:

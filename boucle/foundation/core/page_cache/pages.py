@@ -36,7 +36,7 @@ class CachedPage:
 
     @cached_property
     def gzipped(self) -> bytes:
-        """The body, compressed on first use; empty if it is too small to benefit."""
+        """The body, compressed on first use. It is empty if the body is too small to benefit."""
         return gzip.compress(self.body, 6, mtime=0) if len(self.body) >= MIN_GZIP_BYTES else b""
 
     @cached_property

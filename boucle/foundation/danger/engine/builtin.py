@@ -40,7 +40,7 @@ def _score_passage(passage: str, weights: np.ndarray, bias: float) -> float:
 
 
 def extract_features(normalized: str, concepts: list[str]) -> tuple[np.ndarray, np.ndarray]:
-    """The columns and values of a sparse vector."""
+    """Return a message's sparse feature vector as two arrays: column indexes and values."""
     words = [word for word in normalized.split() if word != "."]
     line = f" {' '.join(words)} "
     characters = {line[at : at + size] for size in (3, 4, 5) for at in range(len(line) - size + 1)}

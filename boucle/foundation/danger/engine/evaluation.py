@@ -1,4 +1,4 @@
-"""Labelled messages in CSV, and how well scores separate the grave ones from the calm ones."""
+"""Load labelled messages from CSV, and measure how well scores separate grave messages from calm ones."""
 
 import csv
 import io
@@ -24,7 +24,7 @@ class Quality:
 
 
 class ColumnsError(ValueError):
-    """The header lacks `message` or `label`."""
+    """The CSV header lacks a `message` or `label` column."""
 
 
 class RowError(ValueError):

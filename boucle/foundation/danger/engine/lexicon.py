@@ -1,4 +1,4 @@
-"""Finds the concepts of `data/concepts.txt` in a text, so that one example teaches its synonyms in four languages."""
+"""Find the concepts of `data/concepts.txt` in a text. A concept groups synonyms from four languages."""
 
 import re
 from functools import cache
@@ -45,7 +45,7 @@ def find_concepts(normalized: str) -> list[str]:
 
 @cache
 def _load_patterns() -> dict[str, re.Pattern[str]]:
-    """Load the lexicon's patterns in file order, which puts the masks first."""
+    """Compile one regular expression per section of the lexicon, in file order. The masks come first in the file."""
     sections: dict[str, list[str]] = {}
     for line in SOURCE.read_text(encoding="utf-8").splitlines():
         if line.startswith("["):

@@ -8,10 +8,7 @@ _SENTENCE_END = re.compile(r"(?<=[.!?…])\s+|\n")
 
 
 def split_passages(text: str) -> list[str]:
-    """Keep a short text whole; split a long one into overlapping windows and sentences.
-
-    Each word is in three at most.
-    """
+    """Split a long text into overlapping windows and into sentences. A short text is returned as one passage."""
     words = text.split()
     if len(words) <= MAX_WORDS:
         return [" ".join(words)] if words else []

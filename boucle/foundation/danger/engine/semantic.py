@@ -1,6 +1,6 @@
 """The optional classifier: a support vector machine on the embeddings of a multilingual sentence model.
 
-It runs in a child process. All its memory returns to the system afterwards, and a crash spares the worker.
+It runs in a child process, so that its memory is freed afterwards and a crash does not stop the worker.
 """
 
 import json
@@ -50,7 +50,7 @@ def score_texts(texts: Sequence[str], folder: Path) -> list[float]:
 
 
 def compute_similarities(embeddings: np.ndarray, support: np.ndarray) -> np.ndarray:
-    """The Gaussian kernel, for vectors of unit length."""
+    """Return the Gaussian kernel between the embeddings and the support vectors, all of unit length."""
     return np.asarray(np.exp(_KERNEL_SHARPNESS * (embeddings @ support.T - 1)))
 
 

@@ -1,4 +1,4 @@
-"""Trains both classifiers on `data/training`, and sets their thresholds on files that each fold never saw."""
+"""Train both classifiers on `data/training`, and set their thresholds by cross-validation over its files."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -78,7 +78,7 @@ def train_builtin(corpus: Corpus) -> Classifier:
 
 
 def train_semantic(corpus: Corpus, embeddings: np.ndarray, builtin_scores: np.ndarray) -> Classifier:
-    """Train the SVM, with a threshold at which both classifiers together flag UNION_FALSE_ALARMS of calm messages."""
+    """Train the SVM. Its threshold is set so that the two classifiers' joint false alarm rate is UNION_FALSE_ALARMS."""
     labels = corpus.is_grave[corpus.owners]
     similarities = semantic.compute_similarities(embeddings, embeddings)
 
@@ -127,9 +127,10 @@ def _cross_validate(corpus: Corpus, features: np.ndarray, fit: _Fit, floors: np.
 
 
 def _fit_messages(corpus: Corpus, features: np.ndarray, fit: _Fit, rows: np.ndarray) -> tuple[np.ndarray, float]:
-    """Fit on passages, keeping only the gravest passage of each long grave message, since its others are mostly calm.
+    """Fit a classifier on passages, keeping only the gravest passage of each long grave message.
 
-    A first fit, made without those messages, decides which passage is the gravest.
+    The other passages of such a message are mostly calm. A first fit, made without these messages, decides which
+    passage is the gravest.
     """
     is_ambiguous = (corpus.is_grave & corpus.is_long)[corpus.owners[rows]]
     certain, ambiguous = rows[~is_ambiguous], rows[is_ambiguous]

@@ -16,7 +16,7 @@ MARKERS = (("circle", "f-loop"), ("square", "f-clay"))  # shape repeats what col
 
 @dataclass(frozen=True)
 class Node:
-    """`mark` is an index into `MARKERS`."""
+    """A name in the diagram. `mark` is an index into `MARKERS`."""
 
     name: str
     mark: int
@@ -24,7 +24,7 @@ class Node:
 
 @dataclass(frozen=True)
 class ArcDiagram:
-    """`pairs` holds node indexes; `names` are the markers' legend labels."""
+    """An arc diagram. `pairs` holds the indexes of linked nodes, and `names` holds the legend's labels."""
 
     nodes: Sequence[Node]
     pairs: Sequence[tuple[int, int]]

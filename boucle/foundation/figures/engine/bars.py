@@ -55,7 +55,7 @@ class BarChart:
             )
 
     def wrap_in_link(self, svg: Element, index: int, group_width: float) -> Element:
-        """Return the parent for a group's bars: a full-height labelled link if it has a URL, else `svg`."""
+        """Return the element to draw a group's bars in: a new link if the group has a URL, otherwise `svg` itself."""
         if not self.links or not self.links[index]:
             return svg
         figures = ", ".join(f"{series.values[index]:g}" for series in self.series)

@@ -13,7 +13,7 @@ ARROW_LABEL_CHARACTERS = 17  # longer labels take two lines
 
 @dataclass(frozen=True)
 class Box:
-    """`wait` labels the arrow that leads to the box."""
+    """One box of the chain. `wait` is the label of the arrow that leads to it."""
 
     title: str
     note: str
@@ -22,7 +22,7 @@ class Box:
 
 @dataclass(frozen=True)
 class ChainDiagram:
-    """`main` runs from the root cause to the effect; `branch` starts from `main[fork]`."""
+    """A causal chain. `main` runs from the root cause to the effect, and `branch` starts from `main[fork]`."""
 
     main: Sequence[Box]
     branch: Sequence[Box] = ()

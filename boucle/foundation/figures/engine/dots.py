@@ -20,7 +20,7 @@ class Lane:
 
 @dataclass(frozen=True)
 class DotChart:
-    """A dot's area grows with its amount; zero draws nothing."""
+    """A chart with one dot per lane and day. A dot's area grows with its amount, and zero draws nothing."""
 
     labels: Sequence[str]
     lanes: Sequence[Lane]

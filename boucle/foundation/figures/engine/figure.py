@@ -9,7 +9,7 @@ from boucle.foundation.figures.engine import shapes
 
 
 class Chart(Protocol):
-    """A full-width chart of fixed height; one with a `box` (viewBox) keeps its aspect ratio instead."""
+    """The interface of charts. A chart has a fixed height, unless it defines a `box` (an SVG viewBox) to scale."""
 
     @property
     def height(self) -> int: ...

@@ -27,7 +27,7 @@ def render_stacked_meter(shares: Sequence[float], styles: Sequence[str], height:
 
 
 def render_sparkline(values: Sequence[float], label: str, style: str = "l-loop") -> str:
-    """A line as wide as its cell, 28 pixels high, from 0 to the largest value."""
+    """Render a line chart that fills its cell's width. It is 28 pixels high, scaled from 0 to the largest value."""
     svg = Element("svg", {"class": "spark", "viewBox": "0 0 100 28", "preserveAspectRatio": "none", "role": "img"})
     svg.set("aria-label", label)
     top = max(values, default=0) or 1

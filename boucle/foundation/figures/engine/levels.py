@@ -13,7 +13,7 @@ STEP_PLAIN, STEP_NOTED = 42, 72
 
 @dataclass(frozen=True)
 class Level:
-    """A bar from `start` to `end`; `low` and `high`: bounds of `end`; `label` at its right, `note` below."""
+    """A bar from `start` to `end`. `low` and `high` give the uncertainty range of `end`."""
 
     name: str
     end: float
@@ -27,7 +27,7 @@ class Level:
 
 @dataclass(frozen=True)
 class LevelChart:
-    """The axis runs from `bottom` to `top`; `mark` is a reference value drawn on each row."""
+    """Horizontal bars on an axis from `bottom` to `top`. `mark` is a reference value drawn on each row."""
 
     rows: Sequence[Level]
     top: float

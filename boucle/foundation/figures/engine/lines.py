@@ -15,7 +15,7 @@ Mark = tuple[float, str]  # a position and its label
 
 @dataclass(frozen=True)
 class LineChart:
-    """x runs from 0 to 1; y is in the unit of `ticks`, whose first and last bound the plot."""
+    """A line chart. x runs from 0 to 1, and y from the first value of `ticks` to the last."""
 
     runs: Sequence[Sequence[tuple[float, float]]]  # unbroken stretches of (x, y): a gap in the data stays a gap
     ticks: Sequence[Mark]

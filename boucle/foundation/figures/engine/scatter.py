@@ -25,7 +25,7 @@ Point = tuple[float, float]
 
 @dataclass(frozen=True)
 class Cloud:
-    """A group's points and outline vertices, from -1 to 1 on each axis, y upwards."""
+    """A group's points and outline. Coordinates run from -1 to 1, with y pointing up."""
 
     name: str
     size: str  # formatted
@@ -84,7 +84,7 @@ def get_group_style(index: int) -> tuple[str, str, str]:
 
 
 def _to_pixels(point: Point) -> tuple[int, int]:
-    """Round to whole pixels, which keeps a plot of thousands of points small."""
+    # Whole pixels keep a plot of thousands of points small.
     x, y = point
     across = MARGIN + (WIDTH - 2 * MARGIN) * (x + 1) / 2
     return round(across), round(MARGIN + (HEIGHT - 2 * MARGIN) * (1 - y) / 2)

@@ -26,7 +26,7 @@ def add_text(parent: Element, css_class: str, text: str, *, x: Number | str, y: 
 
 
 def add_origin(parent: Element, share: float, y: Number) -> Element:
-    """Add a nested `<svg>` at a fraction of the width; its children are positioned in pixels."""
+    """Add a nested `<svg>` whose x is the fraction `share` of the width. Its children are positioned in pixels."""
     return add_element(parent, "svg", "", x=format_percent(share), y=y, overflow="visible")
 
 
@@ -43,7 +43,7 @@ def serialize(element: Element) -> str:
 
 
 def compute_ticks(top: float, about: int = 3) -> list[float]:
-    """Return about `about` steps of 1, 2 or 5 times a power of ten, from 0 to at least `top`."""
+    """Return axis ticks from 0 to at least `top`, in roughly `about` steps of 1, 2 or 5 times a power of ten."""
     if top <= 0:
         return [0.0, 1.0]
     rough = top / about
@@ -53,7 +53,7 @@ def compute_ticks(top: float, about: int = 3) -> list[float]:
 
 
 def thin_labels(labels: Sequence[str], limit: int = 12) -> list[str]:
-    """Blank all but at most `limit` evenly spaced labels, always keeping the last."""
+    """Keep at most `limit` evenly spaced labels, including the last, and replace the others with ""."""
     every = math.ceil(len(labels) / limit) if labels else 1
     last = len(labels) - 1
     return [label if (last - index) % every == 0 else "" for index, label in enumerate(labels)]

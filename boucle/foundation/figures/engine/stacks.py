@@ -11,7 +11,7 @@ FIRST_ROW_Y, BAR_TOP, BAR_HEIGHT, ROW_STEP = 13, 6, 9, 40
 
 @dataclass(frozen=True)
 class Stack:
-    """`parts` are fractions from 0 to 1, from the left; `label` is shown on the right."""
+    """One stacked bar. `parts` holds each segment's share, from 0 to 1. `label` is shown on the right."""
 
     name: str
     parts: Sequence[float]

@@ -12,7 +12,7 @@ HATCH = "hach"
 
 @dataclass(frozen=True)
 class Span:
-    """From minute `start` to minute `end`; `style`: a class of work.css, or HATCH for a reserve."""
+    """A period from `start` to `end`, in minutes. `style` is a class of work.css, or HATCH for a hatched bar."""
 
     start: float
     end: float
@@ -30,7 +30,7 @@ class Line:
 
 @dataclass(frozen=True)
 class TimelineChart:
-    """`start` and `end` are minutes; `ticks` and `cursor` are `(minute, label)` pairs."""
+    """A timeline from `start` to `end`, in minutes. `ticks` and `cursor` are `(minute, label)` pairs."""
 
     lines: Sequence[Line]
     start: float
@@ -54,7 +54,7 @@ class TimelineChart:
             shapes.add_text(place, "m b halo", label, x=0, y=0)
 
     def draw_background(self, svg: Element) -> None:
-        """Draw the tints, then one dashed line per tick with a dash in each row: far lighter than a line per row."""
+        """Draw the tinted periods and the grid. Each tick is one dashed line across all rows, to keep the SVG small."""
         height = BAR_HEIGHT + 6
         for index, line in enumerate(self.lines):
             for start, end in line.tints:
@@ -96,7 +96,7 @@ class TimelineChart:
 
 
 def _add_hatch_pattern(svg: Element) -> None:
-    """Define the pattern that identifies a reserve without relying on colour."""
+    """Define the hatch pattern, which marks time spent on a reserve without relying on colour."""
     defs = shapes.add_element(svg, "defs", "")
     pattern = shapes.add_element(
         defs, "pattern", "", id=HATCH, width=6, height=6, patternUnits="userSpaceOnUse", patternTransform="rotate(45)"

@@ -56,7 +56,10 @@ def detect_date_order(column: Iterable[str]) -> str:
 def parse_date(
     cell: str, order: str = DAY_FIRST, *, near: date | None = None, is_end: bool = False
 ) -> ParsedCell[date]:
-    """Parse a date. A missing year is the closest to `near`; with `is_end`, a month or year means its last day."""
+    """Parse a date. A missing year is chosen so that the date is closest to `near`.
+
+    A month or a year alone means its first day, or its last day if `is_end` is true.
+    """
     normalized = " ".join(text.fold(cell).replace("\u2019", "'").split())
     if normalized in EMPTY_VALUES:
         return ParsedCell()
@@ -89,7 +92,7 @@ def _parse_full_date(normalized: str, order: str) -> ParsedCell[date] | None:
 
 
 def _parse_partial_date(cell: str, normalized: str, near: date | None, is_end: bool) -> ParsedCell[date] | None:
-    """Parse a spreadsheet serial, a year, a month or a date without a year, with a note."""
+    """Parse a spreadsheet serial number, a year, a month or a date without a year. The result has a note."""
     if (match := SERIAL.fullmatch(normalized)) and FIRST_SERIAL <= int(match[1]) <= LAST_SERIAL:
         return _build_result(EPOCH + timedelta(days=int(match[1])), SERIAL_NOTE, cell)
     if re.fullmatch(r"(?:19|20)\d\d", normalized):

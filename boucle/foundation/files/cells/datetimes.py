@@ -22,7 +22,7 @@ CTIME_WITH_OFFSET = re.compile(
 def parse_datetime(
     cell: str, zone: tzinfo, order: str = dates.DAY_FIRST, *, near: date | None = None
 ) -> ParsedCell[datetime]:
-    """Return UTC; `zone` applies if the cell has no offset, and `near` is the date of a bare time."""
+    """Parse a datetime and convert it to UTC. `zone` is the default time zone, and `near` the default date."""
     value = cell.strip()
     parsed = _parse_machine_datetime(value)
     if parsed is not None:
@@ -51,7 +51,7 @@ def _parse_time(found: re.Match[str] | None) -> time:
 
 
 def _parse_machine_datetime(value: str) -> datetime | None:
-    """Parse ISO 8601, RFC 5322, Unix time or a spreadsheet serial."""
+    """Parse ISO 8601, RFC 5322, Unix time or a spreadsheet serial number."""
     try:
         if UNIX_TIMESTAMP.fullmatch(value):
             return datetime.fromtimestamp(int(value) / (1000 if len(value) == 13 else 1), UTC)

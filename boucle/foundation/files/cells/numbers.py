@@ -53,7 +53,7 @@ def _infer_decimal_separator(number: str) -> str:
 def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = False) -> ParsedCell[float]:
     """Parse a number with the column's `decimal_separator`.
 
-    Without one, `1.200` is 1200 if `is_whole`, else 1.2; either way a note is added.
+    If the separator is unknown, `1.200` is read as 1200 when `is_whole` is true and as 1.2 otherwise, with a note.
     """
     normalized = _normalize_cell(cell)
     if normalized in EMPTY_VALUES:

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-from opening_hours import OpeningHours, ParserError  # type: ignore[attr-defined]  # its stub forgets it
+from opening_hours import OpeningHours, ParserError  # type: ignore[attr-defined]  # missing from the stubs
 
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
@@ -23,7 +23,7 @@ DAY_NAMES = (
 DAY_NUMBERS = {name: day for day, names in enumerate(DAY_NAMES) for name in names.split("|")}
 DAY_GROUPS = {"every": range(7), "workdays": range(5), "weekend": (5, 6)}
 DAY_KINDS = {"day", "holidays", *DAY_GROUPS}
-HOLIDAYS = 7  # an eighth day
+HOLIDAYS = 7  # index of public holidays, treated as an eighth day
 TOKENS = re.compile(
     r"(?P<all_day>24\s?h?\s?(?:/|sur)\s?24\s?h?|jour et nuit|day and night|24 hours(?: a day)?|nuit et jour)\b"
     r"|(?P<every>(?:tous les|chaque) jours?(?: de la semaine)?|every ?day|daily|7\s?(?:j(?:ours?)?)?\s?(?:/|sur)\s?7"
@@ -103,7 +103,7 @@ def _parse_rules(folded: str) -> list[Rule]:
 
 
 class RuleBuilder:
-    """Group tokens into rules. The kind of the `first` token tells whether hours are written before their days."""
+    """Groups tokens into rules. `first` is the first token's kind, which shows whether hours precede their days."""
 
     def __init__(self, first: str) -> None:
         self.is_hours_first = first not in DAY_KINDS
@@ -225,7 +225,7 @@ def _format_rules(rules: list[Rule]) -> str:
 
 
 def _merge_spans(known: list[weekly_hours.Span], spans: list[weekly_hours.Span]) -> list[weekly_hours.Span]:
-    """Add spans to a day; on overlap the new, more specific ones replace the old."""
+    """Add spans to a day's known spans. If any of them overlap, keep only the new spans."""
     try:
         return weekly_hours.sort_spans([*known, *spans])
     except weekly_hours.HoursError:

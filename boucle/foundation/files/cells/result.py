@@ -9,7 +9,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class ParsedCell(Generic[T]):
-    """`value` is None if the cell is empty or unparsable (`is_unclear`).
+    """The result of parsing a cell. `value` is None if the cell is empty or, with `is_unclear` set, unparsable.
 
     `note` is an English message template, translated by `files.queries.format_cell_note`.
     """

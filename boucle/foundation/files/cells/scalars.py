@@ -19,14 +19,14 @@ def parse_phones(cell: str, country: str = "FR") -> list[str]:
 
 
 def format_phones(cell: str, country: str = "FR", most: int = 30) -> str:
-    """Join a cell's phone numbers on one line. Digit separators are dropped if the line is longer than `most`."""
+    """Join a cell's phone numbers with commas. If that exceeds `most` characters, remove the separators in each."""
     numbers = parse_phones(cell, country)
     joined = ", ".join(numbers)
     return joined if len(joined) <= most else ", ".join(re.sub(r"[\s./()-]", "", _drop_trunk(each)) for each in numbers)
 
 
 def restore_phone_prefix(phone: str, country: str) -> str:
-    """`474000001` becomes `04 74 00 00 01`, `33474000001` becomes `+33474000001`."""
+    """Restore the 0 or + that a spreadsheet dropped: `474000001` becomes `04 74 00 00 01`."""
     number = phone.removesuffix(".0").removesuffix(",0")
     if number.startswith(("+", "0", "(")) or not (complete := phones.to_e164(number, country)):
         return phone  # 18, 112, 3114

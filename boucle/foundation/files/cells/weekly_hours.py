@@ -20,7 +20,7 @@ SPAN = re.compile(r"(\d{1,2})(?:[:h](\d{2})?)?-(\d{1,2})(?:[:h](\d{2})?)?")
 
 
 class HoursError(ValueError):
-    """`code` is unreadable, order or overlap; the last two set `opens` and `closes`, in minutes."""
+    """The hours are invalid. `code` is "unreadable", "order" or "overlap". `opens` and `closes` are in minutes."""
 
     def __init__(self, code: str, text: str = "", opens: int = 0, closes: int = 0) -> None:
         super().__init__(text or code)
@@ -54,7 +54,7 @@ def _parse_span(part: str, value: str) -> Span:
 
 
 def build_span(opens: int, closes: int) -> Span:
-    """Validate a span, raising HoursError; an overnight one ends after 1440."""
+    """Return a valid span or raise HoursError. An overnight span ends after minute 1440."""
     if closes > MINUTES_PER_DAY:
         raise HoursError("unreadable")
     if closes > opens:
@@ -73,10 +73,10 @@ def sort_spans(spans: Sequence[Span]) -> list[Span]:
 
 
 def format_week(week: Sequence[Sequence[Span]], remarks: Sequence[str] = ("",) * 7) -> str:
-    """Format seven days as `Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00`; "" if always closed.
+    """Format seven days as `Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00`, or "" if always closed.
 
-    `remarks` has one comment per day. With overnight spans, rules are joined by commas (`We 19:00-08:00, Th
-    20:00-08:00`): per the specification, a semicolon would end Wednesday's at midnight.
+    `remarks` has one comment per day. If any span is overnight, rules are joined by commas, because a semicolon would
+    end the span at midnight.
     """
     days = [(list(spans), remark) for spans, remark in zip(week, remarks, strict=True)]
     if all(day == ([(0, MINUTES_PER_DAY)], "") for day in days):
@@ -102,5 +102,5 @@ def format_span(each: Span) -> str:
 
 
 def format_time(minutes: int) -> str:
-    """`08:30`; 1440 is `24:00`."""
+    """Format minutes since midnight as `08:30`. 1440 gives `24:00`."""
     return f"{minutes // 60:02d}:{minutes % 60:02d}"

@@ -1,1 +1,1 @@
-"""Parse files into tables, without Django: bytes, then lines of cells, then columns and rows."""
+"""Parse files into tables of columns and rows, without Django."""

@@ -53,7 +53,7 @@ def _unescape_formula(cell: str) -> str:
 
 
 def _iter_records(physical: Iterable[str], delimiter: str = "") -> Iterator[tuple[int, str, bool]]:
-    """Yield `(line number, text, is_complete)`, joining lines across quoted line breaks."""
+    """Yield `(line number, text, is_complete)` for each record, joining lines across quoted line breaks."""
     rest = iter(physical)
     pushed_back: deque[str] = deque()
     number = 1

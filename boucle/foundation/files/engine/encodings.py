@@ -1,7 +1,7 @@
 """Detect a text file's encoding and decode it.
 
-In order: a BOM; UTF-16 by its zero bytes; UTF-8, tolerating a few pasted Windows bytes; Windows-1252, which Excel,
-Notepad and Word write in Western Europe; Mac Roman and DOS.
+A byte-order mark decides first. Otherwise try UTF-16, then UTF-8 (tolerating a few stray Windows bytes), then
+Windows-1252, and finally the Mac Roman and DOS encodings.
 """
 
 import codecs
@@ -31,7 +31,7 @@ FROM_WINDOWS = {0xDC00 + byte: bytes([byte]).decode(WINDOWS, "replace") for byte
 
 @dataclass(frozen=True)
 class Encoding:
-    """`strays` counts invalid UTF-8 bytes read as Windows-1252; `line` and `word` locate the first."""
+    """A detected encoding. `strays` counts Windows-1252 bytes in a UTF-8 file. `line` and `word` locate the first."""
 
     name: str
     strays: int = 0
@@ -49,7 +49,7 @@ def detect(file: BinaryIO) -> Encoding:
 
 
 def _detect_utf16(sample: bytes) -> str:
-    """Detect UTF-16 from its zero bytes: in Latin text, every second byte is zero."""
+    # In UTF-16 Latin text, every second byte is zero.
     half = max(1, len(sample) // 2)
     if sample[1::2].count(0) > 0.4 * half:
         return "utf-16-le"

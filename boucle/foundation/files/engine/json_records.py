@@ -43,7 +43,7 @@ def find_records(content: Any) -> list[dict[str, Any]]:
 
 
 def is_published(record: Mapping[str, Any]) -> bool:
-    """Return whether a record is published. GoGoCarto and YesWiki give the others a status of 0 or less."""
+    """Return whether a record is published. In GoGoCarto and YesWiki, a status of 0 or less means unpublished."""
     status = record.get("status") if "geo" in record or "moderationState" in record else record.get("statut_fiche")
     try:
         return status is None or int(status) > 0 or int(status) == PENDING_CHANGE
@@ -68,7 +68,7 @@ def _flatten(record: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _iter_values(record: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
-    """Yield flattened items; nested keys take their parent's as a prefix, except under `UNPREFIXED_KEYS`."""
+    """Yield a record's keys and values. Nested keys are prefixed with their parent key, unless in `UNPREFIXED_KEYS`."""
     if record.get("categoriesFull"):  # `categories` then holds only ids
         record = {name: value for name, value in record.items() if name != "categories"}
     for name, value in record.items():

@@ -33,7 +33,7 @@ def normalize_header(name: str) -> str:
 
 
 def extract_table(lines: Iterable[Line], known: Container[str], notes: list[Note]) -> tuple[list[str], Iterator[Row]]:
-    """Return column names and rows; `known` holds normalized header names. Raise UnreadableFileError."""
+    """Return the column names and the rows, or raise UnreadableFileError. `known` lists likely column names."""
     rest = iter(lines)
     sample = list(islice(rest, HEADER_SEARCH_LINES))
     if not any(line.cells for line in sample):
@@ -58,7 +58,7 @@ def extract_table(lines: Iterable[Line], known: Container[str], notes: list[Note
 
 
 def _find_header(sample: Sequence[Line], known: Container[str]) -> int:
-    """Return the index of the first line rich in known names, else of the first nearly full line."""
+    """Return the index of the header: the first line with many known names, or else the first nearly full line."""
     content = [sum(normalize_header(cell) in known for cell in line.cells if cell) for line in sample]
     counts = [sum(map(bool, line.cells)) for line in sample]
     widest = sorted(counts)[-2 if len(counts) > 3 else -1]
@@ -79,9 +79,9 @@ def _is_data_row(cells: Sequence[str], known: Container[str]) -> bool:
 
 
 def _is_subheader(header: Sequence[str], below: Sequence[str]) -> bool:
-    """Return whether the second line names exactly the columns that the first one groups.
+    """Return whether `below` is a second header line, which names the columns under the first line's merged cells.
 
-    Spreadsheets export merged cells this way: `Nom;Adresse;;Téléphone` above `;rue;commune;`.
+    For example, `Nom;Adresse;;Téléphone` is followed by `;rue;commune;`.
     """
     width = max((index + 1 for cells in (header, below) for index, cell in enumerate(cells) if cell), default=0)
     upper, lower = [[*cells, *[""] * width][:width] for cells in (header, below)]
@@ -94,7 +94,7 @@ def _join_headers(header: Sequence[str], below: Sequence[str]) -> list[str]:
 
 
 def _name_columns(cells: Sequence[str], groups: Sequence[str] = ()) -> list[str]:
-    """Return unique, non-empty column names, prefixing duplicates with the group above them."""
+    """Return unique, non-empty column names. A repeated name is prefixed with the group heading above it."""
     group, names = "", []
     duplicates = {name for name, count in Counter(cells).items() if name and count > 1}
     for index, cell in enumerate(cells, start=1):

@@ -176,7 +176,7 @@ def _extract_single_file(file: BinaryIO) -> BinaryIO | None:
 
 
 class ExtractedFile(io.BytesIO):
-    """Marks extracted content, so that nested archives are not opened."""
+    """A file extracted from an archive. The type is a marker that keeps nested archives from being opened."""
 
     name = ""
 

@@ -50,9 +50,9 @@ class Line:
 
 @dataclass(frozen=True)
 class Row:
-    """A row's line number (its position, for map data) and non-empty cells by column.
+    """A row's non-empty cells by column name. `line` is its line number, or its position in map data.
 
-    `problem` is "quote" (unclosed), "cells" (too many), "json" (truncated line), "empty" or "".
+    `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "empty" or "".
     """
 
     line: int
@@ -62,7 +62,7 @@ class Row:
 
 @dataclass(frozen=True)
 class Table:
-    """`rows` is a one-pass iterator; `notes` grows as it is consumed."""
+    """A parsed file. `rows` can be iterated only once, and `notes` is complete only after that."""
 
     columns: list[str]
     rows: Iterator[Row]

@@ -20,7 +20,7 @@ FORMULA_SCAN_BYTES = 1 << 20  # per worksheet
 
 @dataclass(frozen=True)
 class Worksheet:
-    """`others` names the non-empty worksheets, in workbook order."""
+    """The chosen worksheet. `others` names the workbook's non-empty worksheets, in order."""
 
     name: str
     others: tuple[str, ...]
@@ -28,7 +28,7 @@ class Worksheet:
 
 
 def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
-    """Return the requested worksheet, else the most list-like one. Raise UnreadableFileError."""
+    """Return the requested worksheet, or else the one that looks most like a list. Raise UnreadableFileError."""
     file.seek(0)
     try:
         with calamine.load_workbook(file) as workbook:
@@ -78,7 +78,7 @@ def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str) -> Works
 
 
 def _score_worksheet(sheet: calamine.CalamineSheet) -> int:
-    """Score how list-like a worksheet is: rows with the usual number of text cells, times that number."""
+    """Score how much a worksheet looks like a list. Many rows with the same number of text cells score highest."""
     counts = [sum(isinstance(cell, str) and bool(cell.strip()) for cell in row) for row in _sample_rows(sheet)]
     usual = max(counts, key=lambda count: (count > 1, counts.count(count), count), default=0)
     regular_rows = sum(count >= max(1, usual - 1) for count in counts)

@@ -11,7 +11,7 @@ register = template.Library()
 
 @register.filter
 def link_phones(text: str | None, css: str = "") -> SafeString:
-    """Link each number of a field; words without a number stay plain text."""
+    """Render each phone number in the text as a `tel:` link. Text without a number is left plain."""
     return format_html_join(", ", "{}", ((_link_phone(part, css),) for part in phones.split(text or "")))
 
 

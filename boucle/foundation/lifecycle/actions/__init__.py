@@ -1,6 +1,6 @@
-"""The only writers of `state`: each locks the row, checks the rule and records a transition, atomically.
+"""The only code that changes a contribution's `state`.
 
-Callers import this package as `lifecycle`.
+Each action locks the row, checks the rules and records a transition, in one transaction.
 """
 
 from boucle.foundation.lifecycle.actions.archive import archive, merge, restore, undo_archive, withdraw

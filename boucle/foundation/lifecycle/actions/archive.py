@@ -23,7 +23,7 @@ def withdraw(
 def archive(
     *, contribution: Contribution, by: rules.Principal, reason: str = "", note: str = "", seen: int | None = None
 ) -> Contribution:
-    """Remove from lists; the page remains, marked as archived."""
+    """Remove a contribution from the lists. Its page remains, marked as archived."""
     return unpublish(contribution, Verb.ARCHIVE, by, reason=reason, note=note, seen=seen)
 
 
@@ -100,9 +100,9 @@ def _restore_waiting_revision(contribution: Contribution) -> None:
 def merge(
     *, contribution: Contribution, into: Contribution, by: rules.Principal, note: str = "", seen: int | None = None
 ) -> Contribution:
-    """Archive a duplicate and redirect its URL to `into`; both histories remain.
+    """Archive a duplicate and redirect its URL to `into`. Both histories are kept.
 
-    The target must be a different, active contribution of the same kind and nature, and public if this one is.
+    `into` must be another active contribution of the same kind and nature. It must be public if the duplicate is.
     """
     first, second = sorted([contribution.pk, into.pk])  # a fixed lock order prevents deadlocks
     locked = {pk: record.lock(Contribution(pk=pk)) for pk in (first, second)}

@@ -1,4 +1,4 @@
-"""Claims: expiring soft locks that show who is moderating a contribution."""
+"""Claim a contribution. A claim is a temporary lock that shows who is moderating it."""
 
 from datetime import timedelta
 
@@ -15,7 +15,7 @@ CLAIM_DURATION = timedelta(minutes=20)
 
 @transaction.atomic
 def claim(*, contribution: Contribution, user: User) -> Contribution:
-    """Claim a contribution or extend the claim; fail outside the user's scope or while another holds it."""
+    """Claim a contribution, or extend the claim. Fail if it is out of the user's scope or claimed by somebody else."""
     locked = record.lock(contribution)
     _check_claim(locked, user)
     locked.held_by, locked.held_until = user, clock.now() + CLAIM_DURATION

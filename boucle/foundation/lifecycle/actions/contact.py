@@ -31,7 +31,10 @@ class ContactDetails:
 
 
 def compute_retention_date(contribution: Contribution | None) -> date:
-    """Return 90 days after the situation's end or next review; without a situation, 400 days from today."""
+    """Return the date until which a contact is kept.
+
+    This is 90 days after the situation's closing or next end review. Without a situation, it is 400 days from today.
+    """
     situation = contribution.situation if contribution else None
     return clock.today() + RETENTION_WITHOUT_SITUATION if situation is None else _get_retention_date(situation)
 
@@ -57,7 +60,7 @@ def save_contact(
     details: ContactDetails,
     known: Contact | None = None,
 ) -> Contact | None:
-    """Update `known` or the existing author contact, else create one; do nothing if `details` is empty."""
+    """Save `details` in `known`, in the author's existing contact, or in a new one. Return None if they are empty."""
     if not details:
         return None
     contact = known
@@ -89,7 +92,7 @@ def access_contacts(*, contribution: Contribution, reader: User) -> list[Contact
 
 
 def log_contact_access(*, contacts: Iterable[Contact], reader: User) -> None:
-    """Log access in one query; the caller has already checked permissions."""
+    """Log that `reader` saw these contacts. The caller must already have checked permissions."""
     now = clock.now()
     ContactReading.objects.bulk_create(ContactReading(contact=contact, reader=reader, at=now) for contact in contacts)
 

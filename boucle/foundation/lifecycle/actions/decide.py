@@ -68,7 +68,7 @@ def clear_pending_revision(contribution: Contribution) -> None:
 def return_to_author(
     *, contribution: Contribution, by: rules.Principal, question: str, seen: int | None = None
 ) -> Contribution:
-    """Return with a required question; a published contribution stays public and its revision pending."""
+    """Return a contribution to its author with a question. If it is published, it stays public meanwhile."""
     question = text.clean(question)
     if not question:
         raise rules.NotAllowedError(_("Write the question that you ask the author."))
@@ -83,7 +83,7 @@ def return_to_author(
 def reject(
     *, contribution: Contribution, by: rules.Principal, reason: str, note: str = "", seen: int | None = None
 ) -> Contribution:
-    """Reject the contribution or its pending revision; `reason` must be one of the charter's."""
+    """Reject the contribution or its pending revision. `reason` must be one of the moderation charter's reasons."""
     if reason not in Reason.values:
         raise rules.NotAllowedError(_("Choose a reason of the charter: the author will read it."))
     locked = record.lock(contribution, seen=seen)

@@ -1,4 +1,4 @@
-"""Erase a contribution at its author's request; its history, which holds no content, remains."""
+"""Erase a contribution at its author's request. Its history remains, since it holds no content."""
 
 from django.db import transaction
 
@@ -12,9 +12,9 @@ from boucle.foundation.lifecycle.models import Contribution
 
 @transaction.atomic
 def erase(*, contribution: Contribution, by: rules.Principal) -> None:
-    """Withdraw if needed, then delete the content, revisions, contacts and the kind's rows.
+    """Withdraw a contribution if needed, then delete its content, revisions, contacts and kind-specific rows.
 
-    Only the author may. The private link stops working.
+    Only the author may do this. The private link stops working.
     """
     locked = record.lock(contribution)
     if not rules.is_author(locked, by):

@@ -25,7 +25,7 @@ MAX_REFERENCE_ATTEMPTS = 5
 
 @dataclass(frozen=True)
 class ProposalResult:
-    """The contribution and its private link's secret, which is empty on a replay."""
+    """A new contribution and the secret of its private link. The secret is empty if the form was resubmitted."""
 
     contribution: Contribution
     secret: str
@@ -50,7 +50,7 @@ def propose(
     contact: ContactDetails | None = None,
     **options: Unpack[ProposalOptions],
 ) -> ProposalResult:
-    """Create and route a proposed contribution, with its first revision and transition.
+    """Create a contribution with its first revision and transition, and assign it to moderators.
 
     Idempotent on `form_key`. Raise NotAllowedError if the situation is closed.
     """
@@ -75,7 +75,7 @@ def propose(
 
 
 def _insert_with_retry(contribution: Contribution, insert: Callable[[], Contribution], secret: str) -> ProposalResult:
-    """Insert, handling two conflicts: a concurrent replay of the form, and a duplicate reference.
+    """Insert a contribution, handling a concurrent resubmission of the form and a collision of references.
 
     With a million contributions, one new reference in 30,000 collides.
     """
@@ -93,7 +93,7 @@ def _insert_with_retry(contribution: Contribution, insert: Callable[[], Contribu
 
 
 def _find_replay(form_key: UUID | None) -> ProposalResult | None:
-    """Return the earlier result for a form key, without its secret, which is not stored."""
+    """Return the result of an earlier submission with this form key. It has no secret, since none is stored."""
     existing = Contribution.objects.filter(form_key=form_key).first() if form_key else None
     return ProposalResult(existing, "", False) if existing else None
 
@@ -102,7 +102,6 @@ def _find_replay(form_key: UUID | None) -> ProposalResult | None:
 def _insert_contribution(
     contribution: Contribution, content: dict[str, Any], contact: ContactDetails | None, by: rules.Principal
 ) -> Contribution:
-    """Insert all the rows of a new contribution without reading any back."""
     lifecycle_content.set_shared_fields(contribution, content)
     routing.set_first_assignee(contribution)
     # Fills the reverse one-to-one cache, saving a query.

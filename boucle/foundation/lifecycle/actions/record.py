@@ -12,9 +12,9 @@ from boucle.foundation.lifecycle.transitions import Move
 
 
 def lock(contribution: Contribution, *, seen: int | None = None) -> Contribution:
-    """Lock and reload the row (SQLite locks the whole file at BEGIN IMMEDIATE).
+    """Lock and reload a contribution. Raise StaleError if it has a transition later than the number `seen`.
 
-    Raise StaleError if a transition came after `seen`.
+    On SQLite, BEGIN IMMEDIATE has already locked the whole file.
     """
     if connection.features.has_select_for_update:
         # Lock first, then read: rows joined while waiting for the lock may be stale.
@@ -40,7 +40,7 @@ def record_transition(
 ) -> Transition:
     """Save the new state, append a transition and enqueue its jobs.
 
-    `is_first`: the row was just inserted in that state, so it is neither read nor saved again.
+    Pass `is_first` for a contribution that was just inserted, to skip reading its history and saving it again.
     """
     last = None if is_first else queries.get_last_transition(contribution)
     transition = Transition(

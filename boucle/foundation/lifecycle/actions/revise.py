@@ -20,10 +20,10 @@ def revise(
     note: str = "",
     seen: int | None = None,
 ) -> Contribution:
-    """Change some or all fields.
+    """Change some or all of a contribution's fields.
 
-    On a published contribution, they are merged into the pending revision. Reverting to the public content cancels that
-    revision, or does nothing if there is none.
+    If it is published, the changes are merged into its pending revision. Changing back to the public content cancels
+    that revision.
     """
     locked = record.lock(contribution, seen=seen)
     move, role = record.check(locked, Verb.REVISE, by)
@@ -46,9 +46,9 @@ def revise(
 def _replace_pending_revision(
     contribution: Contribution, content: dict[str, Any], role: Role, *, is_waiting: bool
 ) -> None:
-    """Replace the single pending revision, or cancel it.
+    """Replace the pending revision, or cancel it if `is_waiting` is false.
 
-    A Revision is stored either way, because histories pair each revise transition with one.
+    A Revision row is stored in both cases, because the history expects one for each revise transition.
     """
     decide.clear_pending_revision(contribution)
     lifecycle_content.append_revision(contribution, content, role, is_waiting=is_waiting)

@@ -19,7 +19,7 @@ def _get_decision_delay(contribution: Contribution) -> timedelta:
 
 
 def set_first_assignee(contribution: Contribution) -> None:
-    """Set the closest moderation scope and a deadline, if the kind is moderated."""
+    """Assign the contribution to the closest moderators and set its deadline, if its kind is moderated."""
     contribution.climbs = 0
     if registry.get_kind(contribution.kind).is_moderated:
         set_assignee_and_deadline(contribution)
@@ -33,7 +33,7 @@ def set_next_assignee(contribution: Contribution) -> None:
 
 
 def set_assignee_and_deadline(contribution: Contribution) -> None:
-    """Use the current escalation level, skipping scopes whose members are all absent."""
+    """Assign the contribution at its current escalation level, skipping absent members, and restart its deadline."""
     chain = accounts_queries.list_escalation_chain(contribution.territory_id, contribution.theme_id)
     now = clock.now()
     assignment = chain[min(contribution.climbs, len(chain) - 1)] if chain else None

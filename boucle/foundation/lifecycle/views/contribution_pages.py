@@ -28,9 +28,10 @@ require_form_methods = method_decorator(require_http_methods(["GET", "HEAD", "PO
 
 
 class ContributionPages(ABC):
-    """Base views; each kind subclasses it with its labels, form and templates.
+    """Base class for a kind's submission page and private author pages.
 
-    `own` is the kind's row, whose `contribution` is the shared row. Default templates are in `lifecycle/`.
+    Each kind subclasses it with its labels, form and templates. The default templates are in `lifecycle/`. In the
+    methods, `own` is the contribution's row in the kind's table.
     """
 
     room = ""  # app that provides `base.html`, `trail.html` and the `follow` route
@@ -96,7 +97,7 @@ class ContributionPages(ABC):
     def render_receipt(
         self, request: HttpRequest, made: actions.ProposalResult, context: dict[str, Any]
     ) -> HttpResponseBase:
-        """Render the receipt. It shows the secret only the first time, not when the form is submitted again."""
+        """Render the receipt. It includes the private link only on the first submission of the form."""
         path = self.build_private_path(made.secret) if made.secret else ""
         contribution, link = made.contribution, request.build_absolute_uri(path) if path else ""
         context = {
@@ -157,7 +158,7 @@ class ContributionPages(ABC):
     def dispatch_private(
         self, request: HttpRequest, secret: str, view: Callable[..., HttpResponseBase], **options: Any
     ) -> HttpResponseBase:
-        """Resolve a private link and call `view`, or show the invalid link page; never cached or indexed."""
+        """Call `view` for the private link's contribution, or show the invalid link page. Neither is cached."""
         own = self.find(request, secret)
         if own is None:
             return self.render_invalid_link(request)
@@ -220,7 +221,7 @@ class ContributionPages(ABC):
         act: Callable[..., object],
         done: str = "",
     ) -> HttpResponseBase:
-        """Ask for confirmation on GET and act on POST, because scanners follow emailed links."""
+        """Ask for confirmation on GET, and call `act` on POST. GET must not act, because mail scanners open links."""
         if request.method != "POST":
             return self.render_with_row(request, "ask", own, secret, {"what": what})
         try:

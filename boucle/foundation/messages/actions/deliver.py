@@ -1,7 +1,8 @@
 """Render a queued email and hand it to the mail server.
 
-It is claimed before sending and marked after, in short transactions, so no lock is held during network calls. A crash
-between "250 OK" and the mark resends it with the same Message-ID, which mail stores deduplicate; SMTP allows no better.
+The email is claimed before sending and marked as sent afterwards, so no lock is held during network calls. If the
+process crashes in between, the email is sent again with the same Message-ID, which lets mailboxes discard the
+duplicate.
 """
 
 import os

@@ -60,7 +60,7 @@ def enqueue_email(
 
 @transaction.atomic
 def enqueue_prerendered(*, recipient: str, subject: str, text: str) -> OutgoingEmail:
-    """Queue a rendered email to any address; both are purged after a week."""
+    """Queue an already rendered email to any address. The email and the address are purged after a week."""
     contact = Contact.objects.create(
         purpose=Purpose.SENDER,
         email=recipient,
@@ -73,7 +73,7 @@ def enqueue_prerendered(*, recipient: str, subject: str, text: str) -> OutgoingE
 
 @transaction.atomic
 def delete_emails(*, template: str, contacts: QuerySet[Contact]) -> int:
-    """Delete one template's emails to these contacts, sent or not, since they are personal data; return how many."""
+    """Delete the emails of one template to these contacts, whether sent or not, and return the count."""
     return OutgoingEmail.objects.filter(template=Template(template), contact__in=contacts).delete()[0]
 
 
@@ -88,9 +88,9 @@ def cancel_emails(emails: QuerySet[OutgoingEmail]) -> int:
 
 
 def _get_author_recipient(contribution: Contribution, template: str = "") -> tuple[Contact | None, User | None]:
-    """Return `(contact, user)`: the author's contact, else their account, else neither.
+    """Return the author as `(contact, None)`, else as `(None, user)`, or `(None, None)` if they cannot be notified.
 
-    For mutual aid, a phone number is enough.
+    For mutual aid messages, a contact with only a phone number counts, provided there is an SMS gateway.
     """
     contacts = contribution.contacts.authors().order_by("id")
     contact = contacts.with_email().first()
@@ -155,9 +155,9 @@ def send_receipt(*, contribution: Contribution, path: str) -> OutgoingEmail | No
 
 
 def send_review_request(*, contribution: Contribution, path: str, leaves_on: date) -> OutgoingEmail | None:
-    """Ask the author to confirm a contribution, once per review date.
+    """Ask the author to confirm that a contribution is still true, once per review date.
 
-    `path` is the confirmation link; without an answer, the contribution is unlisted on `leaves_on`.
+    `path` is the confirmation link. `leaves_on` is the date on which the contribution is archived if unconfirmed.
     """
     return _enqueue_to_author(
         contribution,

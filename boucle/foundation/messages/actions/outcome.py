@@ -94,10 +94,7 @@ def _record_failure(email: OutgoingEmail, failure: DeliveryFailure, wait: timede
 
 @_retry_on_database_error
 def _postpone_queue(email: OutgoingEmail, error: str) -> None:
-    """Postpone every due email and put this one last.
-
-    No attempt is counted, so an outage never exhausts the retries.
-    """
+    """Postpone all due emails while the server is down, with this one last. No attempt is counted against it."""
     retry_at = clock.now() + SERVER_RETRY_DELAY
     email.attempts, email.next_at, email.error = email.attempts - 1, retry_at + timedelta(seconds=1), error
     _save_outcome(email, ErrorType.CONNECTION)
@@ -117,7 +114,7 @@ def release_claim(email: OutgoingEmail) -> None:
 
 
 def reset_skewed_emails() -> int:
-    """Reschedule to now the emails that a wrong clock scheduled too far ahead; return how many."""
+    """Make due now the emails that were scheduled too far ahead while the clock was wrong. Return the count."""
     return queries.list_skewed_emails().update(next_at=clock.now()) if queries.list_skewed_emails().exists() else 0
 
 
@@ -134,7 +131,7 @@ def discard_emails(emails: QuerySet[OutgoingEmail]) -> int:
 
 @_retry_on_database_error
 def abandon_email(email: OutgoingEmail, error: str) -> None:
-    """Stop an email whose recipient is gone, and erase its private content."""
+    """Stop trying to send an email whose recipient no longer exists, and erase its private content."""
     email.next_at, email.once, email.error = None, {}, error
     _save_outcome(email, "")
 

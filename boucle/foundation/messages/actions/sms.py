@@ -1,4 +1,4 @@
-"""Where email meets SMS: messages for people without an email address, and emails about the SMS gateway."""
+"""Send queued messages by SMS to people without an email address, and email staff about gateway problems."""
 
 from typing import Any
 
@@ -23,7 +23,7 @@ BATCH_PREFIX = "email:"
 
 
 def send_as_sms(email: OutgoingEmail, text: str) -> DeliveryFailure | None:
-    """Return the failure, or None if the gateway accepted the message. The email's row handles retries."""
+    """Send a queued email's text by SMS. Return the failure, or None if the gateway accepted it."""
     contact = email.contact
     territory = contact.contribution.territory if contact and contact.contribution else None
     number = phones.find_mobile(contact.phone, territory.country if territory else "FR") if contact else ""
@@ -39,7 +39,7 @@ def send_as_sms(email: OutgoingEmail, text: str) -> DeliveryFailure | None:
 
 
 def mark_undelivered(*, message: OutgoingSms, **kwargs: Any) -> None:
-    """Mark an email sent by SMS as undelivered after a failure receipt, which puts the person on the callback list."""
+    """Record that a message sent by SMS was not delivered. This puts its recipient on the callback list."""
     if message.batch.startswith(BATCH_PREFIX):
         email = OutgoingEmail.objects.filter(pk=message.batch.removeprefix(BATCH_PREFIX).partition("/")[0])
         email.update(sent_at=None, next_at=None, trouble=ErrorType.MAILBOX, error="SMS not delivered")

@@ -79,7 +79,7 @@ def _build_subscription_context(subscription: Subscription) -> dict[str, str]:
 
 @transaction.atomic
 def confirm_subscription(*, subscription: Subscription) -> Subscription:
-    """Activate a subscription, replacing any other of this address to the same thing."""
+    """Activate a subscription, and delete any identical one that the same email address already has."""
     locked = Subscription.objects.select_for_update(of=("self",)).select_related("contact").get(pk=subscription.pk)
     if locked.confirmed_at is not None:
         return locked
@@ -103,7 +103,7 @@ def _renew_contact_retention(subscription: Subscription) -> None:
 
 @transaction.atomic
 def unsubscribe(*, subscription: Subscription) -> None:
-    """Delete the contact, and with it the subscription and its emails."""
+    """Delete the subscriber's contact, which also deletes the subscription and its emails."""
     Contact.objects.filter(pk=subscription.contact_id).delete()
 
 
@@ -140,7 +140,7 @@ def _process_subscription(subscription: Subscription) -> None:
 
 
 def reset_skewed_digests() -> None:
-    """Reschedule to now the digests that a wrong clock scheduled too far ahead."""
+    """Make due now the digests that were scheduled too far ahead while the clock was wrong."""
     skewed = Subscription.objects.filter(next_at__gt=clock.now() + CLOCK_SKEW_THRESHOLD)
     if skewed.exists():
         skewed.update(next_at=clock.now())

@@ -18,13 +18,13 @@ from boucle.foundation.tasks.models import Task
 
 
 def notify_task_owner(*, task: Task, step: int, **kwargs: Any) -> OutgoingEmail:
-    """Notify the owner, once per assignment `step`, so that a later reassignment notifies again."""
+    """Email a task's owner. One email is sent per history `step`, so a reassignment sends another."""
     path = reverse("tasks:task", args=[task.uid])
     return _enqueue_task_email(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)
 
 
 def notify_task_contact(*, task: Task, contact: Contact, update: str = "") -> OutgoingEmail | None:
-    """Notify an assignee without an account; None if they have no email. A new `update` key sends another."""
+    """Email an assignee who has no account, once per `update` key. Return None if they have no email address."""
     if not contact.email:
         return None
     context = {"private_path": queries.build_contact_path(contact), "is_link": True}

@@ -15,7 +15,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def has_tables() -> bool:
-    """Return whether the database has tables, in which case schema changes must go through `boucle upgrade`."""
+    """Return whether the database has any tables. If so, only `boucle upgrade` may change its schema."""
     return bool(connection.introspection.table_names())
 
 

@@ -1,7 +1,7 @@
 """Suspend irreversible tasks after a clock jump, until an operator confirms the date.
 
-The last trusted time is stored as a heartbeat. A day of downtime looks the same as a clock that is a day off, so both
-need confirmation. Correcting a wrong clock restores trust by itself.
+The last trusted time is stored as a heartbeat. A day of downtime looks like a clock jump, so it needs confirmation too.
+If a wrong clock is corrected, the tasks resume without confirmation.
 """
 
 from datetime import datetime, timedelta
@@ -14,7 +14,7 @@ CHECKPOINT_INTERVAL = timedelta(hours=1)
 
 
 def verify_clock(last: datetime | None) -> bool:
-    """Return whether the clock is close to the last trusted time, advancing that time if so."""
+    """Return whether the clock is close to `last`, the last trusted time. If so, update the trusted time."""
     now = clock.now()
     if last is None:
         Heartbeat.objects.get_or_create(name=CLOCK_HEARTBEAT, defaults={"at": now})

@@ -12,7 +12,7 @@ from django.urls import get_resolver, reverse
 
 
 def load_urlconf() -> None:
-    """Import all views now; otherwise the first `reverse` would, holding SQLite's write lock for seconds."""
+    """Import all views now. Otherwise the first `reverse` might do so while holding SQLite's write lock."""
     for route in get_resolver().url_patterns:
         getattr(route, "url_patterns", None)
 

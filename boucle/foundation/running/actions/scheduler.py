@@ -17,11 +17,11 @@ logger = logging.getLogger("boucle.work")
 WORKER_HEARTBEAT = "worker"
 HEARTBEAT_INTERVAL = timedelta(seconds=60)
 MAX_SLEEP_SECONDS = 30.0  # if nothing wakes the worker
+MIN_SLEEP_SECONDS = 0.5  # for work that is due but claimed by another worker
 # Tasks more frequent than POLL_THRESHOLD_SECONDS only poll for requests. Each worker times them in memory: recording
 # each poll in the database would cost more than the poll.
-MIN_SLEEP_SECONDS = 0.5  # for work that is due but claimed by another worker
 POLL_THRESHOLD_SECONDS = 30
-INTERACTIVE_SECONDS = 5  # polls this frequent have a user waiting on a page
+INTERACTIVE_SECONDS = 5  # a poll this frequent has a user waiting on a page
 RETRY_DELAY_SECONDS = 600
 
 not_before: dict[str, float] = {}  # poll name → next allowed run, in monotonic time
@@ -33,21 +33,21 @@ def run_cycle() -> int:
 
 
 def run_main_cycle() -> int:
-    """Like `run_cycle`, without the tasks that have their own threads."""
+    """Process the outbox, then the due periodic tasks that have no thread of their own."""
     return jobs.process_outbox() + _run_due_tasks(
         periodic for periodic in registry.PERIODIC_TASKS.values() if not periodic.threads
     )
 
 
 def _run_due_tasks(tasks: Iterable[registry.PeriodicTask]) -> int:
-    """Return how many tasks did work; irreversible ones are skipped while the clock is suspect."""
+    """Run the due tasks and return how many did work. Irreversible tasks are skipped after a clock jump."""
     heartbeats = dict(Heartbeat.objects.values_list("name", "at"))
     is_clock_trusted = clock_guard.verify_clock(heartbeats.get(health.CLOCK_HEARTBEAT))
     _claim_run(WORKER_HEARTBEAT, HEARTBEAT_INTERVAL, heartbeats.get(WORKER_HEARTBEAT))
     done = 0
     for periodic in list(tasks):
         if periodic.is_irreversible and not is_clock_trusted:
-            pending_polls.discard(periodic.name)  # otherwise the worker would spin until the clock is confirmed
+            pending_polls.discard(periodic.name)  # or the worker would busy-loop until the clock is confirmed
             continue
         if _claim_if_due(periodic, heartbeats.get(periodic.name)) and run_task(periodic):
             done += 1
@@ -99,7 +99,7 @@ def _claim_run(name: str, interval: timedelta, last: datetime | None) -> bool:
 
 
 def run_task(periodic: registry.PeriodicTask) -> int:
-    """Return 1 if the task did work. A failed task is retried soon and does not stop the others."""
+    """Run a periodic task, and return 1 if it did work. If it fails, log the error and schedule an early retry."""
     try:
         return int(bool(periodic.run()))
     except (OperationalError, InterfaceError):

@@ -1,4 +1,4 @@
-"""Create the schema of an empty database: from a script on SQLite, else by migrations."""
+"""Create the schema of an empty database, from a prebuilt script on SQLite and by migrations otherwise."""
 
 import re
 import sqlite3
@@ -41,7 +41,7 @@ class IncrementalState(ProjectState):
 
 
 def create_tables(only: Collection[Migration] | None = None) -> None:
-    """Create the schema; `only` restricts it to an earlier version's migrations."""
+    """Create the schema. Pass a set of migrations as `only` to build an earlier version's schema."""
     executor = MigrationExecutor(connection)
     wanted = set(executor.loader.graph.nodes if only is None else only)
     script = SCHEMA_SCRIPT.read_text(encoding="utf-8") if connection.vendor == "sqlite" else ""
@@ -55,14 +55,14 @@ def create_tables(only: Collection[Migration] | None = None) -> None:
 
 
 def run_migrations(executor: MigrationExecutor, wanted: Collection[Migration]) -> None:
-    """Apply migrations in two thirds of the time of Django's `migrate`."""
+    # A third faster than Django's `migrate`.
     leaves = executor.loader.graph.leaf_nodes()
     plan = [step for step in executor.migration_plan(leaves) if (step[0].app_label, step[0].name) in wanted]
     executor.migrate(leaves, plan=plan, state=IncrementalState(real_apps=executor.loader.unmigrated_apps))
 
 
 def build_schema_script(database: sqlite3.Connection) -> str:
-    """Return the SQL that recreates this migrated database, empty."""
+    """Return SQL that recreates this database's schema and its record of applied migrations, without data."""
     applied = database.execute("SELECT app, name FROM django_migrations ORDER BY id").fetchall()
     return "".join(
         f"{line};\n" for line in (*list_definitions(database), *(RECORD_MIGRATION_SQL.format(*row) for row in applied))

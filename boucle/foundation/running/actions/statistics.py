@@ -6,7 +6,7 @@ ANALYSIS_LIMIT = 1000  # rows per index, enough according to SQLite's manual; mi
 
 
 def refresh_statistics() -> None:
-    """Run ANALYZE on SQLite; PostgreSQL does so automatically."""
+    """Run ANALYZE on SQLite. PostgreSQL does this automatically."""
     if connection.vendor != "sqlite":
         return
     with connection.cursor() as cursor:

@@ -37,14 +37,11 @@ STABLE_UPTIME_SECONDS = 60.0  # resets the failure count
 
 
 class BindError(Exception):
-    """The message gives the cause and the remedy."""
+    """The server cannot listen on its port. The message gives the cause and the remedy."""
 
 
 def wait_for_port(host: str, port: int, seconds: float = PORT_WAIT_SECONDS) -> None:
-    """Wait for the port, and raise BindError if it stays in use.
-
-    Granian would silently share it with the other server.
-    """
+    """Wait for the port to be free, or raise BindError. Granian would otherwise share it with the other server."""
     deadline = time.monotonic() + seconds
     while not is_port_free(host, port):
         if time.monotonic() > deadline:
@@ -99,7 +96,7 @@ def serve(
     event: threading.Event,
     application: str = "config.wsgi:application",
 ) -> None:
-    """Serve until stopped. Granian exits if a process dies twice within seconds: restart it, `MAX_FAILURES` times."""
+    """Run the web server until it is stopped. If it exits by itself, restart it up to `MAX_FAILURES` times in a row."""
     failures, connections = 0, reserve_connections()
     while True:
         server = WebServer(
@@ -151,10 +148,10 @@ def _compute_restart_delay(failures: int) -> float:
 
 
 def _load_application(target: str) -> Any:
-    """Load the WSGI application in a web process, and make the process exit with its parent.
+    """Load the WSGI application in a web process, and set up how that process stops.
 
-    An orphan would hold the port with an old version. Ctrl-C and systemd signal every process, then the server signals
-    its children again, and Granian hangs on a second signal; so a thread takes the signals and forwards only the first.
+    The process exits with its parent, since an orphan would keep the port. A thread receives the stop signals and
+    forwards only the first. Ctrl-C and systemd each cause two, and Granian hangs on the second.
     """
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
     threading.Thread(target=_forward_first_sigterm, name="end", daemon=True).start()
@@ -189,7 +186,7 @@ def _run_in_child(run: Callable[[], object]) -> None:
 
 
 class SupervisedWorker:
-    """A worker process, restarted when it exits; forked rather than spawned, to share memory."""
+    """A worker process that is restarted when it exits. It is forked, so that it shares the server's memory."""
 
     def __init__(self, is_stopping: threading.Event, run: Callable[[], object] = run_worker) -> None:
         self.run = run
@@ -216,7 +213,7 @@ class SupervisedWorker:
                 self.process = self.start()
 
     def stop(self) -> None:
-        """Terminate, then kill; unfinished work resumes at the next start."""
+        """Terminate the worker, and kill it if it does not exit. Unfinished work resumes at the next start."""
         self.is_stopping.set()
         self.process.terminate()
         self.thread.join(timeout=GRACE_SECONDS)

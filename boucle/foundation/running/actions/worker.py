@@ -1,6 +1,6 @@
-"""The worker: one thread for the outbox and periodic tasks, others for network I/O, all woken by commits.
+"""The background worker. One thread runs the outbox and periodic tasks, and others do network I/O.
 
-Threads end only with the worker: they wait out a full, busy or unreachable database.
+Commits wake the threads. If the database is full, busy or unreachable, they wait and retry instead of exiting.
 """
 
 import logging

@@ -31,7 +31,7 @@ TEMP_PREFIX = ".boucle-copy-"
 
 
 class BackupError(Exception):
-    """The message gives the cause and the remedy."""
+    """A backup or restore failed. The message gives the cause and the remedy."""
 
 
 def format_filesystem_error(error: OSError) -> str:
@@ -114,7 +114,7 @@ def _extract_archive(source: Path, folder: Path) -> dict[str, Any]:
 
 
 def extract_files(source: Path, folder: Path) -> None:
-    """Extract flat files one by one: Python 3.11.2 (Debian 12) has no safe `extractall`."""
+    # One by one, because Python 3.11.2 (Debian 12) has no safe `extractall`.
     with tarfile.open(source) as archive:
         for member in archive:
             content = archive.extractfile(member)

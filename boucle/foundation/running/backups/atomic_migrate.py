@@ -1,4 +1,4 @@
-"""Apply all pending migrations in one transaction, so that even a power cut leaves all or none."""
+"""Apply all pending migrations in one transaction, so that a power cut cannot leave them half applied."""
 
 from typing import Any
 
@@ -10,7 +10,7 @@ LOCK_TIMEOUT = "60s"  # a running server may still use a table
 
 
 class Migrate(migrate.Command):
-    """Check deferred foreign keys after each migration: PostgreSQL cannot alter a table with pending checks."""
+    """Django's `migrate`, checking foreign keys after each step. PostgreSQL cannot alter tables with pending checks."""
 
     def migration_progress_callback(self, action: str, migration: Any = None, fake: bool = False) -> None:
         super().migration_progress_callback(action, migration, fake)

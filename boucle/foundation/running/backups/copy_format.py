@@ -63,7 +63,7 @@ def _parse_boolean(text: str) -> int:
 
 
 def _parse_datetime(text: str) -> str:
-    """Return naive UTC, as Django stores it on SQLite."""
+    """Parse a timestamp and return it as naive UTC text, which is how Django stores it on SQLite."""
     return str(datetime.fromisoformat(text).astimezone(UTC).replace(tzinfo=None))
 
 

@@ -46,7 +46,7 @@ def _quote_names(columns: list[str]) -> str:
 
 
 def replace_database(folder: Path, manifest: dict[str, Any], on_table: ProgressCallback) -> None:
-    """Atomically replace all data, from a staged SQLite file or else from this version's COPY files."""
+    """Replace all data in one transaction, from the folder's SQLite file if it has one, else from its COPY files."""
     with transaction.atomic():
         if not tables.is_current_version(tables.get_applied_migrations()):
             _drop_tables()

@@ -27,8 +27,10 @@ LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", "BOUCLE_COPIES")
 
 @dataclass(frozen=True)
 class RestoreResult:
-    """`key` describes the secret key: same, taken, lacking (not in the backup) or elsewhere (overridden by the
-    environment)."""
+    """The outcome of a restore. `key` says what happened to the secret key.
+
+    It is "same", "taken" (restored), "lacking" (not in the backup) or "elsewhere" (set by the environment).
+    """
 
     manifest: dict[str, Any]
     histories: int
@@ -38,7 +40,7 @@ class RestoreResult:
 
 
 def restore_backup(*, source: Path, on_table: Callable[[str], object] = lambda table: None) -> RestoreResult:
-    """Verify, migrate and restore a backup. On BackupError nothing has changed."""
+    """Verify, migrate and restore a backup. If this raises BackupError, nothing has changed."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         manifest = archive.extract_and_verify(source, folder)
         _prepare_staged_database(folder, manifest)
@@ -91,7 +93,7 @@ def restore_secret_key(backed_up: Path) -> str:
 
 
 def _restore_settings(backed_up: Path) -> None:
-    """Restore the settings file if there is none, without the settings that locate data."""
+    """Restore the settings file unless one exists. Machine-specific settings (LOCAL_SETTINGS) are left out."""
     current = Path(settings.DATA) / archive.SETTINGS_FILE
     if backed_up.exists() and not current.exists():
         lines = backed_up.read_text(encoding="utf-8").splitlines(keepends=True)
@@ -108,7 +110,7 @@ def _restore_basemap(backed_up: Path) -> None:
 
 
 def _reset_after_restore(made_at: datetime) -> None:
-    """Reset heartbeats to now, and raise revisions above any served since the backup to invalidate cached pages."""
+    """Reset the heartbeats, and increase the territories' revisions so that cached pages are invalidated."""
     ContentType.objects.clear_cache()
     now = clock.now()
     Heartbeat.objects.exclude(name="worker").update(at=now)

@@ -73,7 +73,7 @@ def start_if_due() -> bool:
 
 
 def is_due() -> bool:
-    """Return whether last night's backup is missing; backups dated in the future (wrong clock) are ignored."""
+    """Return whether last night's backup is missing. Backups dated in the future are ignored."""
     now = timezone.localtime(clock.now())
     night = now.replace(hour=BACKUP_HOUR, minute=0, second=0, microsecond=0)
     if night > now:
@@ -82,7 +82,7 @@ def is_due() -> bool:
 
 
 def create_nightly_backup() -> Path | None:
-    """Back up, then prune. On failure return None and prune nothing; `boucle doctor` reports the age."""
+    """Create a backup, then delete old ones. If the backup fails, return None and delete nothing."""
     path = build_backup_path(NIGHTLY)
     try:
         dump.create_backup(target=path)
@@ -108,10 +108,7 @@ def create_pre_restore_backup() -> Path | None:
 
 
 def _prune_backups() -> None:
-    """Delete old backups; call only after a successful one.
-
-    Backups dated in the future are kept: the clock may be wrong.
-    """
+    """Delete old backups, except those dated in the future. Call this only after a successful backup."""
     now = clock.now()
     backups = [backup for backup in list_backups() if backup.made_at <= now]
     retained = _select_retained([backup for backup in backups if backup.reason == NIGHTLY])

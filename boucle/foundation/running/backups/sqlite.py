@@ -35,7 +35,7 @@ def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
 
 
 def replace_database(staged: Path) -> None:
-    """Write through SQLite, so that a running server sees either the old data or the new."""
+    """Replace the database through SQLite's backup API, so that a running server never sees a partial state."""
     connections.close_all()
     path = _get_database_path()
     path.parent.mkdir(parents=True, exist_ok=True)

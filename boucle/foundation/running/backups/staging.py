@@ -1,4 +1,4 @@
-"""Turn a backup into an SQLite file of this version, in a temporary folder, before live data is touched."""
+"""Convert a backup to an SQLite file with the current schema. This happens in a temporary folder."""
 
 import re
 import sqlite3

@@ -12,7 +12,7 @@ FULL_TEXT_PREFIX = "search_words"  # SQLite's full-text tables, which triggers r
 
 
 def list_content_tables() -> list[str]:
-    """Return Boucle's tables of any version, without the cache or foreign tables; [] before the first migration."""
+    """Return the tables to back up: those of every migrated app, except the cache and the full-text index."""
     with connection.cursor() as cursor:
         found = connection.introspection.table_names(cursor)
         if MIGRATIONS_TABLE not in found:

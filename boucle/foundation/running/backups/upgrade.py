@@ -22,7 +22,7 @@ class UpgradeResult:
 
 
 def upgrade_database() -> UpgradeResult:
-    """Raise BackupError if the backup fails, UpgradeError if a migration does; either way nothing changes."""
+    """Back up, then migrate. If either step fails, raise BackupError or UpgradeError and change nothing."""
     missing = diagnostics.list_missing_migrations()
     if not missing:
         return UpgradeResult(0, None)
@@ -41,7 +41,7 @@ def upgrade_database() -> UpgradeResult:
 
 @contextmanager
 def _maintenance_mode() -> Iterator[None]:
-    """Show the maintenance page, since writes would block until the end."""
+    """Serve the maintenance page inside this block, because writes would hang until the upgrade ends."""
     flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
     was_closed = flag_file.exists()
     flag_file.touch()

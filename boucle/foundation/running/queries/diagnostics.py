@@ -39,7 +39,7 @@ MAX_BACKUP_AGE_HOURS = 30
 
 
 def run_diagnostics() -> Iterator[Finding]:
-    """Run every check, skipping those that read rows unless the schema is current."""
+    """Run the checks. Checks that read rows are skipped if the schema is out of date."""
     yield _diagnose_versions()
     database_finding = _diagnose_database()
     yield database_finding

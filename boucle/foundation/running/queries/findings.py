@@ -10,7 +10,7 @@ from boucle.foundation.running.backups import archive
 
 @dataclass(frozen=True)
 class Finding:
-    """`level` is ok, advice or problem; `mend` is the remedy (a released key of `--json`), empty when ok."""
+    """The result of a check. `level` is "ok", "advice" or "problem", and `mend` is the remedy, if any."""
 
     level: str
     what: str

@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.running.models import Heartbeat
 
-WORKER_TIMEOUT = timedelta(seconds=150)  # it beats every minute
+WORKER_TIMEOUT = timedelta(seconds=150)  # the worker records a heartbeat every minute
 CLOCK_HEARTBEAT = "clock"  # stores the last trusted time
 MAX_CLOCK_JUMP = timedelta(hours=20)
 REQUEST_COUNT = Counter("boucle_requests", "Requests answered", ["route", "method", "status"])
@@ -28,7 +28,7 @@ def get_health() -> dict[str, object]:
 
 
 def is_worker_alive() -> bool:
-    """Return whether the last heartbeat is within WORKER_TIMEOUT of now, in the past or (wrong clock) in the future."""
+    """Return whether the worker's last heartbeat is within WORKER_TIMEOUT of the current time."""
     beat = Heartbeat.objects.filter(name="worker").values_list("at", flat=True).first()
     return beat is not None and abs(clock.now() - beat) <= WORKER_TIMEOUT
 

@@ -25,7 +25,7 @@ class MailServerError(Exception):
 
 @contextmanager
 def smtp_session(*, timeout: float = 20) -> Iterator[smtplib.SMTP]:
-    """Yield a session encrypted and authenticated like the worker's; raise MailServerError."""
+    """Yield an SMTP session with the worker's encryption and credentials, or raise MailServerError."""
     try:
         server = _connect(timeout)
     except (OSError, smtplib.SMTPException) as error:

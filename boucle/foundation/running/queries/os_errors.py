@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 
 def describe_error(error: Exception) -> str:
-    """Return a phrase to embed in a message; rare errors keep the system's own text."""
+    """Return a translated phrase for an OS error. For a rare error, return the system's own text."""
     by_type: list[tuple[type[Exception], str]] = [
         (socket.gaierror, _("no machine has this name")),
         (TimeoutError, _("no answer in time")),

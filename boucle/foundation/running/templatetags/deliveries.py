@@ -1,4 +1,4 @@
-"""Email delivery status tags, also for `accounts` and `tasks`, which cannot import `messages`."""
+"""Template tags that show email delivery status. `accounts` and `tasks` use them without importing `messages`."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -22,7 +22,7 @@ QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
 
 @register.inclusion_tag("running/mail_outage.html")
 def mail_outage() -> dict[str, bool]:
-    """A warning for a page that promises an email, while the mail server is down or the worker is behind."""
+    """Show a warning if emails are delayed, because the mail server is down or the worker is behind."""
     stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
     return {"is_down": OutgoingEmail.objects.filter(stuck).exists()}
 

@@ -87,7 +87,7 @@ def _clean_value(name: str, value: Any) -> Any:
 
 @transaction.atomic
 def update_texts(*, situation: Situation, seen: str = "", **fields: Unpack[queries.SituationFields]) -> Situation:
-    """Update texts, themes and delays, never the nature; fail if closed, invalid or `seen` is stale."""
+    """Update a situation's texts, themes and delays. Fail if it is closed, a value is invalid or `seen` is stale."""
     locked = lock_situation(situation)
     rules.check_situation_open(locked)
     rules.check_version(locked, seen)
@@ -125,7 +125,7 @@ def postpone_end_review(*, situation: Situation, day: date) -> Situation:
 
 @transaction.atomic
 def mark_reminded(*, situation: Situation) -> bool:
-    """Record that this end review's reminder was sent; return False if it already was, or if closed."""
+    """Record that the end review reminder was sent. Return False if it already was, or the situation is closed."""
     locked = lock_situation(situation)
     if locked.is_closed or locked.reminded_for == locked.end_review_on:
         return False

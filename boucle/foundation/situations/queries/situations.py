@@ -38,9 +38,10 @@ def list_overlapping(territory: Territory) -> list[Situation]:
 
 
 def get_current_situation(territory: Territory) -> Situation | None:
-    """Return the situation that the home page shows and new contributions join; one query.
+    """Return the situation that the home page shows and that new contributions join.
 
-    Real crises come before planned events, then the closest: a commune keeps its own when its basin opens another.
+    Real crises come before planned events. After that, the closest territory's situation wins, so a commune's own comes
+    before its basin's.
     """
     situation = next(
         iter(fast_select.select(Situation, CURRENT_SITUATION_SQL, territory.pk, *PUBLIC_NATURES, territory.pk)), None
@@ -51,9 +52,9 @@ def get_current_situation(territory: Territory) -> Situation | None:
 
 
 def find_by_slug(territory: Territory, slug: str) -> Situation | None:
-    """Find a situation, closed or not, in the territory, else its closest ancestor, else a descendant.
+    """Find an open or closed situation by slug, in the territory, then its ancestors, then its descendants.
 
-    Descendants count because a commune's exercise is read from its basin's site.
+    Descendants are searched because a commune's exercise is shown on its basin's site.
     """
     around = Within.objects.filter(inside=territory, outside=OuterRef("territory")).values("distance")
     inside = Within.objects.filter(outside=territory, inside=OuterRef("territory")).values("distance")
@@ -88,7 +89,7 @@ def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
 
 
 def _prune_branch(root: Branch, chosen: set[int]) -> Branch | None:
-    """Keep all the children of a chosen root. For any other root, keep only the chosen children."""
+    """Return the whole branch if its root is chosen, else the root with its chosen children, or None if it has none."""
     if root.theme.pk in chosen:
         return root
     children = tuple(child for child in root.children if child.theme.pk in chosen)

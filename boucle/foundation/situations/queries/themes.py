@@ -14,7 +14,6 @@ class Branch:
     children: tuple["Branch", ...] = ()
 
     def list_themes(self) -> list[Theme]:
-        """Return this theme and all its descendants."""
         return [self.theme, *(theme for child in self.children for theme in child.list_themes())]
 
 

@@ -45,7 +45,7 @@ def get_open_territory_or_404(slug: str) -> Territory:
 
 
 def find_covered_territory(slug: str) -> Territory | None:
-    """Find a territory that is open or inside an open one, since residents guess their commune's URL."""
+    """Find a territory by slug, provided that it is open or lies inside an open territory."""
     place = territories_queries.find_by_slug(slug)
     return place if place is not None and territories_queries.find_nearest_open(place).is_open else None
 
@@ -81,7 +81,7 @@ def render_page(request: HttpRequest, template: str, context: dict[str, Any], *,
 
 
 def get_request_territory(request: HttpRequest) -> Territory:
-    """Return the request's territory. The page context must already be set."""
+    # The page context must already be set.
     territory = cast(PageRequest, request).territory
     assert territory is not None
     return territory

@@ -74,5 +74,4 @@ def is_today(value: datetime | None) -> bool:
 
 @register.filter
 def is_trial(task: Task) -> bool:
-    """Flag exercise and test tasks, since lists mix them with real ones."""
     return task.situation is not None and task.situation.nature not in PUBLIC_NATURES

@@ -21,9 +21,9 @@ class InvalidBasinError(ValueError):
 
 @transaction.atomic
 def save_basin(*, name: str, communes: Collection[Territory]) -> Territory:
-    """Create a basin, or replace the communes of the one with this name.
+    """Create a basin, or replace the communes of the basin that has this name.
 
-    It is placed inside its communes' common ancestors, nearest first, so that items can escalate.
+    The basin is placed inside the territories that contain all of its communes, so that its items can escalate.
     """
     name = text.clean_line(name)[:120]
     slug = slugify(names.fold(name))[:80]
@@ -59,7 +59,7 @@ def _build_unique_code(slug: str) -> str:
 
 
 def _build_ancestor_links(basin: Territory, members: Sequence[int]) -> list[Within]:
-    """Return Within rows to the ancestors shared by all the communes, except basins, nearest first."""
+    """Build the Within rows that link a basin to the ancestors that all its communes share, except other basins."""
     ancestors = Within.objects.filter(inside__in=members, distance__gt=0).exclude(outside__level=Level.BASIN)
     shared = ancestors.values("outside").annotate(held=Count("pk"), far=Max("distance")).filter(held=len(members))
     ordered = shared.order_by("far", "outside").values_list("outside", flat=True)
@@ -81,7 +81,7 @@ def _update_basin_stats(basin: Territory, members: Sequence[Territory]) -> None:
 
 @transaction.atomic
 def open_territory(*, territory: Territory) -> Territory:
-    """Give the territory its own site."""
+    """Open a territory, which gives it its own site."""
     territory.is_open = True
     territory.save(update_fields=["is_open"])
     bump_revision(territory_id=territory.pk)
@@ -96,10 +96,9 @@ def bump_revision(*, territory_id: int) -> None:
 
 @transaction.atomic
 def bump_revisions(*, territory_ids: Collection[int]) -> None:
-    """Bump several territories and their ancestors once each, locking in id order to avoid deadlocks.
+    """Increase the revisions of several territories and their ancestors, locking in id order to avoid deadlocks.
 
-    A revision is at least the current time in milliseconds, so none is reused for other content after a backup is
-    restored.
+    A revision is at least the current time in milliseconds, so that none is reused after a backup is restored.
     """
     outside = Within.objects.filter(inside__in=territory_ids).values("outside")
     territories = Territory.objects.select_for_update().filter(pk__in=outside).order_by("pk")

@@ -22,7 +22,7 @@ PostalNameRow = tuple[int, str, str]  # territory, postal code, folded name
 
 
 class UnknownPlaceError(ValueError):
-    """A place's parent is neither in the list nor in the database; the argument is its code."""
+    """A place's parent is neither in the list nor in the database. The exception's argument is the parent's code."""
 
 
 @dataclass(frozen=True)
@@ -34,9 +34,9 @@ class LoadReport:
 
 @transaction.atomic
 def load_territories(*, places: Iterable[Place]) -> LoadReport:
-    """Upsert territories, their hierarchy and names, preserving slugs, borders, basins and open flags.
+    """Create or update territories, with their hierarchy and names. Slugs, borders, basins and open flags are kept.
 
-    On UnknownPlaceError nothing is written.
+    If this raises UnknownPlaceError, nothing is written.
     """
     wanted = {place.code: place for place in places}
     territories = {
@@ -60,7 +60,7 @@ def load_territories(*, places: Iterable[Place]) -> LoadReport:
 
 
 def _analyze_tables() -> None:
-    """Refresh planner statistics, without which a name lookup scans every commune."""
+    # Without planner statistics, a name lookup scans every commune.
     with connection.cursor() as cursor:
         for model in (Territory, Within, PostalName):
             cursor.execute(f"ANALYZE {connection.ops.quote_name(model._meta.db_table)}")
@@ -75,7 +75,7 @@ def _copy_fields(territory: Territory, place: Place) -> bool:
 
 
 def _insert_territories(new: Sequence[tuple[Place, str]], ids: dict[str, int]) -> None:
-    """Insert level by level, so that each row is written once, with its parent."""
+    """Insert territories from the widest level down, so that each row's parent already has an id."""
     columns = ("code", "slug", "parent_id", "is_open", "revision", *LOADED_FIELDS)
     for level in LEVELS_WIDEST_FIRST:
         here = [(place, slug) for place, slug in new if place.level == level]
@@ -128,7 +128,7 @@ def _get_territory_id(code: str, ids: dict[str, int]) -> int:
 
 
 def _sync_hierarchy(wanted: dict[str, Place], ids: dict[str, int]) -> None:
-    """Rebuild the places' Within rows, leaving those that point to basins alone."""
+    """Update the places' Within rows. Rows that link a place to a basin are left unchanged."""
     rows: set[WithinRow] = {
         (ids[place.code], _get_territory_id(code, ids), distance)
         for place in wanted.values()
@@ -148,7 +148,7 @@ def _sync_names(wanted: dict[str, Place], ids: dict[str, int]) -> None:
 
 
 def _list_search_names(place: Place) -> set[tuple[str, str]]:
-    """Return `(postal code, folded name)` pairs; aliases and forms without an article have no code."""
+    """Return the `(postal code, folded name)` pairs to index for a place. Alternative names get no postal code."""
     name = names.fold(place.name)
     others = {names.fold(other) for other in place.other_names} | {names.strip_article(name)}
     others |= {names.strip_article(other) for other in others}
@@ -158,7 +158,7 @@ def _list_search_names(place: Place) -> set[tuple[str, str]]:
 
 
 def _sync_rows(rows: QuerySet[Any], fields: tuple[str, str, str], wanted: set[Any], owners: set[int]) -> None:
-    """Make the rows whose first field is in `owners` equal to `wanted`, touching only differences."""
+    """Insert and delete rows so that they equal `wanted`. Only rows whose first field is in `owners` are touched."""
     if len(owners) <= MAX_IN_VALUES:
         rows = rows.filter(**{f"{fields[0]}__in": owners})
     existing = {row[1:]: row[0] for row in rows.values_list("pk", *fields) if row[1] in owners}
@@ -169,7 +169,7 @@ def _sync_rows(rows: QuerySet[Any], fields: tuple[str, str, str], wanted: set[An
 
 
 def _insert_rows(model: type[Model], columns: Sequence[str], rows: Sequence[Any]) -> None:
-    """Insert without building model instances, in a quarter of the time of `bulk_create`."""
+    # Skipping model instances takes a quarter of the time of `bulk_create`.
     table, *quoted = (connection.ops.quote_name(name) for name in (model._meta.db_table, *columns))
     places = ", ".join(["%s"] * len(columns))
     with connection.cursor() as cursor:

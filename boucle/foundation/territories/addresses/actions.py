@@ -31,7 +31,7 @@ NormalizedKey = tuple[int, str, str, str, bool]  # territory, postal code, local
 
 
 class NoKnownCommuneError(ValueError):
-    """No address is in a loaded commune; `names` is a sample of the file's communes."""
+    """No address belongs to a loaded commune. `names` is a sample of the communes in the file."""
 
     def __init__(self, communes: Sequence[str]) -> None:
         super().__init__(communes)
@@ -50,7 +50,7 @@ class ImportReport:
 
 @dataclass
 class ParsedAddresses:
-    """The files' content, packed as bytes to save memory."""
+    """The content of the address files. Each street's houses are stored as bytes to save memory."""
 
     streets: dict[StreetKey, bytearray] = field(default_factory=dict)
     communes: dict[CommuneKey, tuple[str, str]] = field(default_factory=dict)  # name, postal code
@@ -59,10 +59,7 @@ class ParsedAddresses:
 
 
 def load_addresses(*, paths: Sequence[Path], on_progress: ProgressCallback = lambda rows: None) -> ImportReport:
-    """Replace the addresses of the communes in the files, leaving the others alone.
-
-    On AddressFileError or NoKnownCommuneError nothing changes.
-    """
+    """Replace the addresses of the communes that appear in the files. If an error is raised, nothing changes."""
     content = ParsedAddresses()
     for path in paths:
         _read_file(path, content, on_progress)
@@ -98,7 +95,7 @@ def _read_file(path: Path, content: ParsedAddresses, on_progress: ProgressCallba
 
 
 def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[CommuneKey, int]:
-    """Map each commune to its territory id, by code or, if it has since merged, by name."""
+    """Map the files' communes to territory ids. A commune that has since merged is matched by name, not by code."""
     communes = Territory.objects.filter(level=Level.COMMUNE)
     known = {(territory.country, territory.code): territory for territory in communes.only("code", "country", "name")}
     found: dict[CommuneKey, int] = {}
@@ -153,7 +150,7 @@ def _replace_streets(content: ParsedAddresses, territories: dict[CommuneKey, int
 
 
 def _delete_streets(territories: Sequence[int], kinds: Iterable[bool]) -> None:
-    """Delete the streets with raw SQL, because Django would load each row first."""
+    # Raw SQL, because Django would load each row before deleting it.
     streets, uses = _quote_table(Street), _quote_table(StreetWordUse)
     with connection.cursor() as cursor:
         for start in range(0, len(territories), MAX_IN_VALUES):
@@ -168,7 +165,7 @@ def _delete_streets(territories: Sequence[int], kinds: Iterable[bool]) -> None:
 def _merge_spellings(
     content: ParsedAddresses, territories: dict[CommuneKey, int], report: ImportReport
 ) -> Iterator[tuple[NormalizedKey, StreetKey]]:
-    """Merge variants such as `Av du Mal Joffre` and `Avenue du Maréchal Joffre` under the longest name."""
+    """Merge the spellings of each street (`Av du Mal Joffre`, `Avenue du Maréchal Joffre`) under the longest one."""
     keys: dict[NormalizedKey, StreetKey] = {}
     for key in content.streets:
         commune, postal_code, locality, street_names = key
@@ -206,7 +203,7 @@ def _iter_street_rows(
 
 
 def _parse_houses(written: bytearray) -> Iterator[house_numbers.House]:
-    """Skip houses without a position, which BeSt writes as 0,0."""
+    """Yield a street's houses, skipping those without a valid position. Belgium's BeSt files write these as 0,0."""
     for line in written.decode().splitlines():
         number, lat, lon = line.split("\t")
         try:

@@ -30,7 +30,11 @@ MONTHS = frozenset(
 
 @dataclass(frozen=True)
 class ParsedAddress:
-    """`folded`: words without the postal code; `words`: the same, normalized; `suffixes`: `{"12": "bis"}`."""
+    """An address split into words.
+
+    `folded` holds the words without the postal code, and `words` their normalized forms. `suffixes` maps house numbers
+    to their suffixes, as in `{"12": "bis"}`.
+    """
 
     folded: tuple[str, ...]
     words: tuple[str, ...]
@@ -43,7 +47,7 @@ class ParsedAddress:
         return any(word in tokens.STREET_TYPES or word.isdigit() for word in self.words)
 
     def with_codes(self, known: Collection[str]) -> "ParsedAddress":
-        """Treat four digits as a postal code only if a commune has it: `avenue de l'An 2000`."""
+        """Return a copy that treats four digits as a postal code only if they are in `known`. They may be a year."""
         short = {code for code in self.postal_codes if len(code) == 4}
         if not short:
             return self
@@ -52,7 +56,7 @@ class ParsedAddress:
         return replace(self, words=words_left or self.words, postal_codes=postal_codes)
 
     def list_commune_candidates(self) -> dict[str, tuple[str, ...]]:
-        """Map the possible commune names at the start or end, folded, to their words."""
+        """Return the first and last few words as possible commune names, mapping each folded name to its words."""
         found = {}
         for size in range(1, min(MAX_COMMUNE_WORDS, len(self.folded)) + 1):
             for candidate in (self.folded[-size:], self.folded[:size]):
@@ -88,7 +92,7 @@ def parse_address(line: str) -> ParsedAddress:
 
 
 def _is_suffix(follows: list[str]) -> bool:
-    """True for `12 bis` and `12 b rue`, but not `12 b constant`, where b is an initial."""
+    """Return whether a house number suffix comes next, as in `12 bis` or `12 b rue`, but not `12 b constant`."""
     if follows[0] in LATIN_SUFFIXES:
         return True
     after = follows[1] if len(follows) > 1 else ","
@@ -100,7 +104,7 @@ def _is_suffix(follows: list[str]) -> bool:
 
 
 def _is_postal_code(match: re.Match[str], folded: str) -> bool:
-    """Four digits may be a Belgian postal code, the year in `8 mai 1945` or a high house number."""
+    """Return whether the digits may be a postal code. Four digits must follow a word other than a month's name."""
     if len(match[1]) == 5:
         return True
     before = re.findall(r"[a-z]+", folded[: match.start()])

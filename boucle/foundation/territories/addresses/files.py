@@ -23,7 +23,10 @@ NO_NUMBER = "99999"  # marks a lieu-dit in a Base Adresse Locale
 
 
 class AddressFileError(ValueError):
-    """`reason` is columns (unknown format), several (CSV files in a ZIP), damaged, missing or empty."""
+    """A file cannot be imported.
+
+    `reason` is "columns" (unknown format), "several" (a ZIP with several CSV files), "damaged", "missing" or "empty".
+    """
 
     def __init__(self, path: Path, reason: str) -> None:
         super().__init__(path, reason)
@@ -32,7 +35,7 @@ class AddressFileError(ValueError):
 
 @dataclass(frozen=True)
 class Format:
-    """A source's column names; several where it has one per language."""
+    """The column names of one address file format. A sequence holds one column per language."""
 
     country: str
     number: str
@@ -112,7 +115,7 @@ def _open_text(path: Path) -> Iterator[IO[str]]:
 
 
 def _decode_as_cp1252(error: UnicodeError) -> tuple[str, int]:
-    """Codec error handler for lists saved from Excel."""
+    """Decode invalid UTF-8 bytes as Windows-1252. This codec error handler is for lists saved from Excel."""
     assert isinstance(error, UnicodeDecodeError)
     return error.object[error.start : error.end].decode("cp1252", "replace"), error.end
 

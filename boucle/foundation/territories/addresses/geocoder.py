@@ -21,7 +21,7 @@ POSTAL_CODE_PENALTY, HOUSE_NUMBER_PENALTY = 0.1, 0.05
 
 @dataclass(frozen=True)
 class Address:
-    """A geocoded match; `is_exact` means that the house was found, not only its street."""
+    """A geocoded address. `is_exact` is true if the house itself was found, and not only its street."""
 
     number: str
     street: str
@@ -48,7 +48,7 @@ class Address:
 
 @dataclass(frozen=True)
 class GeocodeResult:
-    """Matches, best first; `only` is the best one if it is unambiguous."""
+    """The matching addresses, best first. `only` is the best match if it is unambiguous."""
 
     addresses: tuple[Address, ...] = ()
 
@@ -65,7 +65,7 @@ class GeocodeResult:
 
 
 class StreetMatch(NamedTuple):
-    """A street name scored against the input; `number` is the house number left over."""
+    """A street scored against the input. `number` is the house number found in the input."""
 
     score: float
     number: str
@@ -76,7 +76,7 @@ class StreetMatch(NamedTuple):
 
 @dataclass(frozen=True)
 class CommuneHints:
-    """The communes that the input designates by name (with those words) or by postal code."""
+    """The communes that the input refers to, by name (`named`, with the words used) or by postal code (`coded`)."""
 
     named: dict[int, tuple[str, ...]]
     coded: frozenset[int]
@@ -153,7 +153,7 @@ def _find_communes(query: address_parser.ParsedAddress, inside: Territory | None
 def _iter_candidate_streets(
     keywords: list[str], hints: CommuneHints, inside: Territory | None
 ) -> Iterator[list[lookups.StreetRow]]:
-    """Widen the search step by step: named communes, then the territory; exact words, then similar ones."""
+    """Yield batches of candidate streets, from the named communes and then the territory. Repeat allowing typos."""
     communes = hints.communes()
     near = lookups.list_streets(keywords, communes=communes) if communes else []
     if communes and not hints.is_in_name:

@@ -1,4 +1,4 @@
-"""Pack a street's house numbers into one text, `1,0,0 3bis,-2,15`, as offsets from its centre."""
+"""Store a street's house numbers as one string, such as `1,0,0 3bis,-2,15`, with offsets from its centre."""
 
 import re
 from collections.abc import Iterable
@@ -15,7 +15,7 @@ House = tuple[int, str, float, float]  # number, suffix, latitude, longitude
 
 @dataclass(frozen=True)
 class Location:
-    """`is_exact` is False for the nearest known house or the street's centre."""
+    """A house's position. `is_exact` is False if the nearest known house or the street's centre was used instead."""
 
     lat: float
     lon: float
@@ -28,9 +28,9 @@ def parse_house_number(value: str) -> tuple[int, str] | None:
 
 
 def pack_houses(houses: Iterable[House]) -> tuple[float, float, str]:
-    """Return the most central house's position and the packed text.
+    """Return the latitude and longitude of the most central house, and all the houses encoded as one string.
 
-    A house's first position wins: files list its entrance first, then one per letterbox.
+    If a house is listed several times, its first position is used: files list the entrance before the letterboxes.
     """
     known: dict[tuple[int, str], tuple[int, int]] = {}
     for number, suffix, lat, lon in houses:
@@ -47,7 +47,7 @@ def pack_houses(houses: Iterable[House]) -> tuple[float, float, str]:
 
 
 def locate_house(packed: str, middle: tuple[float, float], number: int | None, suffix: str) -> Location:
-    """Locate a house, else the nearest known number, preferably on the same side."""
+    """Locate a house. If its number is unknown, use the nearest known number, preferably on the same side."""
     if number is None or not packed:
         return Location(*middle, is_exact=False)
     suffixes = (suffix, SUFFIX_ALIASES.get(suffix, suffix))

@@ -74,9 +74,9 @@ def list_communes(
 def list_streets(
     keywords: Collection[str], *, inside: Territory | None = None, communes: Collection[int] = ()
 ) -> list[StreetRow]:
-    """Return the streets that share the most words, in some communes or a territory.
+    """Return the streets that contain the most keywords, within `communes` or else within the territory `inside`.
 
-    Among many, prefer those whose commune's name matches the remaining words.
+    If there are too many, prefer the streets whose commune's name also matches the keywords.
     """
     condition, values = _build_within_condition("u.territory_id", inside)
     if communes:
@@ -126,7 +126,7 @@ def _fetch_streets(ids: Collection[int]) -> list[StreetRow]:
 
 
 def list_similar_words(entered: Collection[str]) -> set[str]:
-    """Return indexed words within a typo or two, found by their intact prefix or suffix."""
+    """Return the indexed words that are a typo or two away from the entered ones."""
     prefixes = []
     for word in entered:
         half = len(word) // 2

@@ -15,7 +15,7 @@ INPUT_COVERAGE_WEIGHT = 0.65  # the rest weighs the coverage of the street's nam
 
 @lru_cache(maxsize=65536)
 def compute_word_similarity(entered: str, known: str) -> float:
-    """Return 1 for identical words, 0 for unrelated ones."""
+    """Score two words from 0 (unrelated) to 1 (identical)."""
     if entered == known:
         return 1.0
     if entered[0].isdigit() or known[0].isdigit():
@@ -38,9 +38,10 @@ def compute_word_similarity(entered: str, known: str) -> float:
 
 
 def match_street(entered: Sequence[str], street: Sequence[str], around: Sequence[str]) -> tuple[float, str, bool]:
-    """Return `(score, house number, has unmatched words)`; 1 means that each side covers the other.
+    """Compare the entered words with a street's, and return `(score, house number, has unmatched words)`.
 
-    `around` holds the commune's and locality's words, which are optional in the input.
+    The score is from 0 to 1. `around` holds the words of the commune and locality, which the input may include without
+    penalty.
     """
     remaining = list(zip(entered, tokens.compute_weights(entered), strict=True))
     matched_weight = street_weight = explained = total = 0.0

@@ -83,7 +83,7 @@ ROMAN_UNITS = {"": 0, "i": 1, "ii": 2, "iii": 3, "iv": 4, "v": 5, "vi": 6, "vii"
 
 
 def tokenize_street(name: str) -> list[str]:
-    """Drop articles, expand abbreviations and use digits: `Av. du Mal Foch` equals `Avenue du Maréchal Foch`."""
+    """Split a street name into normalized words, so that `Av. du Mal Foch` equals `Avenue du Maréchal Foch`."""
     return normalize_words(text.tokenize(name))
 
 
@@ -124,14 +124,14 @@ def _normalize_number(word: str) -> str:
 
 @lru_cache(maxsize=65536)
 def compute_phonetic_key(word: str) -> str:
-    """A rough French key: `republik` matches `république`, and `jores` `jaurès`."""
+    """Return a rough French phonetic key, which is the same for `republik` and `république`."""
     for pattern, sound in PHONETIC_RULES:
         word = pattern.sub(sound, word)
     return word
 
 
 def select_keywords(words: Sequence[str]) -> list[str]:
-    """Drop the first street type, unless it is the only word (`La Place`); later ones count: `rue de la Cité`."""
+    """Return a street's words without its type, such as "rue". Only the first is dropped, and never the only word."""
     street_type = next((word for word in words if word in STREET_TYPES), "")
     keywords = list(words)
     if street_type:

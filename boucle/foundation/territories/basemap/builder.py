@@ -92,7 +92,7 @@ def _is_covered(covered: set[tuple[int, int]], tile: Tile) -> bool:
 
 
 class Layer:
-    """One kind's lines or rings in a block, in tile units, simplified once for all its tiles."""
+    """The lines or rings of one feature kind in a block of tiles. They are simplified once for the whole block."""
 
     def __init__(self, traces: Traces, kind: Kind, chosen: Array, block: Tile) -> None:
         zoom, column, row = block
@@ -124,7 +124,7 @@ class Layer:
         }
 
     def clip_to_tile(self, place: tuple[int, int], coarseness: int) -> tile_svg.TileGeometry:
-        """Return a tile's geometry; shapes that barely overflow are left for the browser to clip."""
+        """Return the shapes clipped to one tile. Those that barely overflow it are left for the browser to clip."""
         chosen, corner = self.traces_of[place], np.array(place) * TILE_SIZE
         boxes = self.boxes[chosen]
         if self.is_surface and coarseness > 1:
@@ -150,7 +150,7 @@ class Layer:
 
 
 def orient_rings(rings: Array, is_hole: Array) -> Array:
-    """Wind holes opposite to their shells, so that overlapping surfaces stay filled and holes empty."""
+    """Give holes the opposite winding to outer rings, so that overlapping surfaces are filled and holes are not."""
     wrong = shapely.is_ccw(rings) != is_hole
     rings = rings.copy()
     rings[wrong] = shapely.reverse(rings[wrong])

@@ -10,7 +10,7 @@ TILE_SIZE = 2048  # tile units; one is 0.2 m at the deepest stored zoom
 
 
 class Kind(IntEnum):
-    """In painting order."""
+    """The kinds of map feature, in the order in which they are painted."""
 
     WOOD = 0
     GREEN = 1

@@ -1,6 +1,6 @@
-"""Place labels once for the whole extract, so that they continue across tiles.
+"""Place the labels once for the whole extract, so that they continue across tile edges.
 
-A label appears at one zoom and stays in place at deeper ones, where others fill the room around it.
+A label keeps its position at every deeper zoom. Each zoom adds more labels in the space that is left.
 """
 
 import math

@@ -24,10 +24,7 @@ class OutsideTerritoryError(ValueError):
 
 
 def load_basemap(path: Path, on_progress: ProgressCallback) -> int:
-    """Render the open territories' streets and return the number of tiles.
-
-    On InvalidExtractError or OutsideTerritoryError the basemap is unchanged.
-    """
+    """Render the open territories' streets and return the number of tiles. A failure keeps the old basemap."""
     area = _get_served_area()
     if geojson.is_geojson(path):
         traces = geojson.read_streets(path, area)
@@ -44,7 +41,7 @@ def load_basemap(path: Path, on_progress: ProgressCallback) -> int:
 
 
 def _iter_commune_places(traces: Traces) -> Iterator[Place]:
-    """Yield the communes around the traces, since a street file names no towns."""
+    """Yield the communes near the streets as places to label, because a file of streets has no town names."""
     communes = Territory.objects.filter(level=Level.COMMUNE, lat__isnull=False).order_by("code")
     known = list(communes.values_list("name", "population", "lat", "lon"))
     if not known or not len(traces.points):

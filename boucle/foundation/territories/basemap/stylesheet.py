@@ -94,7 +94,7 @@ def _format_css_variables(colours: dict[str, str]) -> str:
 
 
 def _build_label_css(zoom: int) -> str:
-    """Size labels for each displayed width; classes `h1` to `h3` mark those of deeper zooms."""
+    """Return the CSS that sizes a tile's labels. Classes `h1` to `h3` hide labels until the tile is enlarged."""
     pixel = TILE_SIZE // 256
     rules = [
         f"text{{font:500 1em {FONT};text-anchor:middle;dominant-baseline:central;fill:var(--ink);"

@@ -60,7 +60,7 @@ def _build_tile_response(path: str, accept_encoding: str, if_none_match: str) ->
 
 @cache
 def _get_uncovered_tile(zoom: int) -> tilefile.StoredTile:
-    """Hatch areas outside the extract at street zooms, so that nobody takes them for open fields."""
+    """Return the tile for an area outside the extract. At street zooms it is hatched, so it does not look empty."""
     gzipped = compress(tile_svg.render_hatched_svg(zoom)) if zoom >= COVERAGE_ZOOM else render_empty_tile(zoom)
     return tilefile.StoredTile(f"none{zoom}", gzipped)
 

@@ -30,7 +30,7 @@ def get_tile_config() -> dict[str, object]:
 
 
 def has_tile_label(lat: float, lon: float) -> bool:
-    """Return whether tiles label a town: external ones always do, local ones only where they have streets."""
+    """Return whether the map tiles already label the town at this point. Local tiles do only where streets exist."""
     basemap = None if settings.BOUCLE["TILES_URL"] else tilefile.get_basemap()
     if basemap is None:
         return bool(settings.BOUCLE["TILES_URL"])

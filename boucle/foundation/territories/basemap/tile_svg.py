@@ -18,7 +18,7 @@ NOT_XML = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")  
 
 @dataclass(frozen=True)
 class TileGeometry:
-    """Lines or rings in tile units: their concatenated points, and each one's length."""
+    """A tile's lines or rings, stored as one array of points and the number of points in each shape."""
 
     points: Array
     lengths: Array
@@ -53,7 +53,7 @@ def render_hatched_svg(zoom: int) -> str:
 
 
 def build_path_data(geometry: TileGeometry, is_closed: bool) -> str:
-    """Build SVG path data with relative moves, which are shorter."""
+    # Relative moves make the path shorter.
     points = np.rint(geometry.points).astype(np.int64)
     owners = np.repeat(np.arange(len(geometry.lengths)), geometry.lengths)
     is_first = np.ones(len(points), bool)
@@ -93,7 +93,7 @@ def _render_labels(zoom: int, names: Sequence[Label], corner: tuple[float, float
 
 
 def clip_ring(ring: Array, low: Array, high: Array) -> Array:
-    """A closed ring cut along the four edges of a box (Sutherland and Hodgman, 1974); it stays one ring."""
+    """Clip a closed ring to a box and return a single ring (Sutherland and Hodgman, 1974)."""
     for axis, limit, sign in ((0, low[0], 1), (0, high[0], -1), (1, low[1], 1), (1, high[1], -1)):
         depth = (ring[:, axis] - limit) * sign
         inside = depth >= 0
@@ -102,7 +102,7 @@ def clip_ring(ring: Array, low: Array, high: Array) -> Array:
         crosses = inside[1:] != inside[:-1]
         share = np.where(crosses, depth[:-1] / np.where(crosses, depth[:-1] - depth[1:], 1), 0)[:, None]
         cuts = ring[:-1] + share * (ring[1:] - ring[:-1])
-        # each retained point is followed by its segment's crossing of the edge
+        # Follow each kept point with the point where its segment crosses the edge.
         both = np.stack([ring[:-1], cuts], axis=1).reshape(-1, 2)
         ring = both[np.stack([inside[:-1], crosses], axis=1).reshape(-1)]
         if not len(ring):

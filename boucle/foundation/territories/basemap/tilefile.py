@@ -31,7 +31,7 @@ def get_path() -> Path:
 
 
 def write_tiles(tiles: Iterable[RenderedTile], metadata: Mapping[str, str]) -> int:
-    """Replace the file atomically and return the number of tiles; with none, nothing changes."""
+    """Replace the tile file atomically and return the number of tiles. If there are none, keep the old file."""
     target = get_path()
     new = target.with_name(f".{FILE_NAME}.{os.getpid()}")
     new.unlink(missing_ok=True)
@@ -125,7 +125,7 @@ def get_basemap() -> Basemap | None:
 
 
 def _open_basemap(file: Path) -> Basemap | None:
-    """Return None if the file is corrupt or of another format, so that pages still work without streets."""
+    """Open the basemap. Return None if it is corrupt or has another format, so that pages still work."""
     basemap = Basemap(file)
     try:
         return basemap if basemap.metadata.get("format") == FORMAT_VERSION else None

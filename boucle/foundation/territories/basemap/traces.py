@@ -1,4 +1,4 @@
-"""An extract's lines and rings as flat arrays: a département has millions of points."""
+"""Store an extract's lines and rings (its *traces*) in flat arrays, since a département has millions of points."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -35,7 +35,7 @@ class Traces:
     places: list[Place]
 
     def boxes(self) -> Array:
-        """Return each trace's left, top, right and bottom."""
+        """Return each trace's bounding box as (left, top, right, bottom)."""
         if not len(self.kinds):
             return np.empty((0, 4), dtype=np.int32)
         first = self.starts[:-1]
@@ -52,7 +52,7 @@ class Traces:
 
 @dataclass
 class TraceCollector:
-    """Accumulate batches of shapes in degrees, discarding those outside the area."""
+    """Collects batches of shapes given in degrees, and discards the shapes outside the area."""
 
     area: tiles.Box | None
     points: list[Array] = field(default_factory=list)

@@ -19,13 +19,13 @@ Row = dict[str, str]
 
 
 class UnknownCodeError(ValueError):
-    """The lists lack this country or département; the argument is its code."""
+    """A country or département is not in the bundled lists. The exception's argument is its code."""
 
 
 def list_places(*, countries: Collection[str] = ("FR", "BE"), departments: Collection[str] = ()) -> list[Place]:
-    """Return places from widest to communes; `departments` restricts them to those and their ancestors.
+    """Return the bundled places, from the widest down to communes. Raise UnknownCodeError for an unknown code.
 
-    Raise UnknownCodeError.
+    If `departments` is given, return only those départements, the places in them and their ancestors.
     """
     unknown = sorted(set(countries) - set(COUNTRIES)) or sorted(
         set(departments) - {row["code"] for row in _read_list("departments")}
@@ -72,7 +72,7 @@ def _list_ancestor_codes(department: str, departments: dict[str, tuple[str, str]
 
 
 def _iter_french_communes(departments: dict[str, tuple[str, str]]) -> Iterator[Place]:
-    """A commune lies in its EPCI, then in its own département and region, even if the EPCI's differ."""
+    """Yield the French communes. Each lies in its own département and region, even if its EPCI is in another."""
     others = _load_former_names()
     for row in _read_list("communes"):
         group = (row["epci"],) if row["epci"] else ()
@@ -109,7 +109,7 @@ def _count_commune_slugs() -> Counter[str]:
 
 
 def _build_wider_place(listed: str, row: Row, code: str, within: tuple[str, ...]) -> Place:
-    """Suffix a département's or region's slug if it is shared: `paris-departement`, `la-reunion-region`."""
+    """Build an EPCI, département or region. A slug that clashes gets a suffix, as in `paris-departement`."""
     slug = slugify(names.fold(row["name"]))
     if listed != "epci" and (_count_commune_slugs()[slug] or slug in _list_shared_slugs()):
         slug += "-departement" if listed == "departments" else "-region"

@@ -166,7 +166,7 @@ def _read_source(folder: Path, name: str) -> list[Row]:
 
 
 def _write_list(name: str, fields: Sequence[str], rows: Iterable[Row]) -> None:
-    """Write sorted and without a timestamp, so that output is reproducible."""
+    # Sorted and without a timestamp, so that the output is reproducible.
     text = io.StringIO()
     writer = csv.DictWriter(text, fields, extrasaction="ignore", lineterminator="\n")
     writer.writeheader()

@@ -1,4 +1,4 @@
-"""Locate each commune: its border's centre, else GeoNames, else the mean of its neighbours."""
+"""Locate each commune from its border, else from GeoNames, else from the mean position of its neighbours."""
 
 import csv
 import lzma
@@ -83,7 +83,7 @@ def locate_belgian(rows: Sequence[Row], listed: Path) -> list[str]:
 
 
 def _merge_parts(row: Row, parts: Sequence[Mapping[str, str]]) -> Row:
-    """Locate a merged commune at the mean of its parts, and retain their names for search."""
+    """Combine former communes into one row, with their mean position, total population and names."""
     part_names = {part[language] for part in parts for language in ("nom_fr", "nom_nl")}
     others = sorted(({*row["other_names"].split("|")} | part_names) - {row["name"], ""})
     lat, lon = (sum(float(part[axis]) for part in parts) / len(parts) for axis in ("lat", "lon"))

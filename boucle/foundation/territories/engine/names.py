@@ -28,7 +28,7 @@ class PlaceQuery:
 
 
 def fold(name: str) -> str:
-    """Fold `Saint-Étienne`, `ST ETIENNE` and `st.-etienne` to `saint etienne`; at most 120 characters."""
+    """Normalize a place name: `Saint-Étienne` and `ST ETIENNE` give `saint etienne`. Keep at most 120 characters."""
     expanded = SLASH_FORMS.sub("sur ", name[:MAX_INPUT_LENGTH])
     words = [ABBREVIATIONS.get(word, word) for word in text.tokenize(expanded)]
     return " ".join(ORDINAL.sub(r"\1", word) for word in words if word)[:120].rstrip()
@@ -40,7 +40,7 @@ def strip_article(folded: str) -> str:
 
 
 def parse_place_queries(value: str) -> list[PlaceQuery]:
-    """Return the input's interpretations, likeliest first; the first with results wins."""
+    """Return the possible interpretations of a place search, most likely first."""
     line = text.clean_line(value[:MAX_INPUT_LENGTH])
     plain, hinted = [PlaceQuery(name=fold(line))], _parse_department_queries(line)
     candidates = [*_parse_postal_queries(line), *(hinted + plain if line.endswith(")") else plain + hinted)]
@@ -76,6 +76,6 @@ def _parse_department_queries(line: str) -> list[PlaceQuery]:
 
 
 def split_for_fuzzy_search(folded: str) -> tuple[str, str]:
-    """Return a prefix and a suffix, one of which survives any single insertion, deletion, change or swap."""
+    """Split a name into a prefix and a suffix, so that a single typo leaves at least one of them intact."""
     half = len(folded) // 2
     return folded[:half], folded[half + 1 :]

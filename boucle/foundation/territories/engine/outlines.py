@@ -89,14 +89,14 @@ def compute_box(geometry: Mapping[str, Any]) -> tiles.Box:
 
 
 def _to_mercator(points: np.ndarray[Any, Any]) -> np.ndarray[Any, Any]:
-    """Longitudes and latitudes in degrees to spherical Mercator, in radians, north upward."""
+    """Project longitudes and latitudes from degrees to spherical Mercator radians, with north up."""
     lat = np.radians(np.clip(points[:, 1], -tiles.LAT_LIMIT, tiles.LAT_LIMIT))
     return np.column_stack([np.radians(points[:, 0]), np.arcsinh(np.tan(lat))])
 
 
 @dataclass(frozen=True)
 class Viewport:
-    """Maps degrees to a drawing; `scale` is in units per radian and `middle` in radians."""
+    """Projects degrees onto a drawing. `scale` is in drawing units per radian, and `middle` is in radians."""
 
     scale: float
     middle: tuple[float, float]
@@ -117,7 +117,7 @@ def fit_viewport(area: tiles.Box, width: float, height: float) -> Viewport:
 
 
 def build_svg_paths(geometries: Sequence[Mapping[str, Any]], view: Viewport, max_length: int) -> list[str]:
-    """Return each border's path data, simplifying towards `max_length` characters in total."""
+    """Return each border's SVG path data, simplified to aim for at most `max_length` characters in total."""
     shapes = shapely.transform([shapely.geometry.shape(geometry) for geometry in geometries], view.project)
     shared = bool(len(shapes)) and bool(shapely.coverage_is_valid(shapes))
     tolerance = MIN_SVG_TOLERANCE

@@ -15,9 +15,10 @@ MAX_PATHS_LENGTH = 12_000  # characters of borders in one page
 def build_outline_paths(
     territories: Sequence[Territory], box: tiles.Box, width: float, height: float, *, most: int = MAX_PATHS_LENGTH
 ) -> list[tuple[Territory, str]]:
-    """Return `(territory, SVG path data)` in the given order, skipping those without a border.
+    """Return `(territory, SVG path data)` for each territory that has a border, in the given order.
 
-    The box is centred in `width` × `height` units, Mercator, north up; `most` bounds the total characters.
+    The box is projected with Mercator and centred in `width` × `height` units. `most` limits the paths' total length in
+    characters.
     """
     drawn = Outline.objects.in_bulk([territory.pk for territory in territories])
     shown = [territory for territory in territories if territory.pk in drawn]
@@ -34,7 +35,7 @@ def get_outlines_box(territories: Sequence[Territory]) -> tiles.Box | None:
 
 
 def get_communes_box(territory: Territory, margin: float) -> tiles.Box | None:
-    """Return the box around the communes' borders and, if some lack one, their centres plus `margin` degrees."""
+    """Return the bounding box of the communes. If some have no border, include their centres plus `margin` degrees."""
     borders = Outline.objects.filter(territory__outward__outside=territory)
     drawn = borders.aggregate(south=Min("south"), west=Min("west"), north=Max("north"), east=Max("east"))
     communes = hierarchy.list_communes(territory).filter(lat__isnull=False).order_by()

@@ -11,7 +11,7 @@ from boucle.foundation.territories.models import PostalName, Territory, Within
 
 
 def list_ancestor_ids(territory_id: int) -> list[int]:
-    """Return ids from the territory itself outward, in escalation order."""
+    """Return the ids of the territory and its ancestors, closest first. Items escalate in this order."""
     around = Within.objects.filter(inside=territory_id).order_by("distance", "outside_id")
     return list(around.values_list("outside_id", flat=True))
 
@@ -21,9 +21,9 @@ def list_descendant_ids(territory: Territory) -> QuerySet[Within, int]:
 
 
 def match_within(outside: Iterable[int], path: str = "territory") -> Exists:
-    """Filter a few rows of a large table by a correlated EXISTS; `path` leads from a row to its territory.
+    """Match the rows that lie in one of the `outside` territories. `path` is the lookup of a row's territory.
 
-    `territory__in=` would instead start from every descendant and all its rows.
+    Use this when other filters leave few rows. `territory__in=` would first read the rows of every descendant.
     """
     return Exists(Within.objects.filter(inside=OuterRef(path), outside__in=list(outside)))
 
@@ -54,7 +54,7 @@ def find_by_code(code: str) -> Territory | None:
 
 
 def _is_printable_ascii(text: str) -> bool:
-    """Screen out input that PostgreSQL or UTF-8 would reject."""
+    # Other input could make PostgreSQL or the UTF-8 encoder raise.
     return bool(text) and text.isascii() and text.isprintable()
 
 

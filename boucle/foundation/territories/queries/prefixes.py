@@ -5,10 +5,10 @@ from django.db.models import Q
 
 
 def match_prefix(field: str, prefix: str) -> Q:
-    """Match rows whose `field` (folded text or a code) starts with `prefix`.
+    """Match the rows whose `field` starts with `prefix`, using an index. The field holds folded text or a code.
 
-    SQLite's LIKE ignores the index, so it gets a range. PostgreSQL's ordering depends on the locale, so a range would
-    be wrong, and its LIKE has its own index.
+    SQLite gets a range condition, because its LIKE ignores the index. PostgreSQL gets LIKE, because its sort order
+    depends on the locale and a range would be wrong.
     """
     if connection.vendor == "sqlite":
         return Q(**{f"{field}__gte": prefix, f"{field}__lt": prefix + "\U0010ffff"})

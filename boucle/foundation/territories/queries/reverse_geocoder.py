@@ -11,7 +11,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Outline, Territory
 from boucle.foundation.territories.queries import hierarchy
 
-MAX_CENTRE_METRES = 15_000  # beyond this, a centre says nothing about a point
+MAX_CENTRE_METRES = 15_000  # a commune whose centre is farther is never chosen
 BORDER_TOLERANCE_METRES = 300  # quays, beaches and imprecise borders
 MAX_CENTRES = 24
 MIN_RADIUS_METRES = 500
@@ -19,7 +19,7 @@ DEFAULT_RADIUS_METRES = 2000  # the median French commune
 
 
 def find_commune_at(lat: float, lon: float, *, inside: Territory | None = None) -> Territory | None:
-    """Find the commune whose border contains the point, else the closest one without a border, within 15 km."""
+    """Find the commune whose border contains the point. Failing that, find the nearest commune centre within 15 km."""
     return _find_by_border(lat, lon, inside) or _find_by_centre(lat, lon, inside)
 
 
@@ -43,7 +43,7 @@ def _find_by_border(lat: float, lon: float, inside: Territory | None) -> Territo
 
 
 def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territory | None:
-    """Find a commune by distance to its centre. One with a border is skipped, unless the point is just outside it."""
+    """Find the commune with the nearest centre, skipping those whose known border is far from the point."""
     box = tiles.box_around(lat, lon, MAX_CENTRE_METRES)
     territories = Territory.objects.filter(
         level=Level.COMMUNE, lat__range=(box.south, box.north), lon__range=(box.west, box.east)
@@ -62,7 +62,7 @@ def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territo
 
 
 def _compute_weighted_distance(territory: Territory, lat: float, lon: float) -> float:
-    """Divide the distance by the square root of the radius, to favour large communes.
+    """Return the distance to a commune's centre, divided by the square root of its radius to favour large communes.
 
     In France this finds the right commune for nine points in ten, against eight or nine with the plain distance.
     """

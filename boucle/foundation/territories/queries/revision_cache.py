@@ -16,7 +16,7 @@ Compute = Callable[[Territory, *Args], Result]
 
 @dataclass(frozen=True)
 class RevisionKey:
-    """Cache key: equal for the same territory and revision, whichever instance was loaded."""
+    """A cache key that compares territories by id and revision."""
 
     territory_id: int
     revision: int
@@ -45,6 +45,6 @@ def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]
 
 
 def clear_revision_caches() -> None:
-    """Empty every revision cache. For tests, where ids and revisions are reused."""
+    """Empty every revision cache. Tests need this, because they reuse ids and revisions."""
     for clear in cache_clearers:
         clear()

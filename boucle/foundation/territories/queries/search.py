@@ -16,7 +16,7 @@ from boucle.foundation.territories.models import PostalName, Territory, Within
 from boucle.foundation.territories.queries import hierarchy, prefixes, reverse_geocoder
 
 EXACT, PREFIX, WORD, FUZZY = range(4)
-MIN_FUZZY_LENGTH = 4  # in shorter names one letter gives another name
+MIN_FUZZY_LENGTH = 4  # in a shorter name, changing one letter gives another real name
 MIN_WORD_SEARCH_LENGTH = 4
 COMMUNE_LEVELS = (Level.COMMUNE,)
 BELGIAN_CODE = re.compile(r"\d{5}", re.ASCII)  # a NIS code; Belgian postal codes have four digits
@@ -51,7 +51,7 @@ class PlaceSearchResult:
 
     @property
     def best_inside(self) -> list[Candidate]:
-        """The exact matches inside the territory, or else every match inside it."""
+        """The exact matches inside the territory or, if there are none, all the matches inside it."""
         inside = [candidate for candidate in self.candidates if candidate.is_inside]
         return [candidate for candidate in inside if candidate.is_exact] or inside
 
@@ -63,11 +63,11 @@ def search_places(
     limit: int = 8,
     levels: Collection[Level] = COMMUNE_LEVELS,
 ) -> PlaceSearchResult:
-    """Rank candidates: inside the territory first, then exact, prefix and fuzzy, then by population and code.
+    """Search for territories. Those in `inside` come first, then the best matches, then the most populated.
 
-    Accepts a current or former name (ignoring accents, case, hyphens, "St" and one typo), a postal code, both, an
-    address ending with both, "Saint-Denis (93)", coordinates and map URLs. Coordinates set `point` and give its commune
-    if known. Never raises on input.
+    The text may be a current or former name, a postal code, both, a full address, "Saint-Denis (93)", coordinates or a
+    map URL. Accents, case, hyphens and one typo are ignored. Coordinates also set the result's `point`. No input raises
+    an exception.
     """
     cleaned = text.replace("\x00", " ")
     if inside is not None and inside.country == "BE" and BELGIAN_CODE.fullmatch(cleaned.strip()):
@@ -130,7 +130,7 @@ def _match_name_prefix(query: names.PlaceQuery) -> Q:
 
 
 def match_word_prefix(query: names.PlaceQuery) -> Q:
-    """Like `match_name_prefix`, but on any word of the name."""
+    """Match the places that have a word of their name starting with the query's name."""
     coded = _match_name_prefix(dataclasses.replace(query, name=""))
     if query.postal_code:
         coded = Q(territory__in=PostalName.objects.filter(coded).values("territory"))
@@ -138,7 +138,7 @@ def match_word_prefix(query: names.PlaceQuery) -> Q:
 
 
 def _build_rank_expression(query: names.PlaceQuery) -> Case:
-    """Build the SQL expression that ranks a match; lower is better."""
+    """Build the SQL expression that ranks a match. Lower is better."""
     steps = [When(Q(folded=query.name), then=EXACT), When(Q(folded__startswith=query.name), then=PREFIX)]
     if not query.name:
         exact = Q(territory__code=query.code) if query.code else Q(postal_code=query.postal_code)
@@ -160,7 +160,7 @@ def _order_matches(
 def _list_fuzzy_matches(
     postal_names: QuerySet[PostalName, PostalName], query: names.PlaceQuery, inside: Territory | None
 ) -> list[tuple[int, int]]:
-    """Find names one typo away; the intact prefix or suffix narrows the query."""
+    """Find the names that are one typo away. Only names with the same prefix or suffix are compared."""
     start, end = names.split_for_fuzzy_search(query.name)
     postal_names = postal_names.filter(Q(folded__startswith=start) | Q(folded__endswith=end))
     if query.postal_code:

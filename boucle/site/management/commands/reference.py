@@ -51,7 +51,7 @@ def _iter_routes(patterns: list[URLPattern | URLResolver], prefix: str = "/") ->
 
 
 def _summarize_view(view: Any) -> str:
-    """Return the first sentence of a view's docstring, which every route must have."""
+    """Return the first sentence of a view's docstring. Every routed view must have one."""
     docstring = view.__doc__ or getattr(getattr(view, "view_class", None), "__doc__", "") or ""
     if not docstring.strip():
         raise CommandError(f"The view {view.__module__}.{view.__name__} needs a docstring.")

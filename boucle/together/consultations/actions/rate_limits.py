@@ -10,9 +10,9 @@ MAX_STATEMENTS = 1000
 
 def consume_join_quota(request: HttpRequest) -> bool:
     """Count one join against the visitor's IP address, and return False if it is over the limit."""
-    return guard_actions.is_within_limit(request, scope="joins", limit=MAX_JOINS)
+    return guard_actions.allow_request(request, scope="joins", limit=MAX_JOINS)
 
 
 def consume_statement_quota(request: HttpRequest) -> bool:
     """Count one statement against the visitor's IP address, and return False if it is over the limit."""
-    return guard_actions.is_within_limit(request, scope="statements", limit=MAX_STATEMENTS)
+    return guard_actions.allow_request(request, scope="statements", limit=MAX_STATEMENTS)

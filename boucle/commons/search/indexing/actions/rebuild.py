@@ -63,7 +63,7 @@ def rebuild_index(*, progress: Callable[[int, int], object] = _ignore_progress) 
 
 @contextmanager
 def _without_indexes() -> Iterator[None]:
-    """Drop the two large tables' indexes and triggers, and recreate them on exit."""
+    """Drop the indexes and triggers of the two large tables, and recreate them on exit."""
     listing_sql = SQLITE_INDEXES_SQL if connection.vendor == "sqlite" else POSTGRESQL_INDEXES_SQL
     with connection.cursor() as cursor:
         if connection.vendor == "postgresql":
@@ -108,7 +108,7 @@ def _fill_tables(progress: Callable[[int, int], object]) -> int:
 
 
 def _insert_index_rows(contributions: Iterable[Contribution], lookup: IndexLookup) -> None:
-    """Insert plain tuples: a million contributions make twelve million rows."""
+    # Plain tuples, for speed: a million contributions make twelve million rows.
     values = [
         (lane, territory, theme, update.compute_rank(contribution), lookup.get_tile(contribution), contribution.pk)
         for contribution in contributions

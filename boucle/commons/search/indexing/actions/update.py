@@ -1,7 +1,7 @@
-"""Index and unindex contributions. Each is rewritten whole, so indexing is idempotent.
+"""Add contributions to the search index and remove them. Indexing is idempotent.
 
-The database derives the postings from the documents (triggers on SQLite, a generated column on PostgreSQL), so they
-cannot diverge. Document frequencies are counted here.
+The database builds the full-text index from the `Document` rows, with triggers on SQLite and a generated column on
+PostgreSQL. This module maintains the number of documents per term.
 """
 
 import itertools
@@ -124,7 +124,7 @@ def index_contributions(*, ids: Collection[int]) -> int:
 
 
 def _lock_contributions(ids: Collection[int]) -> set[str]:
-    """Serialise workers that index the same contribution; return the kinds."""
+    """Lock the contributions, so that two workers cannot index the same one at once. Return their kinds."""
     contributions = Contribution.objects.select_for_update().filter(pk__in=ids).order_by("pk")
     return set(contributions.values_list("kind", flat=True))
 
@@ -152,7 +152,6 @@ def iter_published(ids: Collection[int], kinds: Collection[str]) -> Iterator[Con
 
 
 def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) -> list[Document]:
-    """Index contributions that are not in the index yet."""
     lookup.load(contributions)
     index_rows = [index_row for contribution in contributions for index_row in _build_index_rows(contribution, lookup)]
     IndexRow.objects.bulk_create(index_rows, batch_size=BATCH_SIZE)
@@ -164,7 +163,7 @@ def _add_to_index(contributions: Collection[Contribution], lookup: IndexLookup) 
 
 
 def compute_rank(contribution: Contribution) -> int:
-    """The last verification time, in Unix milliseconds."""
+    """Return the contribution's sort key, which is its last verification time in Unix milliseconds."""
     assert contribution.verified_at is not None, "the database refuses a published row without a check"
     return round(contribution.verified_at.timestamp() * 1000)
 
@@ -200,7 +199,7 @@ def build_document(contribution: Contribution, lookup: IndexLookup) -> Document:
 
 
 def _list_regional_stems(document_: Document, large: Iterable[tuple[int, int]]) -> list[str]:
-    """Repeat the stems per department and region, so that a search there reads short posting lists."""
+    """Return the stems with each department and region suffix. A regional search then reads far fewer entries."""
     stems = sorted(set(f"{document_.title} {document_.body} {document_.names}".split()))
     suffixes = [engine.regional_suffix(*place) for place in large]
     return [stem + suffix for suffix in suffixes for stem in stems]
@@ -214,7 +213,7 @@ def count_stems(documents: Iterable[Document]) -> Counter[str]:
 
 
 def _update_term_counts(documents: Iterable[Document], sign: int) -> None:
-    """Add (`sign` 1) or remove (-1) the documents' stems, in sorted order to avoid deadlocks."""
+    """Add `sign` (1 or -1) to the count of each of the documents' stems. Stems are sorted to avoid deadlocks."""
     counts = count_stems(documents)
     if sign > 0:
         _create_missing_terms(sorted(counts))

@@ -38,7 +38,7 @@ def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
     created: list[AlertSubscriber] = []
 
     def save() -> None:
-        if not guard_actions.is_within_limit(request, scope="alerts", limit=MAX_SIGN_UPS_AN_HOUR):
+        if not guard_actions.allow_request(request, scope="alerts", limit=MAX_SIGN_UPS_AN_HOUR):
             raise NotAllowedError(_("Too many requests came from your network this hour. Try again later."))
         created.append(subscriptions.sign_up(form.get_details()))
 

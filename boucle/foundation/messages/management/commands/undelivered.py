@@ -61,7 +61,7 @@ class Command(BaseCommand):
 
 
 def _format_failure(email: OutgoingEmail) -> str:
-    """Describe a failed email without its recipient."""
+    # Never include the recipient.
     reference = email.context.get("reference", "")
     params = {
         "number": email.pk,

@@ -123,7 +123,7 @@ class Command(BaseCommand):
 
 
 def _initialize_in_subprocess() -> None:
-    """Set up the site in a child process, or the server would keep 100 MB of migrations and communes in memory."""
+    """Set up the site in a child process, so that the server does not keep 100 MB of setup data in memory."""
     connections.close_all()
     process = multiprocessing.get_context("fork").Process(target=bootstrap.initialize_database)
     process.start()
