@@ -2,7 +2,9 @@
 
 from django.urls import include, path
 
+from boucle.after.lessons.debrief import urls as debrief_urls
 from boucle.commons.moderation import urls as moderation_urls
+from boucle.during.watch import urls as watch_urls
 from boucle.during.watch.closure import urls as closure_urls
 
 urlpatterns = [
@@ -23,7 +25,8 @@ urlpatterns = [
     path("", include("boucle.before.dominos.urls")),
     path("", include("boucle.during.initiatives.urls")),
     path("", include("boucle.during.exchange.urls")),
-    path("", include("boucle.during.watch.urls")),
+    # Likewise, the debrief needs lessons, which the crisis room cannot import.
+    path("", include(([*watch_urls.urlpatterns, *debrief_urls.urlpatterns], watch_urls.app_name))),
     path("", include("boucle.after.lessons.urls")),
     path("", include("boucle.after.library.urls")),
     path("", include("boucle.together.consultations.urls")),

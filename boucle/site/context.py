@@ -2,7 +2,7 @@
 
 Views set `request.territory` and `request.situation` before rendering; otherwise the only open territory is used, if
 there is just one. Active alerts are loaded once per territory revision. Public pages are cached for everyone, so only
-`staff_menu` depends on the user, and it is lazy.
+`staff_menu` and `workspace` depend on the user, and they are lazy.
 """
 
 from dataclasses import dataclass
@@ -15,6 +15,7 @@ from django.urls import reverse
 from django.utils.functional import SimpleLazyObject
 
 from boucle.during.watch.alerts import banner
+from boucle.during.watch.workspace.menu import build_workspace
 from boucle.foundation.core import clock
 from boucle.site import queries
 from boucle.site.registry import navigation, staff_menu
@@ -40,6 +41,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
         "my_space_url": reverse("accounts:space"),
         "page_date": clock.now(),
+        "workspace": SimpleLazyObject(lambda: build_workspace(request)),
         "staff_menu": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),
     }
 

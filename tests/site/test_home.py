@@ -120,7 +120,7 @@ def test_an_exercise_never_shows_on_the_home(db: None, client: Client) -> None:
     page = body(client, "/")
     assert "Nuit noire" not in page
     assert "Fiche d’exercice" not in page
-    assert "watermark" not in page
+    assert "ribbon" not in page
 
 
 def test_an_exercise_is_marked_on_every_side(db: None, client: Client) -> None:
@@ -130,7 +130,7 @@ def test_an_exercise_is_marked_on_every_side(db: None, client: Client) -> None:
     page = body(client, f"/?situation={exercise.slug}")
     assert re.search(r"<title>\[Exercice\]", page)
     assert '<body class=" exercise">' in page
-    assert page.count('data-word="EXERCICE"') == 3
+    assert "<b>EXERCICE.</b>" in page
     assert '<meta name="robots" content="noindex">' in page
     assert '<span class="mark trial">Exercice</span>' in page
     assert f'name="situation" value="{exercise.slug}"' in page

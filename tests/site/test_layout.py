@@ -122,7 +122,7 @@ def list_menu_items(user: User | AnonymousUser) -> list[str]:
     request = RequestFactory().get("/")
     request.user = user
     with translation.override("en"):
-        return [str(item.label) for item in staff_menu.build_staff_menu(request)]
+        return [str(item.label) for group in staff_menu.build_staff_menu(request) for item in group.children or [group]]
 
 
 def test_a_stranger_has_no_staff_menu_item(db: None) -> None:
@@ -132,7 +132,7 @@ def test_a_stranger_has_no_staff_menu_item(db: None) -> None:
 
 def test_a_referent_decides(db: None) -> None:
     found = list_menu_items(accounts.referent(contributions.commune("Bron"), contributions.theme()))
-    assert found == ["To decide", "Reports and claims", "My tasks"]
+    assert found == ["To decide", "My tasks", "Reports and claims"]
 
 
 def test_a_coordinator_has_the_full_staff_menu(db: None) -> None:
@@ -148,7 +148,7 @@ def test_a_coordinator_has_the_full_staff_menu(db: None) -> None:
         ("plans:answer", "ABC", "Plans"),
         ("consultations:groups", "ABC", "Consultations"),
         ("consultations:reasons", "ABC", "Consultations"),
-        ("lessons:analyse", "ABC", "The loop"),
+        ("lessons:analyse", "ABC", "Lessons"),
         ("dominos:new", "bron", "Dominoes"),
     ],
 )
@@ -160,7 +160,9 @@ def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, arg
     request = RequestFactory().get(path)
     request.user, request.resolver_match = accounts.coordinator(place), resolve(path)
     with translation.override("en"):
-        assert [str(item.label) for item in staff_menu.build_staff_menu(request) if item.is_current] == [label]
+        menu = staff_menu.build_staff_menu(request)
+        assert [str(item.label) for group in menu for item in group.children or [group] if item.is_current] == [label]
+    assert len(menu) == 7
 
 
 def test_no_entry_is_current_on_a_page_that_everybody_reads(db: None) -> None:

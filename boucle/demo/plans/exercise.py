@@ -7,7 +7,7 @@ from typing import Any
 
 from boucle.before.plans.activation.actions import activations, exercises, injects, scenarios
 from boucle.before.plans.enums import DebriefFormat
-from boucle.before.plans.models import Activation, Measure, Scenario
+from boucle.before.plans.models import Activation, Inject, Measure, Scenario
 from boucle.commons.moderation.actions import close
 from boucle.demo.plans.context import SeedContext, SeedStep, days_ago, get_exercise_start, load_data
 from boucle.foundation.core import clock
@@ -101,7 +101,7 @@ def _start_task(cast: SeedContext, title: str, kept: list[Activation]) -> None:
 
 
 def _play_inject(cast: SeedContext, number: int, seen: str, kept: list[Activation]) -> None:
-    inject = kept[0].scenario.injects.all()[number]
+    inject = Inject.objects.filter(scenario=kept[0].scenario_id).all()[number]
     injects.play_inject(activation=kept[0], inject=inject, user=cast.coordinator, seen=seen)
 
 

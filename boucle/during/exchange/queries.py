@@ -102,6 +102,10 @@ def select_callees() -> QuerySet[Callee]:
     return Callee.objects.select_related("campaign", "owner").order_by(rank, "-unanswered", "pk")
 
 
+def select_callees_to_reach() -> QuerySet[Callee]:
+    return select_callees().filter(campaign__ended_at=None).exclude(outcome__in=SAFE_OUTCOMES)
+
+
 def get_unattended_since(need: Need) -> datetime | None:
     """Return the time of the latest event that staff have not acknowledged, or None."""
     acknowledged = need.acknowledged_at
@@ -294,7 +298,7 @@ def _build_welfare_call_source() -> ItemSource:
     return ItemSource(
         kind="welfare_call",
         label=_("Vulnerable people to reach"),
-        rows=select_callees().filter(campaign__ended_at=None).exclude(outcome__in=SAFE_OUTCOMES),
+        rows=select_callees_to_reach(),
         build=lambda callee: OpenItem(
             key=f"welfare_call:{callee.pk}",
             # Names appear only on pages that write to the register's access log.

@@ -21,9 +21,11 @@ class WatchConfig(AppConfig):
         from boucle.during.watch.log import receivers
         from boucle.during.watch.signals import injects
         from boucle.during.watch.signals.actions import dispatch, sms
+        from boucle.during.watch.workspace.actions import tasks as workspace_tasks
         from boucle.foundation.lifecycle import registry
+        from boucle.foundation.situations.events import action_recorded
         from boucle.foundation.sms.events import unsolicited_received
-        from boucle.foundation.tasks.events import danger_noted, task_ended
+        from boucle.foundation.tasks.events import danger_noted, task_changed, task_ended
 
         registry.register_kind(_build_observation_kind())
         registry.register_kind(_build_notice_kind())
@@ -32,7 +34,9 @@ class WatchConfig(AppConfig):
         events.danger_reported.connect(receivers.log_danger)
         danger_noted.connect(dispatch.ingest_task_note)
         unsolicited_received.connect(sms.ingest_sms)
-        task_ended.connect(receivers.log_task_end)
+        task_changed.connect(receivers.log_task_step)
+        task_ended.connect(workspace_tasks.notify_cancellation)
+        action_recorded.connect(receivers.log_action)
         _register_background_tasks()
         _register_source_tasks()
         _register_escalation_tasks()

@@ -12,7 +12,6 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.decorators import decorator_from_middleware
 from django.utils.functional import SimpleLazyObject
-from django.utils.translation import gettext_lazy as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
@@ -28,15 +27,6 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-
-TABS = (
-    (_("Overview"), "watch:board"),
-    (_("Log"), "watch:log"),
-    (_("Handover"), "watch:handover"),
-    (_("Signals"), "watch:signals"),
-    (_("Situation reports"), "watch:reports"),
-    (_("Alerts"), "watch:alerts"),
-)
 
 
 @dataclass(frozen=True)
@@ -103,19 +93,12 @@ def render_room(
         "situation": room.situation,
         "place": room.situation.territory,
         "seat": ctx.seat,
-        "tabs": _list_tabs(request, room),
         "is_exercise": queries.is_exercise(room),
         "can_tell": SimpleLazyObject(lambda: rules.can_publish(room, ctx.user)),
         "live": reverse("live:follow", args=[live_queries.sign_ticket(room.channel, is_brief=True)]),
         "after": ctx.last_event_id,
     }
     return render(request, template, {**base_context, **context}, status=status)
-
-
-def _list_tabs(request: HttpRequest, room: Room) -> list[tuple[Any, str, bool]]:
-    tabs = [(label, reverse(route, args=[room.pk])) for label, route in TABS]
-    current_path = max((path for _label, path in tabs if request.path.startswith(path)), key=len, default="")
-    return [(label, path, path == current_path) for label, path in tabs]
 
 
 @require_safe

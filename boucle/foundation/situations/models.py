@@ -73,6 +73,7 @@ class Situation(models.Model):
     common_searches = models.JSONField(default=list)
     asked_fields = models.JSONField(default=list)  # optional fields that the form asks for
     themes = models.ManyToManyField(Theme, related_name="situations")
+    communes = models.ManyToManyField(Territory, related_name="+", blank=True)  # those affected; empty: all
     decision_hours = models.PositiveSmallIntegerField(default=48)  # before an item is escalated
     review_days = models.PositiveSmallIntegerField(default=30)  # between reviews of a published fiche
     end_review_on = models.DateField()  # when coordinators decide whether to close it

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -23,7 +24,8 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Entrusted, Step, Task
 from boucle.foundation.territories.models import Territory
 
-MAX_LENGTHS = {"title": 160, "detail": 2000, "role": 60, "means": 300, "evidence": 1000, "reason": 500}
+MAX_EVIDENCE_FILES = 20
+MAX_LENGTHS = {"title": 160, "detail": 2000, "role": 60, "means": 300, "place": 200, "evidence": 1000, "reason": 500}
 
 
 @dataclass(frozen=True)
@@ -39,6 +41,8 @@ class TaskDraft:
     origin: Contribution | None = None  # a section, lesson or proposal
     form_key: UUID | None = None
     is_rescue: bool = False
+    place: str = ""
+    point: tuple[float, float] | None = None  # latitude, longitude
 
 
 def create_task(*, territory: Territory, draft: TaskDraft, by: User | None, situation: Situation | None = None) -> Task:
@@ -99,6 +103,9 @@ def _build_task(
         role=role,
         owner=draft.owner,
         means=_clean_field("means", draft.means),
+        place=_clean_field("place", draft.place),
+        lat=draft.point[0] if draft.point else None,
+        lon=draft.point[1] if draft.point else None,
         due_at=draft.due_at,
         form_key=draft.form_key,
         created_at=now,
@@ -231,6 +238,20 @@ def report_failure(*, task: Task, contact: Contact, note: str) -> Task:
     return locked if is_repeated else _set_status(locked, TaskStatus.TO_DO, None, note)
 
 
+@transaction.atomic
+def attach_evidence(*, task: Task, by: User, files: Sequence[Attachment]) -> None:
+    """Attach files to a task, open or ended. A file that it already has is skipped."""
+    locked = _lock_task(task)
+    rules.check_perform(locked, by)
+    if not files:
+        raise NotAllowedError(_("Choose a file."))
+    new = [each for each in files if not locked.files.filter(name=each.name, content=each.content).exists()]
+    if locked.files.count() + len(new) > MAX_EVIDENCE_FILES:
+        raise NotAllowedError(_("A task takes at most %(most)d files.") % {"most": MAX_EVIDENCE_FILES})
+    for each in new:
+        locked.files.create(name=each.name, type=each.type, content=each.content, at=clock.now(), by=by)
+
+
 def _lock_task(task: Task) -> Task:
     tasks = Task.objects.select_related("territory", "situation", "owner")
     return tasks.select_for_update(of=("self",)).get(pk=task.pk)
@@ -259,6 +280,8 @@ def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> 
         owner=task.owner,
         note=note,
     )
+    if not source == task.standing == TaskStatus.DONE:  # otherwise only the evidence changed
+        events.task_changed.send(sender=None, task=task, source=source, user=by, note=note)
     return task
 
 

@@ -10,3 +10,7 @@ task_assigned = Signal()
 
 # Sent when a note about the task of a situation may mean that a life is in danger, with `task` and `note`.
 danger_noted = Signal()
+
+# Sent inside the transaction of every step after a task's creation, with `task`, `source` (its former status), `user`
+# and `note`.
+task_changed = Signal()

@@ -30,6 +30,9 @@ class Task(models.Model):
     role = models.CharField(max_length=60, blank=True)  # assigned role: "Logistics", "Rescue"
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="tasks")
     means = models.CharField(max_length=300, blank=True)  # money, people, equipment that it needs
+    place = models.CharField(max_length=200, blank=True, default="")
+    lat = models.FloatField(null=True, blank=True)
+    lon = models.FloatField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)
     is_rescue = models.BooleanField(default=False)  # given for an emergency: listed before any deadline
     standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)
@@ -129,3 +132,20 @@ class Step(models.Model):
 
     def __str__(self) -> str:
         return f"{self.task_id}.{self.number} {self.target}"
+
+
+class EvidenceFile(models.Model):
+    """A photo or document that shows what was done for a task. Photos are re-encoded without metadata."""
+
+    task = models.ForeignKey(Task, models.CASCADE, related_name="files")
+    name = models.CharField(max_length=120)
+    type = models.CharField(max_length=80)
+    content = models.BinaryField()
+    at = models.DateTimeField()
+    by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return self.name

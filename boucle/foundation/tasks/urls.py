@@ -11,4 +11,6 @@ urlpatterns = [
     path("yours/<str:token>/", views.contact_task_list, name="entrusted"),
     path("<uuid:uid>/", views.task_detail, name="task"),
     path("<uuid:uid>/move/", views.update_task, name="move"),
+    path("<uuid:uid>/files/", views.upload_evidence, name="upload"),
+    path("<uuid:uid>/files/<int:number>/", views.download_evidence, name="file"),
 ]

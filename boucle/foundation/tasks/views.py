@@ -17,12 +17,13 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core import attachments, clock, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.views import layout
 from boucle.foundation.tasks import actions, engine, queries, rules
@@ -96,6 +97,29 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     )
 
 
+@require_POST
+@never_cache
+@login_required
+def upload_evidence(request: HttpRequest, uid: UUID) -> HttpResponseBase:
+    """Attach photos or documents to a task."""
+    task, user = _get_visible_task_or_404(request, uid), current_user.get_member(request)
+
+    def attach() -> None:
+        actions.attach_evidence(task=task, by=user, files=attachments.clean_uploads(request.FILES.getlist("files")))
+
+    form_actions.run_with_message(request, _("It is saved."), attach)
+    return redirect("tasks:task", uid)
+
+
+@require_safe
+@never_cache
+@login_required
+def download_evidence(request: HttpRequest, uid: UUID, number: int) -> HttpResponse:
+    """Serve a task's evidence file: a re-encoded image inline, anything else as a download."""
+    file = or_404(_get_visible_task_or_404(request, uid).files.filter(pk=number).first())
+    return attachments.build_file_response(attachments.Attachment(file.name, file.type, bytes(file.content)))
+
+
 @require_http_methods(["GET", "HEAD", "POST"])
 @never_cache
 def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
@@ -114,7 +138,7 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
         )
         first = next(real, tasks[0])
         layout.set_page_context(request, first.territory, first.situation)
-    context = {"tasks": tasks, "open": sum(task.is_open for task in tasks), "now": clock.now()}
+    context = {"contact": contact, "tasks": tasks, "open": sum(task.is_open for task in tasks), "now": clock.now()}
     context["failed_ids"] = queries.list_failed_task_ids(contact)
     return page_cache.mark_private(layout.render_page(request, "tasks/entrusted.html", context))
 
@@ -167,6 +191,7 @@ def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wan
     context = {
         "task": task,
         "steps": list(task.steps.select_related("by", "owner").order_by("number")),
+        "files": list(task.files.defer("content")),
         "is_late": engine.is_late(task, clock.now()),
         "origin_url": lifecycle_queries.build_detail_path(task.origin.kind, task.origin.reference)
         if task.origin

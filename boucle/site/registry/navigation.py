@@ -11,6 +11,7 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site.registry.accessibility import MENTION
@@ -23,14 +24,6 @@ class Entry:
     package: str = ""  # dotted path; its views make the entry current
     query: str = ""
     in_territory: bool = True  # its route takes the territory's slug
-
-
-@dataclass(frozen=True)
-class NavLink:
-    label: Any
-    url: str
-    is_current: bool = False
-    count: int | None = None
 
 
 MAIN_MENU = (

@@ -11,12 +11,18 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.moderation.queries import queue
+from boucle.during.exchange.queries import select_open_needs
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.counts import count_together
+from boucle.foundation.core.navigation import NavLink
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_within
 from boucle.site.registry import navigation
 
 Scopes = Sequence[Scope]
@@ -42,7 +48,7 @@ def _can_export(scopes: Scopes) -> bool:
     return any(scope.can_export for scope in scopes)
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class StaffMenuItem:
     label: Any  # lazy
     route: str
@@ -52,82 +58,110 @@ class StaffMenuItem:
     pages: str = ""  # dotted path of the URL patterns on which the item is current
 
 
+def _for_coordinators(label: Any, route: str, pages: str = "", *, is_public: bool = False) -> StaffMenuItem:
+    return StaffMenuItem(label, route, _is_coordinator, in_territory=True, is_public=is_public, pages=pages)
+
+
+@dataclass(frozen=True)
+class StaffMenuGroup:
+    label: Any  # lazy
+    items: Sequence[StaffMenuItem]
+
+
 STAFF_MENU = (
-    StaffMenuItem(_("To decide"), "moderation:queue", _can_decide),
-    StaffMenuItem(_("Reports and claims"), "initiatives:waiting", _can_decide),
-    StaffMenuItem(_("Crisis room"), "watch:rooms", _can_see_all_themes, pages="boucle.during.watch.urls.patterns"),
-    StaffMenuItem(
-        _("Neighbours"),
-        "exchange:board",
-        _is_coordinator,
-        in_territory=True,
-        pages="boucle.during.exchange.urls.dispatcher_patterns",
+    StaffMenuGroup(
+        _("My home"),
+        (
+            StaffMenuItem(_("To decide"), "moderation:queue", _is_member),
+            StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
+            StaffMenuItem(_("Reports and claims"), "initiatives:waiting", _can_decide),
+        ),
     ),
-    StaffMenuItem(_("Alert subscribers"), "watch:subscribers", _is_coordinator, in_territory=True),
-    StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
-    StaffMenuItem(_("Dashboard"), "moderation:dashboard", _is_coordinator, in_territory=True),
-    StaffMenuItem(_("Situations"), "moderation:situations", _is_coordinator, in_territory=True),
-    StaffMenuItem(
-        _("Plans"), "plans:kept", _is_coordinator, in_territory=True, pages="boucle.before.plans.urls.staff.patterns"
+    StaffMenuGroup(
+        _("Crises"),
+        (
+            StaffMenuItem(
+                _("Crisis room"), "watch:rooms", _can_see_all_themes, pages="boucle.during.watch.urls.patterns"
+            ),
+            _for_coordinators(_("Situations"), "moderation:situations"),
+            _for_coordinators(_("Alert subscribers"), "watch:subscribers"),
+        ),
     ),
-    StaffMenuItem(
-        _("Consultations"),
-        "consultations:prepared",
-        _is_coordinator,
-        in_territory=True,
-        pages="boucle.together.consultations.urls.facilitator_patterns",
+    StaffMenuGroup(
+        _("Mutual aid"),
+        (
+            _for_coordinators(_("Neighbours"), "exchange:board", "boucle.during.exchange.urls.dispatcher_patterns"),
+            _for_coordinators(_("Dashboard"), "moderation:dashboard"),
+        ),
     ),
-    StaffMenuItem(
-        _("Workshops"),
-        "workshops:prepared",
-        _is_coordinator,
-        in_territory=True,
-        pages="boucle.together.workshops.urls.facilitator_patterns",
+    StaffMenuGroup(
+        _("Plans"),
+        (
+            _for_coordinators(_("Plans"), "plans:kept", "boucle.before.plans.urls.staff.patterns"),
+            _for_coordinators(_("Dominoes"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True),
+        ),
     ),
-    StaffMenuItem(
-        _("The loop"),
-        "lessons:kept",
-        _is_coordinator,
-        in_territory=True,
-        pages="boucle.after.lessons.urls.staff_patterns",
+    StaffMenuGroup(
+        _("Participation"),
+        (
+            _for_coordinators(
+                _("Consultations"), "consultations:prepared", "boucle.together.consultations.urls.facilitator_patterns"
+            ),
+            _for_coordinators(
+                _("Workshops"), "workshops:prepared", "boucle.together.workshops.urls.facilitator_patterns"
+            ),
+        ),
     ),
-    StaffMenuItem(
-        _("Dominoes"),
-        "dominos:list",
-        _is_coordinator,
-        in_territory=True,
-        is_public=True,
-        pages="boucle.before.dominos.urls.urlpatterns",
+    StaffMenuGroup(
+        _("Lessons"), (_for_coordinators(_("The loop"), "lessons:kept", "boucle.after.lessons.urls.staff_patterns"),)
     ),
-    StaffMenuItem(_("Import"), "opendata:import", _is_coordinator, in_territory=True),
-    StaffMenuItem(_("Export"), "moderation:export", _can_export),
-    StaffMenuItem(_("People"), "accounts:people", _is_coordinator),
-    StaffMenuItem(_("State of this site"), "running:state", _is_coordinator),
+    StaffMenuGroup(
+        _("Administration"),
+        (
+            StaffMenuItem(_("People"), "accounts:people", _is_coordinator),
+            _for_coordinators(_("Import"), "opendata:import"),
+            StaffMenuItem(_("State of this site"), "running:state", _is_coordinator),
+            StaffMenuItem(_("Export"), "moderation:export", _can_export),
+        ),
+    ),
 )
 
 
-def build_staff_menu(request: HttpRequest) -> list[navigation.NavLink]:
-    """Return the menu items that the user's scopes allow. The queue's item includes its count."""
+def build_staff_menu(request: HttpRequest) -> list[NavLink]:
+    """Return the groups that the user's scopes allow. Each leads to its first item, and has its items as children."""
     scopes = list(accounts_queries.list_scopes(request.user))
     place = _pick_coordinated_territory(request, scopes)
     is_of_page = place is not None and place == getattr(request, "territory", None)
     home = navigation.get_request_home(request, place) if is_of_page else navigation.find_home_territory(place)
-    found = [
-        (item, _build_item_url(item, home if item.is_public else place))
-        for item in STAFF_MENU
-        if item.is_allowed(scopes)
-    ]
-    here = max((url for item, url in found if url and _is_current(item, url, request)), key=len, default="")
-    return [
-        navigation.NavLink(
-            item.label,
-            url,
-            url == here,
-            queue.count_assigned(current_user.get_member(request), scopes) if item is STAFF_MENU[0] else None,
-        )
-        for item, url in found
-        if url
-    ]
+    items = [item for group in STAFF_MENU for item in group.items if item.is_allowed(scopes)]
+    urls = {item: url for item in items if (url := _build_item_url(item, home if item.is_public else place))}
+    here = max((url for item, url in urls.items() if _is_current(item, url, request)), key=len, default="")
+    counts = _count_waiting(request, scopes) if urls else {}
+    menu = []
+    for group in STAFF_MENU:
+        links = [
+            NavLink(item.label, urls[item], urls[item] == here, counts.get(item.route, 0))
+            for item in group.items
+            if item in urls
+        ]
+        if links:
+            is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
+            menu.append(NavLink(group.label, links[0].url, is_current, count, links if links[1:] else ()))
+    return menu
+
+
+def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
+    """Return the counts by route. Apart from the moderation queue, they take one query."""
+    user = current_user.get_member(request)
+    visible = [scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None]
+    counts = count_together(
+        {
+            "tasks:mine": Task.objects.open().filter(owner=user),
+            "watch:rooms": Situation.objects.running().filter(match_within(visible)),
+            "exchange:board": select_open_needs().filter(match_within(visible, "contribution__territory")),
+        }
+    )
+    return counts | {"moderation:queue": queue.count_assigned(user, scopes) if _can_decide(scopes) else 0}
 
 
 def _is_current(item: StaffMenuItem, url: str, request: HttpRequest) -> bool:

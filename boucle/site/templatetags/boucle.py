@@ -10,6 +10,7 @@ from django.utils.html import format_html
 from django.utils.safestring import SafeString, mark_safe
 
 from boucle.commons.search.lists import projection
+from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
@@ -34,7 +35,7 @@ def home_url(context: Context) -> str:
 
 
 @register.simple_tag(takes_context=True)
-def rooms(context: Context) -> list[navigation.NavLink]:
+def rooms(context: Context) -> list[NavLink]:
     """Return the main menu's links. A view may set `menu_folder` in its context to choose the current link."""
     request = context.get("request")
     folder = context.get("menu_folder") or (navigation.get_view_module(request) if request else "")
@@ -42,7 +43,7 @@ def rooms(context: Context) -> list[navigation.NavLink]:
 
 
 @register.simple_tag(takes_context=True)
-def foot_links(context: Context, column: str) -> list[navigation.NavLink]:
+def foot_links(context: Context, column: str) -> list[NavLink]:
     return navigation.build_links(navigation.FOOTER_COLUMNS[column], context.get("home_territory"))
 
 

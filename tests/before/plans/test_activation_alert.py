@@ -128,7 +128,7 @@ def test_with_mail_down_the_board_lists_whom_to_call_until_they_are_reached(clie
     assert "Mairie" not in client.post(reached, follow=True).context["unreached"]
     assert (list_open_titles(), ContactReading.objects.count()) == (["Logistique"], 1)
     client.post(reached, {"undo": "1"})
-    assert "Mairie, Logistique" in client.get(f"/activations/{activation.pk}/end/").text
+    assert list_open_titles() == ["Mairie", "Logistique"]
 
 
 def test_a_task_whose_owner_was_not_notified_gives_their_number(client: Client, mail_down: None) -> None:
@@ -146,11 +146,10 @@ def test_a_task_whose_owner_was_not_notified_gives_their_number(client: Client, 
 def test_ending_a_real_activation_keeps_its_tasks_and_its_situation_open(client: Client) -> None:
     activation = plan_active_factories.activation(plan_active_factories.scenario(listed()), nature=Nature.REAL)
     client.force_login(activation.started_by)
-    assert " checked" not in client.get(f"/activations/{activation.pk}/end/").text
     client.post(f"/activations/{activation.pk}/end/", {"reason": ""})
     activation.refresh_from_db()
     assert activation.ended_at and not activation.situation.is_closed
-    assert "Actions encore ouvertes\xa0: 4" in client.get(f"/activations/{activation.pk}/debrief/").text
+    assert "Actions encore ouvertes\xa0: 4" in client.get(f"/activations/{activation.pk}/debrief/", follow=True).text
 
 
 def test_the_migration_finds_the_recipients_of_a_running_activation() -> None:

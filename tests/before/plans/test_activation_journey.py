@@ -65,17 +65,19 @@ def play(page: Page) -> None:
 
 def debrief(page: Page, row: Activation) -> None:
     page.goto(f"/activations/{row.pk}/board/")
-    page.get_by_role("link", name="Terminer et débriefer").click()
-    expect(page.get_by_label("Pourquoi on les abandonne")).to_have_value("L’exercice est terminé.")
+    page.get_by_role("link", name="Vue d’ensemble").first.click()
+    page.get_by_role("link", name="Fin de crise").click()
     page.get_by_role("checkbox", name="Tenir le standard").uncheck()
-    page.get_by_role("button", name="Terminer l’activation").click()
+    page.get_by_role("button", name="Voir ce qui va se passer").click()
+    page.locator("button[value=close]").click()
+    page.locator("form summary").click()
     page.get_by_label("Combien de personnes y étaient").fill("12")
     page.get_by_label("Que devait-il se passer ?").fill("La citerne part avant 17 h.")
     page.get_by_label("Que s’est-il passé ?").fill("Elle est partie à 16 h 50.")
     page.get_by_label("Et maintenant ?").fill("Essayer le groupe chaque mois.")
     page.get_by_label("Tout le monde peut le lire").check()
     page.get_by_role("button", name="Enregistrer le débriefing").click()
-    expect(page.get_by_role("heading", name="Débriefing de « Nuit noire »")).to_be_visible()
+    expect(page.get_by_role("button", name="En faire un enseignement")).to_be_visible()
     expect(page.locator(".counts")).to_contain_text("2 / 4")
 
 
@@ -167,14 +169,3 @@ def test_pages_are_accessible(page: Page, live_server: LiveServer, scenario: Sce
     for address in (here, f"/activations/{row.pk}/debrief/", f"/activations/{row.pk}/debrief/empty/"):
         page.goto(address)
         axe.assert_accessible(page)
-
-
-def test_enter_does_not_end_an_activation(page: Page, live_server: LiveServer, scenario: Scenario) -> None:
-    row = plan_active_factories.activation(scenario)
-    sign_in(page, live_server, row.started_by)
-    page.goto(f"/activations/{row.pk}/end/")
-    page.evaluate("window.sent = 0; addEventListener('submit', event => { event.preventDefault(); window.sent += 1 })")
-    page.get_by_label("Pourquoi on les abandonne").press("Enter")
-    assert page.evaluate("window.sent") == 0
-    page.get_by_role("button", name="Terminer l’activation").press("Enter")
-    assert page.evaluate("window.sent") == 1

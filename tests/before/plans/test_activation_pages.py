@@ -114,7 +114,6 @@ STORED = {
     "activate": lambda row: scenario_url("activate", row.scenario),
     "inject_new": lambda row: scenario_url("inject_new", row.scenario),
     "conduct": lambda row: plan_url("conduct", row.pk),
-    "end": lambda row: plan_url("end", row.pk),
 }
 
 
@@ -125,7 +124,7 @@ def test_each_page_opens_for_its_people_and_for_nobody_else(activation: Activati
     address = (PAGES | STORED)[name](row)
     may_staff = 200 if name in PAGES else 403
     people = (plans.manager(plan), staff(plan), accounts.stranger())
-    assert [client_for(user).get(address).status_code for user in people] == [200, may_staff, 403]
+    assert [client_for(user).get(address, follow=True).status_code for user in people] == [200, may_staff, 403]
     assert client_for().get(address).status_code == (403 if name == "debrief" else 302)
 
 
@@ -253,7 +252,7 @@ def test_the_staff_of_a_place_that_shares_the_plan_ticks_too() -> None:
     assert task.standing == TaskStatus.DONE
 
 
-def test_an_exercise_has_a_watermark_and_a_real_use_does_not(row: Scenario) -> None:
+def test_an_exercise_has_a_ribbon_and_a_real_use_does_not(row: Scenario) -> None:
     scenario = row
     exercise, real = (
         plan_active_factories.activation(scenario),
@@ -261,7 +260,10 @@ def test_an_exercise_has_a_watermark_and_a_real_use_does_not(row: Scenario) -> N
     )
     client = manager_client(scenario)
     for name in ("board", "end", "debrief", "debrief_empty"):
-        assert ["watermark" in text(client.get(plan_url(name, one.pk))) for one in (exercise, real)] == [True, False]
+        assert ["ribbon" in text(client.get(plan_url(name, one.pk), follow=True)) for one in (exercise, real)] == [
+            True,
+            False,
+        ]
 
 
 def test_forty_tasks_are_read_in_as_many_queries_as_four() -> None:
@@ -278,7 +280,7 @@ def test_forty_tasks_are_read_in_as_many_queries_as_four() -> None:
     measures = [one for _ in range(10) for one in plan_active_factories.measured(plan)]
     many = plan_active_factories.activation(plan_active_factories.scenario(plan, measures=measures))
     assert len(plan_active_factories.tasks(many)) == 40
-    assert asked(many) == asked(few) <= 39  # 16 of them look for a real crisis beside the exercise
+    assert asked(many) == asked(few) <= 46  # 16 of them look for a real crisis beside the exercise
 
 
 def test_the_board_of_four_tasks_is_light(activation: Activation) -> None:
@@ -314,7 +316,7 @@ def test_no_player_reads_an_inject_before_it_is_played(row: Scenario) -> None:
         plan_url("debrief", row.pk),
         plan_url("scenarios", scenario.plan.slug),
     ]
-    assert [title in text(player.get(address)) for address in before] == [False] * 4
+    assert [title in text(player.get(address, follow=True)) for address in before] == [False] * 4
     assert player.post(plan_url("play", row.pk, secret.pk)).status_code == 403
     manager_client(scenario).post(plan_url("play", row.pk, secret.pk))
     html = text(player.get(plan_url("board", row.pk)))
@@ -336,7 +338,7 @@ def test_the_exercise_leader_sees_due_injects_and_records_observations(row: Scen
     client.post(plan_url("play", row.pk, now.pk))
     client.post(plan_url("seen", row.pk, now.pk), {"seen": "Personne n’a décroché."})
     assert row.played.get().seen == "Personne n’a décroché."
-    assert "Personne n’a décroché." in text(client.get(plan_url("debrief", row.pk)))
+    assert "Personne n’a décroché." in text(client.get(plan_url("debrief", row.pk), follow=True))
     assert client.post(plan_url("seen", row.pk, later.pk), {"seen": "Trop tôt."}).status_code == 404
 
 
@@ -352,13 +354,10 @@ def test_the_end_lets_one_choose_task_by_task() -> None:
     row = plan_active_factories.activation(nature=Nature.REAL)
     client = manager_client(row)
     first, *others = plan_active_factories.tasks(row)
-    assert " checked" not in text(client.get(plan_url("end", row.pk)))
-    refused = client.post(plan_url("end", row.pk), {"dropped": [first.pk], "reason": ""})
-    assert (refused.status_code, list(refused.context["form"].errors)) == (422, ["reason"])
+    assert client.post(plan_url("end", row.pk), {"dropped": [first.pk], "reason": ""}).url.endswith("/close/")
     page = client.post(plan_url("end", row.pk), {"dropped": [first.pk], "reason": "La route est coupée."})
-    assert page.url == plan_url("debrief_write", row.pk)  # type: ignore[attr-defined]  # a redirection
+    assert page.url == f"/room/{row.situation_id}/debrief/"
     assert [task.standing for task in plan_active_factories.tasks(row)] == ["dropped", *["to_do" for _ in others]]
-    assert client.get(plan_url("end", row.pk)).status_code == 302
 
 
 def test_a_task_that_somebody_ticked_meanwhile_does_not_stop_the_end(activation: Activation) -> None:
@@ -376,19 +375,20 @@ TEXT = {"format": "debrief", "people": 12, "expected": "Une heure.", "happened":
 
 
 def post_debrief(client: Client, row: Activation, **changes: Any) -> Any:
-    return client.post(plan_url("debrief_write", row.pk), {**TEXT, "held_on": clock.today(), "seen": "", **changes})
+    url = client.get(plan_url("debrief_write", row.pk)).headers["Location"]
+    return client.post(url, {**TEXT, "held_on": clock.today(), "seen": "", **changes})
 
 
-def test_a_debrief_is_asked_after_the_end_only(activation: Activation) -> None:
-    row = activation
-    assert post_debrief(manager_client(row), row).url == plan_url("end", row.pk)
-    assert not Debrief.objects.exists()
+def test_the_former_debrief_url_still_takes_the_form(activation: Activation) -> None:
+    data = {**TEXT, "held_on": clock.today()}
+    manager_client(activation).post(plan_url("debrief_write", activation.pk), data, follow=True)
+    assert Debrief.objects.get().happened == "Deux heures."
 
 
 def test_a_debrief_is_for_the_staff_until_it_is_opened() -> None:
     row = plan_active_factories.ended()
     client = manager_client(row)
-    assert post_debrief(client, row).url == plan_url("debrief", row.pk)
+    assert post_debrief(client, row).status_code == 302
     assert [client_for(user).get(plan_url("debrief", row.pk)).status_code for user in (None, accounts.stranger())] == [
         403,
         403,
@@ -396,7 +396,7 @@ def test_a_debrief_is_for_the_staff_until_it_is_opened() -> None:
     stamp = Debrief.objects.get().written_at.isoformat()
     post_debrief(client, row, is_open="on", seen=stamp)
     html = text(client_for().get(plan_url("debrief", row.pk)))
-    assert ("Deux heures." in html, "12 people took part" in html, "watermark" in html) == (True, True, True)
+    assert ("Deux heures." in html, "12 people took part" in html, "ribbon" in html) == (True, True, True)
 
 
 def test_the_public_debrief_reveals_no_names_or_injects(activation: Activation) -> None:
@@ -439,7 +439,7 @@ def test_after_the_end_the_close_of_the_situation_is_offered() -> None:
     row = plan_active_factories.ended()
     place = row.situation.territory
     address = reverse("moderation:situation_close", args=[place.slug, row.situation.slug])
-    assert address in text(manager_client(row).get(plan_url("debrief", row.pk)))
+    assert address in text(manager_client(row).get(plan_url("debrief", row.pk), follow=True))
 
 
 def test_the_measures_of_a_section_leave_out_those_that_were_retired() -> None:

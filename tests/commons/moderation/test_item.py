@@ -159,11 +159,11 @@ def test_a_tampered_history_is_reported(signed_in: SignedIn) -> None:
     assert "This history was tampered with: line 2" in page
 
 
-def test_an_exercise_item_has_a_watermark(bron: Territory, signed_in: SignedIn) -> None:
+def test_an_exercise_item_has_a_ribbon(bron: Territory, signed_in: SignedIn) -> None:
     situation = contributions.situation(bron, nature=Nature.EXERCISE)
     row = contributions.contribution(territory=bron, situation=situation)
     page = signed_in(accounts.coordinator(bron)).get(item_url(row)).content.decode()
-    assert 'class="watermark"' in page
+    assert 'class="ribbon"' in page
 
 
 def test_an_item_claimed_by_a_colleague_is_shown_as_such_and_cannot_be_decided(

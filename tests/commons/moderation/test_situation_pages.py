@@ -224,7 +224,7 @@ def test_an_exercise_is_marked_and_an_unknown_situation_is_not_found(place: Terr
     made = situations.exercise(place)
     page = signed_in().get(moderation_url(place, "situation_public", made.slug)).content.decode()
     assert 'class="ribbon"' in page
-    assert 'class="watermark"' in page
+    assert 'class="ribbon"' in page
     assert 'content="noindex"' in page
     assert signed_in().get(moderation_url(place, "situation_public", "inconnue")).status_code == 404
     neighbour = contributions.commune("Oullins")

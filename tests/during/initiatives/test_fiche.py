@@ -156,10 +156,10 @@ def test_an_erased_fiche_is_gone_with_its_photo_its_reports_and_its_claims(lyon:
     assert not row.reports.exists()
 
 
-def test_an_exercise_carries_its_watermark(lyon: Territory, client: Client) -> None:
+def test_an_exercise_carries_its_ribbon(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, situation=contributions.situation(lyon, nature=Nature.EXERCISE))
     html = page(client, row)
-    assert 'class="watermark"' in html
+    assert 'class="ribbon"' in html
     assert '<span class="mark trial">Exercice</span>' in html
 
 

@@ -60,13 +60,13 @@ def test_what_is_not_published_is_not_listed(lyon: Territory, client: Client) ->
     assert titles(page(client)) == []
 
 
-def test_an_exercise_is_listed_only_at_its_own_url_with_its_watermark(lyon: Territory, client: Client) -> None:
+def test_an_exercise_is_listed_only_at_its_own_url_with_its_ribbon(lyon: Territory, client: Client) -> None:
     situation = contributions.situation(lyon, nature=Nature.EXERCISE)
     row = initiatives_factories.published(lyon, situation=situation)
     assert titles(page(client)) == []
     html = page(client, situation=situation.slug)
     assert titles(html) == [row.title]
-    assert 'class="watermark"' in html
+    assert 'class="ribbon"' in html
     assert '<span class="mark trial">Exercice</span>' in html
 
 

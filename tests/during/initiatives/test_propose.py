@@ -196,7 +196,7 @@ def test_a_situation_gives_the_fiche_its_nature(lyon: Territory, client: Client)
     html = send(client, address=f"{PROPOSE}?situation={situation.slug}")
     row = Contribution.objects.get()
     assert (row.situation, row.nature) == (situation, "exercise")
-    assert 'class="watermark"' in html
+    assert 'class="ribbon"' in html
 
 
 def test_a_situation_closed_meanwhile_shows_an_error_and_preserves_the_input(lyon: Territory, client: Client) -> None:

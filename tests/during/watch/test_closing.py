@@ -170,14 +170,13 @@ def test_an_archived_notice_is_not_announced_as_over(crew: Crew, client: Client)
 
 
 @pytest.mark.django_db
-@pytest.mark.parametrize("ends", [True, False])
-def test_the_activation_ends_only_on_request(client: Client, ends: bool) -> None:
+def test_closing_ends_the_activation_but_no_task(client: Client) -> None:
     activation = plan_active.activation()
     open_tasks = activation.situation.tasks.filter(ended_at=None).count()
     client.force_login(accounts.coordinator(activation.situation.territory))
-    close_by_page(client, activation.situation, **({"end_activation": "on"} if ends else {}))
+    close_by_page(client, activation.situation)
     activation.refresh_from_db()
-    assert (activation.ended_at is not None) == ends
+    assert activation.ended_at is not None
     assert activation.situation.tasks.filter(ended_at=None).count() == open_tasks
 
 

@@ -11,12 +11,11 @@ from django.urls import reverse
 from PIL import Image
 
 from boucle.during.watch.enums import EntryKind
-from boucle.during.watch.log import attachments
 from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import LogEntry, LogFile, Strike, Tick
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import attachments, clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import initiatives, watch

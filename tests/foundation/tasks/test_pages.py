@@ -138,10 +138,10 @@ def test_an_unknown_button_changes_nothing(task: Task) -> None:
     assert task.steps.count() == 1
 
 
-def test_an_exercise_task_has_a_watermark(place: Territory) -> None:
+def test_an_exercise_task_has_a_ribbon(place: Territory) -> None:
     task = tasks_factories.task(place, situation=contributions.situation(place, nature=Nature.EXERCISE))
     html = client_for(accounts.referent(place)).get(task_url(task)).content.decode()
-    assert ('class="ribbon"' in html, 'class="watermark"' in html, "[Exercise]" in html) == (True, True, True)
+    assert ('class="ribbon"' in html, "[Exercise]" in html) == (True, True)
 
 
 def test_pages_take_a_fixed_number_of_queries(place: Territory, django_assert_num_queries: Any) -> None:
@@ -151,7 +151,7 @@ def test_pages_take_a_fixed_number_of_queries(place: Territory, django_assert_nu
         tasks_factories.task(place)
     client = client_for(user)
     client.get(reverse("tasks:mine"))
-    with django_assert_num_queries(8):
+    with django_assert_num_queries(9):
         client.get(reverse("tasks:mine"))
 
 

@@ -224,15 +224,15 @@ def test_a_question_shows_those_that_it_comes_from() -> None:
     assert html.index("À quelles conditions") < html.index("Qui pense à l’eau") < html.index("Qui ouvre la pompe")
 
 
-def test_an_exercise_has_a_watermark() -> None:
+def test_an_exercise_has_a_ribbon() -> None:
     place = contributions.commune()
     row = opened(territory=place)
     drill = contributions.situation(place, nature=Nature.EXERCISE)
-    assert "watermark" not in shown(row)
+    assert "ribbon" not in shown(row)
     trial = consultations_factories.consultation(territory=place, situation=drill)
     consultations_factories.open_round(trial)
     html = shown(trial)
-    assert "watermark" in html
+    assert "ribbon" in html
     assert "[Exercise]" in html
 
 

@@ -53,10 +53,10 @@ def find_activation(number: int) -> Activation | None:
     return activations.filter(pk=number).first()
 
 
-def build_board(activation: Activation, user: User, *, is_staff: bool, role: str = "") -> Board:
+def build_board(situation: Situation, user: User, *, is_staff: bool, role: str = "") -> Board:
     """Group an activation's tasks by role, in at most three queries. An unknown `role` gives an empty board."""
     now = clock.now()
-    groups = tasks_queries.group_by_role(tasks_queries.list_situation_tasks(activation.situation), now)
+    groups = tasks_queries.group_by_role(tasks_queries.list_situation_tasks(situation), now)
     wanted = text.fold(role)
     shown = [group for group in groups if not role or text.fold(group.role) == wanted]
     unsent = _find_unsent_emails(task for group in shown for task in group.tasks) if is_staff else {}
@@ -65,7 +65,7 @@ def build_board(activation: Activation, user: User, *, is_staff: bool, role: str
         roles=[group.role for group in groups if group.role],
         tally=engine.count_tasks((task for group in groups for task in group.tasks), now),
         by_role=[(group.role, group.tally) for group in groups],
-        played=list_played(activation, role),
+        played=list_played(situation, role),
         now=now,
     )
 
@@ -119,8 +119,8 @@ def count_roll_call(recipients: list[Recipient]) -> RollCall:
     return RollCall(len(called), sum(each.is_available for each in called), len(unavailable), vacant)
 
 
-def list_played(activation: Activation, role: str = "") -> list[Played]:
-    played_injects = Played.objects.filter(activation=activation).select_related("inject")
+def list_played(situation: Situation, role: str = "") -> list[Played]:
+    played_injects = Played.objects.filter(activation__situation=situation).select_related("inject")
     if role:
         played_injects = played_injects.filter(Q(inject__role="") | Q(inject__role__iexact=role))
     return list(played_injects.order_by("-at", "-id"))
@@ -138,7 +138,7 @@ def list_cues(activation: Activation, now: datetime) -> list[InjectCue]:
     played = {
         played_inject.inject_id: played_inject for played_inject in activation.played.select_related("inject", "by")
     }
-    injects = {inject.pk: inject for inject in queries.list_injects(activation.scenario)}
+    injects = {inject.pk: inject for inject in queries.list_injects(activation.scenario)} if activation.scenario else {}
     injects |= {played_inject.inject_id: played_inject.inject for played_inject in played.values()}
     cues = []
     for inject in sorted(injects.values(), key=lambda each: (each.minutes, each.pk)):

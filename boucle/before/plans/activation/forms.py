@@ -1,6 +1,5 @@
 """Forms for scenarios, injects, activations and debriefs."""
 
-from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
 from uuid import UUID, uuid4
@@ -18,7 +17,6 @@ from boucle.foundation.core.fields import DateField, DateTimeField, textarea
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
-from boucle.foundation.tasks.models import Task
 
 DEFAULT_REVIEW_DAYS = 7
 MAX_PEOPLE = 5000
@@ -77,40 +75,15 @@ class ActivateForm(forms.Form):
 
 
 class TaskIdsField(forms.TypedMultipleChoiceField):
-    """Accept any task id: a task completed since the form was shown is not an error, and stays done."""
+    """Accept any task id: a task that has been completed meanwhile is not an error, and stays done."""
 
     def valid_value(self, value: Any) -> bool:
         return str(value).isdecimal()
 
 
 class EndActivationForm(forms.Form):
-    dropped = TaskIdsField(coerce=int, label=gettext_lazy("Drop"), required=False, widget=forms.CheckboxSelectMultiple)
-    reason = forms.CharField(
-        label=gettext_lazy("Why they are dropped"),
-        help_text=gettext_lazy("One sentence for all those that are ticked."),
-        max_length=500,
-        required=False,
-    )
-
-    def __init__(self, *args: Any, tasks: Sequence[Task], is_exercise: bool, **options: Any) -> None:
-        if is_exercise:  # by default, an exercise drops all its open tasks
-            all_ids = [str(task.pk) for task in tasks]
-            options["initial"] = {"dropped": all_ids, "reason": _("The exercise is over.")}
-        super().__init__(*args, **options)
-        field = self.fields["dropped"]
-        assert isinstance(field, forms.MultipleChoiceField)
-        field.choices = [(str(task.pk), task.title) for task in tasks]
-        self.tasks = tasks
-
-    def clean(self) -> dict[str, Any]:
-        data = super().clean() or self.cleaned_data
-        if data.get("dropped") and not data.get("reason"):
-            self.add_error("reason", _("Say why they are dropped, or untick them: they stay open."))
-        return data
-
-    def lines(self) -> list[tuple[Task, bool]]:
-        selected = {str(each) for each in self["dropped"].value() or []}
-        return [(task, str(task.pk) in selected) for task in self.tasks]
+    dropped = TaskIdsField(coerce=int, required=False)
+    reason = forms.CharField(max_length=500, required=False)
 
 
 def _build_textarea_field(label: Any, help_text: Any, *, required: bool = False) -> forms.CharField:
@@ -142,7 +115,7 @@ class DebriefForm(forms.Form):
     )
     next = _build_textarea_field(
         gettext_lazy("What next?"),
-        gettext_lazy("What is to be kept, what is to change. The next activation of this scenario shows it."),
+        gettext_lazy("One proposal on each line: each can become a lesson, followed until the plan changes."),
     )
     is_open = forms.BooleanField(
         label=gettext_lazy("Everybody may read it"),
@@ -153,7 +126,11 @@ class DebriefForm(forms.Form):
 
     def __init__(self, *args: Any, debrief: Debrief | None, **options: Any) -> None:
         names = ("format", "held_on", "people", *DEBRIEF_TEXT_FIELDS, "is_open")
-        initial = {name: getattr(debrief, name) for name in names} if debrief else {"held_on": clock.today()}
+        initial = (
+            {name: getattr(debrief, name) for name in names}
+            if debrief
+            else {"held_on": clock.today(), "people": 0, **options.get("initial", {})}
+        )
         options["initial"] = {**initial, "seen": get_debrief_version(debrief)}
         super().__init__(*args, **options)
         self.fields["expected"].error_messages["required"] = _("Say what was expected.")

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from django.db.models import Q
+from django.db.models import Count, Q
 from django.utils import timezone
 
 from boucle.before.plans.activation.queries import INACTIVE_STATES
@@ -45,20 +45,29 @@ class ListedPerson:
 
 def count_emails(plan: Plan, by: User) -> int:
     """Return how many emails an activation by this user would queue."""
-    addresses = {user.email.casefold() for user in list_crisis_staff(plan)} | {each.email for each in list_people(plan)}
+    addresses = {user.email.casefold() for user in list_crisis_staff(plan, plan.territory)} | {
+        each.email for each in list_people(plan)
+    }
     return len(addresses - {"", by.email.casefold()})
 
 
-def list_crisis_staff(plan: Plan) -> list[User]:
-    """Return section owners, and members who see all themes in one of the plan's own territories.
+def find_own_plan(territory: Territory) -> Plan | None:
+    """Return the territory's plan with the largest directory, which gives the cell of a crisis without a scenario."""
+    plans = Plan.objects.filter(territory=territory).annotate(size=Count("sections__persons"))
+    return plans.order_by("-size", "pk").first()
+
+
+def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
+    """Return the plan's section owners, and the members who see all themes in its territories, or else in `territory`.
 
     Members of enclosing territories are excluded.
     """
-    scopes = Scope.objects.filter(
-        accounts_queries.match_right(Right.SEE), territory__in=plan.place_ids, theme__isnull=True
-    )
-    owned_sections = plan.sections.exclude(contribution__state__in=INACTIVE_STATES).exclude(keeper=None)
-    here = Q(pk__in=scopes.order_by().values("user")) | Q(pk__in=owned_sections.order_by().values("keeper"))
+    places = plan.place_ids if plan else [territory.pk]
+    scopes = Scope.objects.filter(accounts_queries.match_right(Right.SEE), territory__in=places, theme__isnull=True)
+    here = Q(pk__in=scopes.order_by().values("user"))
+    if plan:
+        owned_sections = plan.sections.exclude(contribution__state__in=INACTIVE_STATES).exclude(keeper=None)
+        here |= Q(pk__in=owned_sections.order_by().values("keeper"))
     return list(User.objects.filter(here, is_active=True).order_by("pk"))
 
 

@@ -5,13 +5,27 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import rules
 from boucle.before.plans.models import Activation
 from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
 
 
+def is_staff(activation: Activation, user: accounts_queries.AnyUser) -> bool:
+    """Return whether the user is on the plan's crisis staff or, without a plan, sees the whole territory."""
+    if activation.plan is not None:
+        return rules.is_staff(activation.plan, user)
+    return accounts_rules.can(user, Right.SEE, territory_id=activation.situation.territory_id, theme_id=None)
+
+
+def check_staff(activation: Activation, user: accounts_queries.AnyUser) -> None:
+    if not is_staff(activation, user):
+        raise ForbiddenError(_("This board is for the crisis staff of the plan."))
+
+
 def _can_follow(activation: Activation, user: accounts_queries.AnyUser) -> bool:
-    if rules.is_staff(activation.scenario.plan, user):
+    if is_staff(activation, user):
         return True
     return user.is_authenticated and Task.objects.filter(situation=activation.situation_id, owner=user.pk).exists()
 
@@ -22,11 +36,12 @@ def check_follow(activation: Activation, user: accounts_queries.AnyUser) -> None
 
 
 def can_run(activation: Activation, user: accounts_queries.AnyUser) -> bool:
-    return rules.can_manage(activation.scenario.plan, user)
+    return accounts_rules.can_coordinate(user, activation.situation.territory_id)
 
 
 def check_run(activation: Activation, user: accounts_queries.AnyUser) -> None:
-    rules.check_manage(activation.scenario.plan, user)
+    if not can_run(activation, user):
+        raise ForbiddenError(_("This plan is kept by the coordinators of its territory."))
 
 
 def _check_running(activation: Activation) -> None:
@@ -45,11 +60,6 @@ def is_playable(activation: Activation) -> bool:
     return activation.situation.nature == Nature.EXERCISE and activation.ended_at is None
 
 
-def check_ended(activation: Activation) -> None:
-    if activation.ended_at is None:
-        raise NotAllowedError(_("End the activation first: the debrief looks back on it."))
-
-
 def _can_read_debrief(activation: Activation, user: accounts_queries.AnyUser) -> bool:
     debrief = getattr(activation, "debrief", None)
     return (debrief is not None and debrief.is_open) or _can_follow(activation, user)
@@ -64,6 +74,6 @@ def can_act_for_role(task: Task, user: accounts_queries.AnyUser) -> bool:
     """Task hook: crisis staff may fill any role of their plan, whatever their territory."""
     if task.situation_id is None:
         return False
-    activations = Activation.objects.select_related("scenario__plan")
+    activations = Activation.objects.select_related("scenario__plan", "situation")
     activation = activations.filter(situation=task.situation_id).first()
-    return activation is not None and rules.is_staff(activation.scenario.plan, user)
+    return activation is not None and is_staff(activation, user)

@@ -51,9 +51,12 @@ class Inject(models.Model):
 
 
 class Activation(models.Model):
-    """One run of a scenario, as an exercise or for real. `revisions` maps section references to their revision then."""
+    """The activation of the crisis cell for a situation, with or without a scenario.
 
-    scenario = models.ForeignKey(Scenario, models.PROTECT, related_name="activations")
+    `revisions` maps each section's reference to its revision number at the start.
+    """
+
+    scenario = models.ForeignKey(Scenario, models.PROTECT, null=True, blank=True, related_name="activations")
     situation = models.OneToOneField(Situation, models.PROTECT, related_name="activation")
     revisions = models.JSONField(default=dict)
     started_at = models.DateTimeField()
@@ -74,6 +77,10 @@ class Activation(models.Model):
 
     def __str__(self) -> str:
         return str(self.situation)
+
+    @property
+    def plan(self) -> Plan | None:
+        return self.scenario.plan if self.scenario else None
 
 
 class Played(models.Model):

@@ -11,7 +11,7 @@ from boucle.before.plans import queries
 from boucle.before.plans.activation.board import ActivationStats
 from boucle.before.plans.enums import Content
 from boucle.before.plans.law import coverage
-from boucle.before.plans.models import Activation, Card
+from boucle.before.plans.models import Activation, Card, Plan
 from boucle.before.plans.printing import blocks
 from boucle.before.plans.printing import parts as printing_parts
 from boucle.before.plans.printing.blocks import Lines, Markdown, Paper, Part, Table
@@ -128,9 +128,9 @@ def build_directory_document(whole_plan: PlanContent) -> Paper:
     return Paper("pages", title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
 
 
-def build_blank_debrief(activation: Activation, figures: ActivationStats) -> Paper:
+def build_blank_debrief(plan: Plan, activation: Activation, figures: ActivationStats) -> Paper:
     metadata = blocks.get_document_metadata(
-        activation.scenario.plan, is_staff=True, at=None, url=reverse("plans:debrief", args=[activation.pk])
+        plan, is_staff=True, at=None, url=reverse("plans:debrief", args=[activation.pk])
     )
     metadata["state"] = blocks.format_date(activation.started_at)
     title = _("Debrief of “%(name)s”") % {"name": activation.situation.name}

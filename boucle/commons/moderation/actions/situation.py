@@ -8,6 +8,7 @@ from uuid import UUID
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -15,6 +16,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Phase
+from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.situations.models import Situation, Template, Theme
 from boucle.foundation.territories.models import Territory
 
@@ -57,11 +59,16 @@ def _invite(by: User, territory: Territory, invitee: Invitee) -> None:
         # Already a referent here: no invitation needed.
 
 
+@transaction.atomic
 def update_texts(
     *, situation: Situation, by: User, seen: str = "", **fields: Unpack[queries.SituationFields]
 ) -> Situation:
     accounts_rules.check_coordinate(by, situation.territory_id)
-    return situations_actions.update_texts(situation=situation, seen=seen, **fields)
+    updated = situations_actions.update_texts(situation=situation, seen=seen, **fields)
+    if (updated.banner, updated.instructions) != (situation.banner, situation.instructions):
+        text = " ".join([_("Public instructions changed:"), updated.banner, *updated.instructions])
+        action_recorded.send(sender=None, situation=updated, text=text, user=by)
+    return updated
 
 
 def change_phase(*, situation: Situation, by: User, phase: Phase) -> Situation:

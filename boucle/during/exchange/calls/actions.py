@@ -17,6 +17,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.territories.models import Territory
 
 CLAIM_DURATION = timedelta(minutes=20)
@@ -44,6 +45,12 @@ def start_campaign(
         created_at=clock.now(),
     )
     add_callees(campaign=campaign, people=people)
+    if campaign.situation is not None:
+        entry = _("Welfare calls “%(name)s”: %(count)d people to reach.") % {
+            "name": name,
+            "count": campaign.callees.count(),
+        }
+        action_recorded.send(sender=None, situation=campaign.situation, text=entry, user=user)
     return campaign
 
 
@@ -162,6 +169,14 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
         raise NotAllowedError(_("Some people have not been reached: continue the calls, or say who takes over."))
     locked.counts, locked.ended_at = counts, clock.now()
     locked.save(update_fields=["counts", "ended_at", "handed_to"])
+    if locked.situation is not None:
+        entry = _("Welfare calls “%(name)s” ended: %(safe)d of %(total)d people are safe or taken care of.")
+        entry %= {
+            "name": locked.name,
+            "safe": sum(counts[each] for each in SAFE_OUTCOMES),
+            "total": sum(counts.values()),
+        }
+        action_recorded.send(sender=None, situation=locked.situation, text=entry, user=None)
     return locked
 
 

@@ -37,6 +37,7 @@ def build_blank_initial(room: Room) -> dict[str, Any]:
     return {
         "uid": ids.uuid7(),
         "expires_at": compute_expiry(DEFAULT_HOURS),
+        "communes": [commune.code for commune in room.situation.communes.all()],
         "languages": list(phrases.COUNTRY_LANGUAGES.get(country, phrases.DEFAULT_LANGUAGES)[1:]),
         "severity": CapSeverity.SEVERE,
         "urgency": CapUrgency.IMMEDIATE,

@@ -1,15 +1,13 @@
-"""Debrief page with charts of delays and log activity, and the same figures as facts for lessons."""
+"""The debrief's charts of delays and log activity, and the same figures as facts for lessons."""
 
 from datetime import datetime
 from typing import Any
 
 from django.db.models import Q
-from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
-from django.views.decorators.http import require_safe
 
 from boucle.during.watch.board import delays
 from boucle.during.watch.enums import VerificationLevel
@@ -17,8 +15,6 @@ from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import Room
 from boucle.during.watch.reports.figures import format_number
 from boucle.during.watch.signals import queue
-from boucle.during.watch.views import get_room_context, render_room, room_view
-from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.ranges import Range, RangeChart
@@ -26,22 +22,16 @@ from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations.models import Situation
 
 
-@require_safe
-@room_view
-def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show a room's delays, its longest gap in the log, and what stayed open."""
-    ctx = get_room_context(request, number)
-    room = ctx.room
+def build_delay_context(room: Room) -> dict[str, Any]:
+    """Return the context of `watch/board/delays.html`."""
     measured = delays.measure_delays(room)
     timestamps = list(room.entries.values_list("happened_at", flat=True))
-    context = {
+    return {
         "delays": _build_delays_figure(measured) if measured else None,
         "lines": _build_activity_figure(timestamps) if len(timestamps) > 1 else None,
         "silence": delays.find_longest_gap(timestamps),
-        "can_debrief": accounts_rules.can_coordinate(ctx.user, room.situation.territory_id),
         "left": _list_unfinished(room),
     }
-    return render_room(request, ctx, "watch/board/debrief.html", context)
 
 
 def _build_delays_figure(measured: list[delays.Delay]) -> Figure:

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_safe
 
 from boucle.during.exchange.board.queries import Shortage
 from boucle.during.watch import queries
-from boucle.during.watch.board import overview, places
+from boucle.during.watch.board import key_figures, overview, places
 from boucle.during.watch.models import Room
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.open_items.views import build_real_crisis_warning
@@ -20,7 +20,7 @@ from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import get_room_context, render_room, room_view
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, ids
 
 FRAGMENT_CACHE_SECONDS = 2  # a dashboard that got an event this recently asks again
 
@@ -37,7 +37,8 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
             html = render_to_string("watch/open_items/real_crisis.html", build_real_crisis_warning(ctx.user)) + html
         return HttpResponse(html)
-    return render_room(request, ctx, "watch/board/board.html", _build_context(room, list(needs)))
+    shortcuts = {"entry_key": ids.uuid7(), "first_steps": key_figures.get_first_steps(room)}
+    return render_room(request, ctx, "watch/board/board.html", _build_context(room, list(needs)) | shortcuts)
 
 
 @lru_cache(maxsize=16)
@@ -55,6 +56,7 @@ def _build_context(room: Room, needs: list[Shortage]) -> dict[str, Any]:
         "gauges": gauges_queries.list_gauges(territory),
         "coverage": coverage.get_coverage(territory),
         "seats": queries.list_seats(room),
+        "figures": key_figures.list_key_figures(room),
         "changes": overview.list_changes(room),
         "groups": list_open_items(situation=room.situation),
         "is_exercise": queries.is_exercise(room),

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from typing import Any
 
-from django import forms
 from django.db.models import Model
 
 from boucle.commons.moderation.forms.situation_close import CloseForm, IdSetField
@@ -12,8 +11,6 @@ from boucle.during.watch.closure.queries import Inventory
 
 
 class ClosingForm(CloseForm):
-    end_activation = forms.BooleanField(required=False)
-
     def __init__(self, *args: Any, inventory: Inventory, **options: Any) -> None:
         super().__init__(*args, **options)
         offered: dict[str, Sequence[Model]] = {
@@ -31,11 +28,8 @@ class ClosingForm(CloseForm):
             alert_ids=self.cleaned_data["end_alerts"],
             notice_ids=self.cleaned_data["end_notices"],
             task_ids=self.cleaned_data["cancel_tasks"],
-            ends_activation=self.cleaned_data["end_activation"],
             hand_over=self.get_hand_over(),
         )
 
     def list_hidden_fields(self) -> list[tuple[str, str]]:
-        answers = dict(self.cleaned_data)
-        ticked = [("end_activation", "on")] if answers.pop("end_activation") else []
-        return ticked + [(name, str(pk)) for name, ids in answers.items() for pk in sorted(ids)]
+        return [(name, str(pk)) for name, ids in self.cleaned_data.items() for pk in sorted(ids)]

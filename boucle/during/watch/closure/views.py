@@ -1,5 +1,7 @@
 """The closing pages (choose, preview, close), and the page of a closed situation, which can reopen it."""
 
+from dataclasses import replace
+
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
@@ -48,6 +50,8 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
         "can_hand_over": moderation_situation.can_hand_over(situation),
     }
     if step == "choose":
+        if not form.is_bound and is_exercise(room):  # an exercise's tasks are fictional, so none should stay open
+            context["choices"] = replace(choices, task_ids=frozenset(task.pk for task in inventory.tasks))
         return render(request, "watch/closing/choose.html", context)
     context["preview"] = moderation_situation.preview_closing(
         situation, closure_situation.with_matched_offers(situation, choices)
@@ -64,10 +68,11 @@ def _close_and_redirect(
             situation=closure_situation.close_situation(situation=situation, user=user, choices=choices)
         )
 
-    success_message = _("“%(name)s” is closed. To follow up what is still open, or to reopen it, go to Situations.")
+    success_message = _("“%(name)s” is closed. Write its debrief while everybody remembers.")
     is_closed = form_actions.run_with_message(request, success_message % {"name": situation.name}, close_and_archive)
-    route = "moderation:situation_public" if is_closed else "moderation:situation_close"
-    return redirect(route, situation.territory.slug, situation.slug)
+    if is_closed:
+        return redirect("watch:debrief", situation.pk)
+    return redirect("moderation:situation_close", situation.territory.slug, situation.slug)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

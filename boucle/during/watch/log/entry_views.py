@@ -8,12 +8,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.during.watch.log import attachments as log_attachments
 from boucle.during.watch.log import display, views
 from boucle.during.watch.log.actions import annotations
 from boucle.during.watch.log.forms import EntryForm
 from boucle.during.watch.models import LogEntry, LogFile
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import ids
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -123,7 +123,7 @@ def add_attachments(request: HttpRequest, number: int, line: int) -> HttpRespons
     entry = _get_entry_or_404(ctx, line)
 
     def add() -> None:
-        attachments = log_attachments.clean_uploads(request.FILES.getlist("files"))
+        attachments = core_attachments.clean_uploads(request.FILES.getlist("files"))
         annotations.attach_files(entry=entry, user=ctx.user, attachments=attachments)
 
     form_actions.run_with_message(request, _("The files are with the line."), add)
@@ -138,4 +138,6 @@ def download_attachment(request: HttpRequest, number: int, line: int, file: int)
     attachment = LogFile.objects.filter(pk=file, entry__room=ctx.room, entry__number=line).first()
     if attachment is None:
         raise Http404
-    return log_attachments.build_file_response(attachment)
+    return core_attachments.build_file_response(
+        core_attachments.Attachment(attachment.name, attachment.type, bytes(attachment.content))
+    )

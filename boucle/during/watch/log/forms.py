@@ -9,9 +9,9 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.watch.enums import OPEN_ENTRY_KINDS, Channel, Direction, EntryKind, Priority
 from boucle.during.watch.log.actions.entries import EntryDraft
-from boucle.during.watch.log.attachments import Attachment
 from boucle.during.watch.models import LogEntry, Room, Signal
 from boucle.foundation.core import ids, text
+from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 
 MAX_ROLES = 20

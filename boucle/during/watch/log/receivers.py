@@ -21,12 +21,32 @@ def log_danger(*, situation: Situation | None, summary: str, **kwargs: Any) -> N
         )
 
 
-def log_task_end(*, task: Task, user: User | None, **kwargs: Any) -> None:
-    """Log the end of a task that was created from a signal, since its creation was logged too."""
-    for signal in Signal.objects.filter(tasks=task, merged_into=None).select_related("room"):
-        is_done = task.standing == TaskStatus.DONE
-        text = _("Task done: %(title)s. %(note)s") if is_done else _("Task cancelled: %(title)s. %(note)s")
-        text %= {"title": task.title, "note": task.evidence if is_done else task.reason}
-        entries.create_entry(
-            room=signal.room, draft=entries.EntryDraft(text, sender=str(user or task.role), signal=signal)
-        )
+def log_action(*, situation: Situation, text: str, user: User | None, **kwargs: Any) -> None:
+    """Log an action of a lower package. The user is only named: they may lack the right to write in the room."""
+    room = actions.lock_room(actions.get_or_create_room(situation))
+    if not room.situation.is_closed:
+        entries.create_entry(room=room, draft=entries.EntryDraft(text, sender=str(user or "")))
+
+
+def log_task_step(*, task: Task, source: str, user: User | None, note: str, **kwargs: Any) -> None:
+    """Log a task's new status or assignee. After closing, only the tasks of a signal are still logged."""
+    if task.situation is None:
+        return
+    text = _format_task_step(task, source) % {"title": task.title, "note": note, "to": task.owner or task.role}
+    signal = Signal.objects.filter(tasks=task, merged_into=None).select_related("room").first()
+    if signal is None and task.situation.is_closed:
+        return
+    draft = entries.EntryDraft(text, sender=str(user or task.role), signal=signal, is_follow_up=True)
+    entries.create_entry(room=signal.room if signal else actions.get_or_create_room(task.situation), draft=draft)
+
+
+def _format_task_step(task: Task, source: str) -> str:
+    if task.standing == TaskStatus.DONE:
+        return _("Task done: %(title)s. %(note)s")
+    if task.standing == TaskStatus.DROPPED:
+        return _("Task cancelled: %(title)s. %(note)s")
+    if task.standing == source:
+        return _("Task assigned to %(to)s: %(title)s")
+    if task.standing == TaskStatus.UNDER_WAY:
+        return _("Task started: %(title)s")
+    return _("Task to do again: %(title)s. %(note)s")

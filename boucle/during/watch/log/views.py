@@ -3,6 +3,7 @@
 from typing import Any
 
 import orjson
+from django.contrib import messages
 from django.contrib.messages import get_messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse, StreamingHttpResponse
 from django.shortcuts import redirect
@@ -10,11 +11,12 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.watch.log import attachments, display, exports, listing
+from boucle.during.watch.log import display, exports, listing
 from boucle.during.watch.log.actions.submission import submit_entry
 from boucle.during.watch.log.filters import LogFilter
 from boucle.during.watch.log.forms import EntryForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import clock, csv_writer, downloads, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -39,14 +41,15 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
     form = EntryForm(request.POST, room=inside.room)
 
     def write() -> None:
-        draft = form.build_draft(attachments.clean_uploads(request.FILES.getlist("files")))
+        draft = form.build_draft(core_attachments.clean_uploads(request.FILES.getlist("files")))
         submit_entry(room=inside.room, draft=draft, user=inside.user, role=inside.role)
 
-    return (
-        redirect("watch:log", inside.room.pk)
-        if form_actions.run_form_action(form, write)
-        else _render_log(request, inside, form)
-    )
+    if not form_actions.run_form_action(form, write):
+        return _render_log(request, inside, form)
+    if request.GET.get("back") == "overview":
+        messages.success(request, _("Saved in the log."))
+        return redirect("watch:board", inside.room.pk)
+    return redirect("watch:log", inside.room.pk)
 
 
 def _serve_cached_page(request: HttpRequest, inside: RoomContext) -> HttpResponse:

@@ -3,7 +3,7 @@
 from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.watch.models.publications import PublicAlert, Reader, SituationReport
-from boucle.during.watch.models.room import Room, Seat
+from boucle.during.watch.models.room import FieldMember, Room, Seat
 from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
 from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source
 from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber
@@ -16,6 +16,7 @@ __all__ = [
     "Check",
     "Escalation",
     "ExternalAlert",
+    "FieldMember",
     "GaugeReading",
     "LogEntry",
     "LogFile",

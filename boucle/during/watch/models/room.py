@@ -1,9 +1,10 @@
-"""Crisis rooms and their seats."""
+"""Crisis rooms, their seats and their field staff."""
 
 from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 
 USER = settings.AUTH_USER_MODEL
@@ -16,6 +17,8 @@ class Room(models.Model):
     last_line = models.PositiveIntegerField(default=0)  # number of the latest log entry
     last_report = models.PositiveIntegerField(default=0)  # number of the latest signed situation report
     roles = models.JSONField(default=list)  # roles that can be asked to tick an entry: "Mayor", "Rescue"
+    join_key = models.CharField(max_length=64, blank=True, default="")  # in the field staff's link; empty: no link
+    field_phone = models.CharField(max_length=30, blank=True, default="")  # where field staff reach the crisis cell
     opened_at = models.DateTimeField()
 
     class Meta:
@@ -48,6 +51,22 @@ class Seat(models.Model):
                 violation_error_message=_("Somebody fills one role at a time."),
             )
         ]
+
+    def __str__(self) -> str:
+        return self.role
+
+
+class FieldMember(models.Model):
+    """Somebody without an account who joined a role through the room's link. Deleted with their contact."""
+
+    room = models.ForeignKey(Room, models.CASCADE, related_name="field_members")
+    contact = models.OneToOneField(Contact, models.CASCADE, related_name="field_member")
+    role = models.CharField(max_length=60)
+    joined_at = models.DateTimeField()
+    form_key = models.UUIDField(unique=True)  # idempotency key
+
+    class Meta:
+        ordering = ["role", "id"]
 
     def __str__(self) -> str:
         return self.role

@@ -3,7 +3,18 @@
 from django.urls import path
 
 from boucle.during.watch import views
-from boucle.during.watch.urls import alerts, board, handover, log, reports, signals, sources, subscribers, verification
+from boucle.during.watch.urls import (
+    alerts,
+    board,
+    handover,
+    log,
+    reports,
+    signals,
+    sources,
+    subscribers,
+    verification,
+    workspace,
+)
 
 app_name = "watch"
 
@@ -11,6 +22,7 @@ patterns = [  # staff routes
     path("rooms/", views.room_list, name="rooms"),
     path("room/<int:number>/role/", views.choose_role, name="role"),
     *board.patterns,
+    *workspace.patterns,
     *log.patterns,
     *handover.patterns,
     *signals.patterns,

@@ -39,6 +39,9 @@ def run_with_message(request: HttpRequest, success_message: str, action: Callabl
     except NotAllowedError as error:
         messages.error(request, str(error))
         return False
+    except ValidationError as error:
+        messages.error(request, " ".join(error.messages))
+        return False
     if success_message:
         messages.success(request, success_message)
     return True

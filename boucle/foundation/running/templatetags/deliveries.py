@@ -69,4 +69,9 @@ def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
     emails = OutgoingEmail.objects.filter(about, holders).select_related("user", "contact")
     latest = {(email.user_id, email.contact_id): email for email in emails}.values()
     lifecycle_actions.log_contact_access(contacts=[email.contact for email in latest if email.contact], reader=reader)
-    return {"emails": list(latest), "is_waiting": task.owner_id is None and task.standing == TaskStatus.TO_DO}
+    return {
+        "task": task,
+        "reader": reader,
+        "emails": list(latest),
+        "is_waiting": task.owner_id is None and task.standing == TaskStatus.TO_DO,
+    }

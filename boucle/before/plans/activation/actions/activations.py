@@ -23,9 +23,11 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.models import Task
 
 INJECT_FIELD_LENGTHS = {"title": 160, "role": 60, "expected": 500}
 MAX_TEXT_LENGTH = 2000
@@ -125,7 +127,8 @@ def activate_scenario(
         return result
     start = starts_at or clock.now()
     _validate_activation(nature, start)
-    measures = _require_measures(scenario)
+    if not queries.list_active_measures(scenario).exists():
+        raise NotAllowedError(_("This scenario holds no measure: choose what is to be done first."))
     situation = moderation_situation.activate(
         territory=plan.territory,
         by=user,
@@ -135,31 +138,39 @@ def activate_scenario(
         nature=nature,
         end_review_on=end_review_on,
     )
-    drafts = [_build_task_draft(measure, start) for measure in measures]
-    created_tasks = tasks_actions.create_tasks(territory=plan.territory, drafts=drafts, by=user, situation=situation)
-    result = _create_activation(scenario, situation, start, user, plays_alone=plays_alone)
-    alert_people(activation=result, measure_tasks=list(zip(measures, created_tasks, strict=True)), by=user)
-    return result
+    return activate_cell(situation=situation, scenario=scenario, user=user, start=start, plays_alone=plays_alone)
 
 
-def _require_measures(scenario: Scenario) -> list[Measure]:
-    measures = list(queries.list_active_measures(scenario))
-    if not measures:
-        raise NotAllowedError(_("This scenario holds no measure: choose what is to be done first."))
-    return measures
-
-
-def _create_activation(
-    scenario: Scenario, situation: Situation, start: datetime, user: User, *, plays_alone: bool
+@transaction.atomic
+def activate_cell(
+    *, situation: Situation, scenario: Scenario | None, user: User, start: datetime, plays_alone: bool = False
 ) -> Activation:
-    return Activation.objects.create(
+    """Create the scenario's tasks in a new situation, call out the crisis cell and log it.
+
+    Without a scenario there are no tasks, and the cell is that of the territory's plan, or else its members.
+    """
+    measures = list(queries.list_active_measures(scenario)) if scenario else []
+    drafts = [_build_task_draft(measure, start) for measure in measures]
+    tasks = tasks_actions.create_tasks(territory=situation.territory, drafts=drafts, by=user, situation=situation)
+    activation = Activation.objects.create(
         scenario=scenario,
         situation=situation,
-        revisions=queries.get_section_revisions(scenario.plan),
+        revisions=queries.get_section_revisions(scenario.plan) if scenario else {},
         started_at=start,
         started_by=user,
-        plays_alone=plays_alone and situation.nature == Nature.EXERCISE,
+        plays_alone=plays_alone and scenario is not None and situation.nature == Nature.EXERCISE,
     )
+    action_recorded.send(sender=None, situation=situation, text=_format_activation(activation, tasks), user=user)
+    alert_people(activation=activation, measure_tasks=list(zip(measures, tasks, strict=True)), by=user)
+    return activation
+
+
+def _format_activation(activation: Activation, tasks: list[Task]) -> str:
+    if activation.scenario is None:
+        return _("Crisis cell activated, without a scenario.")
+    text = _("%(plan)s activated, scenario “%(scenario)s”. Tasks:")
+    text %= {"plan": activation.scenario.plan.name, "scenario": activation.scenario.name}
+    return "\n".join([text, *(f"– {task.title} ({task.role})" for task in tasks)])
 
 
 def _validate_activation(nature: Nature, start: datetime) -> None:
@@ -197,14 +208,18 @@ def access_recipients(*, activation: Activation, reader: User) -> list[Recipient
     return recipients
 
 
+@transaction.atomic
 def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
     """Record that somebody was reached by phone, or undo it. The first caller stays on record."""
-    rules.check_staff(recipient.activation.scenario.plan, user)
-    Recipient.objects.filter(pk=recipient.pk, reached_at__isnull=is_reached).update(
+    activation_rules.check_staff(recipient.activation, user)
+    is_changed = Recipient.objects.filter(pk=recipient.pk, reached_at__isnull=is_reached).update(
         reached_at=clock.now() if is_reached else None,
         reached_by=user if is_reached else None,
         **({} if is_reached else {"answer": "", "arrives_at": None}),
     )
+    if is_changed and is_reached:
+        text = _("Call-out: %(person)s reached by phone.") % {"person": recipient}
+        action_recorded.send(sender=None, situation=recipient.activation.situation, text=text, user=user)
 
 
 @transaction.atomic
@@ -226,12 +241,23 @@ def end_activation(
     # If cancelled before its start, it ends at its start time.
     locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
     locked.save(update_fields=["ended_at", "ended_by"])
-    if locked.situation.nature in MILESTONE_NATURES and locked.started_at <= clock.now():
+    if locked.plan and locked.situation.nature in MILESTONE_NATURES and locked.started_at <= clock.now():
         day = timezone.localdate(locked.started_at)
         actions.add_milestone(
-            plan=locked.scenario.plan, user=user, type=MilestoneType.EXERCISED, on=day, note=locked.situation.name
+            plan=locked.plan, user=user, type=MilestoneType.EXERCISED, on=day, note=locked.situation.name
         )
     return locked
+
+
+def resume_activation(*, situation: Situation) -> None:
+    """Undo the end of a reopened situation's activation. Nobody is called out again."""
+    Activation.objects.filter(situation=situation).update(ended_at=None, ended_by=None, plays_alone=False)
+
+
+def get_or_create_activation(*, situation: Situation) -> Activation:
+    """Return the situation's activation. One opened without a call-out gets an empty one, to hold its debrief."""
+    defaults = {"started_at": situation.activated_at, "ended_at": situation.closed_at}
+    return Activation.objects.get_or_create(situation=situation, defaults=defaults)[0]
 
 
 @transaction.atomic
@@ -239,11 +265,10 @@ def save_debrief(*, activation: Activation, user: User, seen: str | None = None,
     """`fields`: format, held_on, people (a count), expected, happened, why, next (Markdown).
 
     `seen` is the version that the form showed (see `get_debrief_version`). Raises ForbiddenError for non-managers;
-    NotAllowedError before the end, for an invalid date, without the first two texts, or after a concurrent edit.
+    NotAllowedError for an invalid date, without the first two texts, or after a concurrent edit.
     """
     activation_rules.check_run(activation, user)
     locked = lock_activation(activation)
-    activation_rules.check_ended(locked)
     debrief = Debrief.objects.filter(activation=locked).first() or Debrief(activation=locked)
     before = {name: getattr(debrief, name) for name in fields}
     for name, value in fields.items():
@@ -257,7 +282,8 @@ def save_debrief(*, activation: Activation, user: User, seen: str | None = None,
     _validate_debrief(locked, debrief)
     debrief.written_at, debrief.written_by = clock.now(), user
     debrief.save()
-    actions.invalidate_pages(locked.scenario.plan)
+    if locked.plan:
+        actions.invalidate_pages(locked.plan)
     return debrief
 
 
@@ -281,5 +307,6 @@ def set_debrief_public(*, activation: Activation, user: User, is_open: bool) -> 
         raise NotAllowedError(_("Write the debrief first."))
     debrief.is_open = is_open
     debrief.save(update_fields=["is_open"])
-    actions.invalidate_pages(activation.scenario.plan)
+    if activation.plan:
+        actions.invalidate_pages(activation.plan)
     return debrief

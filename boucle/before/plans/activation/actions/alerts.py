@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import formats, timezone, translation
 
 from boucle.before.plans.activation.actions import call_out
-from boucle.before.plans.activation.recipients import ListedPerson, list_crisis_staff, list_people
+from boucle.before.plans.activation.recipients import ListedPerson, find_own_plan, list_crisis_staff, list_people
 from boucle.before.plans.models import Activation, Measure, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -28,15 +28,16 @@ MeasureTasks = Sequence[tuple[Measure, Task]]
 @transaction.atomic
 def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: User) -> None:
     """Record everybody who must be reached, email each person once, and start the call-out."""
-    plan, email_context = activation.scenario.plan, _build_email_context(activation)
+    territory, email_context = activation.situation.territory, _build_email_context(activation)
+    plan = activation.plan or find_own_plan(territory)
     call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
     members = {
         user.email.casefold(): Recipient(activation=activation, user=user, call_at=call_at)
-        for user in list_crisis_staff(plan)
+        for user in list_crisis_staff(plan, territory)
     }
     members[by.email.casefold()] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
     listed: list[tuple[ListedPerson, Recipient]] = []
-    for person in list_people(plan):
+    for person in list_people(plan) if plan else ():
         roles = sorted({task.role for measure, task in measure_tasks if person.is_responsible_for(measure)})
         if person.email or roles or person.is_on_call_list or person.stands_in_for_id:
             recipient = members.pop(person.email, None) or Recipient(activation=activation)
@@ -55,10 +56,8 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
         if recipient.user is None:
             recipient.email = _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
         elif recipient.user != by:
-            pages = {
-                "private_path": reverse("plans:board", args=[activation.pk]),
-                "pack_path": reverse("plans:papers", args=[plan.slug]),
-            }
+            pages = {"private_path": reverse("plans:board", args=[activation.pk])}
+            pages |= {"pack_path": reverse("plans:papers", args=[plan.slug])} if plan else {}
             recipient.email = _send_alert(
                 recipient, email_context, [task for _measure, task in measure_tasks], pages, user=recipient.user
             )
@@ -69,26 +68,26 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
 def _assign_and_alert(
     recipient: Recipient, email_context: dict[str, Any], own_tasks: list[Task]
 ) -> OutgoingEmail | None:
-    contact, plan = recipient.contact, recipient.activation.scenario.plan
+    contact, plan = recipient.contact, recipient.activation.plan
     if contact is None:
         return None
     tasks_actions.assign_to_contact(tasks=own_tasks, contact=contact)
     if not contact.email:
         return None
-    public_path = reverse("plans:plan", args=[plan.slug]) if plan.is_public else "/"
+    public_path = reverse("plans:plan", args=[plan.slug]) if plan and plan.is_public else "/"
     once = {"private_path": tasks_queries.build_contact_path(contact) if own_tasks else public_path, "is_link": True}
     return _send_alert(recipient, email_context, own_tasks, once, contact=contact)
 
 
 def _build_email_context(activation: Activation) -> dict[str, Any]:
-    situation, plan = activation.situation, activation.scenario.plan
+    situation, plan = activation.situation, activation.plan
     with translation.override(settings.LANGUAGE_CODE):
         start = timezone.localtime(activation.started_at)
         day = f"{formats.date_format(start, 'DATE_FORMAT')}, {formats.date_format(start, 'H:i')}"
     return {
-        "plan": plan.name,
+        "plan": plan.name if plan else "",
         "situation": situation.name,
-        "place": plan.territory.name,
+        "place": situation.territory.name,
         "start": day,
         "is_trial": situation.nature not in PUBLIC_NATURES,
     }

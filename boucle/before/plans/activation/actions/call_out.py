@@ -19,6 +19,7 @@ from boucle.foundation.core import clock, phones, text, tokens
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
@@ -157,6 +158,10 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
         call_at=recipient.call_at or clock.now(),
         reply="",
     )
+    if recipient.answer != (CallOutAnswer.COMING if is_coming else CallOutAnswer.UNAVAILABLE):
+        entry = _("Call-out: %(person)s is coming.") if is_coming else _("Call-out: %(person)s is unavailable.")
+        situation = recipient.activation.situation
+        action_recorded.send(sender=None, situation=situation, text=entry % {"person": recipient}, user=None)
     advance_call_out(recipient.activation)
 
 

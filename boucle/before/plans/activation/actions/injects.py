@@ -73,7 +73,7 @@ def play_due_injects() -> int:
 @transaction.atomic
 def _play_activation_injects(activation: Activation) -> int:
     locked = lock_activation(activation)
-    if locked.ended_at is not None:  # ended before the lock was taken
+    if locked.scenario is None or locked.ended_at is not None:  # it may have ended before the lock was taken
         return 0
     minutes = (clock.now() - locked.started_at) / timedelta(minutes=1)
     due = queries.list_injects(locked.scenario).filter(minutes__lte=minutes)

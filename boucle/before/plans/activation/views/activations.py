@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.contrib import messages
+from django.forms import BaseForm
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -13,16 +13,17 @@ from boucle.before.plans import rules
 from boucle.before.plans.activation import board, charts, queries
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation.actions import activations, call_out
-from boucle.before.plans.activation.forms import DebriefForm, EndActivationForm
+from boucle.before.plans.activation.forms import EndActivationForm
 from boucle.before.plans.models import Activation, Plan, Scenario
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
-from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
-from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.territories import queries as territories_queries
 
 
@@ -31,32 +32,47 @@ from boucle.foundation.territories import queries as territories_queries
 def board_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show an activation's tasks by role. `?role=` filters them; htmx requests get only the live fragment."""
     activation = _get_activation_or_404(request, number)
-    plan, user = activation.scenario.plan, current_user.get_member(request)
-    is_staff = rules.is_staff(plan, user)
+    is_staff = activation_rules.is_staff(activation, request.user)
     if not is_staff:
-        activation_rules.check_follow(activation, user)
-    role = request.GET.get("role", "").strip()
-    context = _build_live_board_context(request, activation, role, is_staff)
+        activation_rules.check_follow(activation, request.user)
+    return render_board(request, activation.situation, activation, is_staff=is_staff)
+
+
+def render_board(
+    request: HttpRequest,
+    situation: Situation,
+    activation: Activation | None,
+    *,
+    is_staff: bool,
+    task_form: BaseForm | None = None,
+) -> HttpResponse:
+    """Render a situation's tasks and roll call. A bound `task_form` has errors to show."""
+    context = _build_live_board_context(request, situation, activation, is_staff)
     if request.headers.get("HX-Request"):
         return render_activation_page(request, "board_live", context)
+    scenario = activation.scenario if activation else None
+    context |= {
+        "runs": accounts_rules.can_coordinate(request.user, situation.territory_id),
+        "conducts": scenario is not None and activation is not None and activation_rules.is_playable(activation),
+        "left": queries.get_scenario_history(scenario, activation) if scenario and is_staff else None,
+        "task_form": task_form,
+    }
     return render_activation_page(
-        request, "board", context | _build_static_board_context(request, activation, is_staff)
+        request, "board", context, status=form_actions.get_form_status(task_form) if task_form else 200
     )
 
 
 def _build_live_board_context(
-    request: HttpRequest, activation: Activation, role: str, is_staff: bool
+    request: HttpRequest, situation: Situation, activation: Activation | None, is_staff: bool
 ) -> dict[str, Any]:
-    shown = board.build_board(activation, current_user.get_member(request), is_staff=is_staff, role=role)
-    shows_calls = is_staff and activation.ended_at is None
-    people = (
-        activations.access_recipients(activation=activation, reader=current_user.get_member(request))
-        if shows_calls
-        else []
-    )
+    user, role = current_user.get_member(request), request.GET.get("role", "").strip()
+    shown = board.build_board(situation, user, is_staff=is_staff, role=role)
+    shows_calls = is_staff and activation is not None and activation.ended_at is None
+    people = activations.access_recipients(activation=activation, reader=user) if activation and shows_calls else []
     return {
+        "situation": situation,
         "activation": activation,
-        "plan": activation.scenario.plan,
+        "plan": activation.plan if activation else None,
         "board": shown,
         "role": role,
         "here": request.get_full_path(),
@@ -77,7 +93,7 @@ def _build_live_board_context(
 def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
     """Record that a person was notified of the activation by phone, or is unavailable, or undo it."""
     activation = _get_activation_or_404(request, number)
-    rules.check_staff(activation.scenario.plan, request.user)
+    activation_rules.check_staff(activation, request.user)
     recipient = get_object_or_404(activation.recipients, pk=parse_int(request.GET.get("recipient"), 0))
     activations.set_reached(
         recipient=recipient, user=current_user.get_member(request), is_reached="undo" not in request.POST
@@ -93,90 +109,55 @@ def _format_board_summary(board: board.Board) -> str:
     return text + (_(", %(late)s late") % {"late": tally.late_open} if tally.late_open else "") + "."
 
 
-def _build_static_board_context(request: HttpRequest, activation: Activation, is_staff: bool) -> dict[str, Any]:
-    can_run = activation_rules.can_run(activation, request.user)
-    return {
-        "runs": can_run,
-        "conducts": can_run and activation.situation.nature == Nature.EXERCISE,
-        "is_staff": is_staff,
-        "left": queries.get_scenario_history(activation.scenario, activation) if is_staff else None,
-    }
-
-
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
-    """End an activation, dropping the selected open tasks, then redirect to the debrief form."""
-    activation = get_managed_activation(request, number)
-    if activation.ended_at is not None:
-        return redirect("plans:debrief", activation.pk)
-    open_tasks = list(tasks_queries.list_situation_tasks(activation.situation).open())
-    is_exercise = activation.situation.nature == Nature.EXERCISE
-    form = EndActivationForm(form_actions.get_post_data(request), tasks=open_tasks, is_exercise=is_exercise)
-    user = current_user.get_member(request)
-    if form_actions.run_form_action(
-        form, lambda: activations.end_activation(activation=activation, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("It has ended. Write its debrief while everybody remembers."))
-        return redirect("plans:debrief_write", activation.pk)
-    context = {"activation": activation, "plan": activation.scenario.plan, "form": form, "left": open_tasks}
-    context["to_call"] = [
-        each
-        for each in activation.recipients.select_related("user", "email")
-        if each.needs_call and not (each.is_notified or each.reply)
-    ]
-    return render_activation_page(request, "end", context, status=form_actions.get_form_status(form))
+    """Redirect to the closing page, which ends the activation. A POST ends only the activation, with chosen tasks."""
+    activation, form = get_managed_activation(request, number), EndActivationForm(request.POST)
+    situation, user = activation.situation, current_user.get_member(request)
+    if request.method == "POST" and form.is_valid():
+        form_actions.run_with_message(
+            request, "", lambda: activations.end_activation(activation=activation, user=user, **form.cleaned_data)
+        )
+        activation.refresh_from_db()
+    if activation.ended_at is not None or situation.is_closed:
+        return redirect("watch:debrief", situation.pk)
+    return redirect("moderation:situation_close", situation.territory.slug, situation.slug)
 
 
 @require_safe
 @never_cache
 def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show a debrief with the activation's statistics. Public once it has been published."""
+    """Show a debrief to the public, once published, and to staff without access to the crisis room."""
     activation = _get_activation_or_404(request, number)
     activation_rules.check_read_debrief(activation, request.user)
-    activation_figures = board.compute_stats(activation)
-    is_staff = rules.is_staff(activation.scenario.plan, request.user)
-    context = {
-        "activation": activation,
-        "plan": activation.scenario.plan,
-        "debrief": getattr(activation, "debrief", None),
-        "counted": activation_figures,
-        "figure": charts.build_outcome_chart(activation_figures) if activation_figures.tally.total else None,
-        "runs": activation_rules.can_run(activation, request.user),
-        "is_staff": is_staff,
-        "open_count": tasks_queries.list_situation_tasks(activation.situation).open().count() if is_staff else 0,
-        "played_injects": list(reversed(board.list_played(activation))) if is_staff else [],
-    }
+    is_published = hasattr(activation, "debrief") and activation.debrief.is_open
+    if not is_published and accounts_rules.can(
+        request.user, Right.SEE, territory_id=activation.situation.territory_id, theme_id=None
+    ):
+        return redirect("watch:debrief", activation.situation_id)
+    context = build_debrief_context(activation, is_staff=activation_rules.is_staff(activation, request.user))
     return render_activation_page(request, "debrief", context)
+
+
+def build_debrief_context(activation: Activation, *, is_staff: bool) -> dict[str, Any]:
+    stats = board.compute_stats(activation)
+    return {
+        "activation": activation,
+        "plan": activation.plan,
+        "debrief": getattr(activation, "debrief", None),
+        "counted": stats,
+        "figure": charts.build_outcome_chart(stats) if stats.tally.total else None,
+        "is_staff": is_staff,
+        "played_injects": list(reversed(board.list_played(activation.situation))) if is_staff else [],
+    }
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def edit_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Edit a debrief, with the activation's statistics next to the form."""
-    activation = get_managed_activation(request, number)
-    if activation.ended_at is None:
-        messages.error(request, _("End the activation first: the debrief looks back on it."))
-        return redirect("plans:end", activation.pk)
-    form = DebriefForm(form_actions.get_post_data(request), debrief=getattr(activation, "debrief", None))
-    if form_actions.run_form_action(form, lambda: _save_debrief(request, activation, form)):
-        messages.success(request, _("The debrief is written."))
-        return redirect("plans:debrief", activation.pk)
-    activation_figures = board.compute_stats(activation)
-    context = {
-        "activation": activation,
-        "plan": activation.scenario.plan,
-        "form": form,
-        "counted": activation_figures,
-        "figure": charts.build_outcome_chart(activation_figures) if activation_figures.tally.total else None,
-    }
-    return render_activation_page(request, "debrief_form", context, status=form_actions.get_form_status(form))
-
-
-def _save_debrief(request: HttpRequest, activation: Activation, form: DebriefForm) -> None:
-    user, data = current_user.get_member(request), form.cleaned_data
-    activations.save_debrief(activation=activation, user=user, seen=data["seen"], **form.get_debrief_fields())
-    activations.set_debrief_public(activation=activation, user=user, is_open=data["is_open"])
+    """Redirect to the crisis's debrief, which takes the same form."""
+    return redirect("watch:debrief", get_managed_activation(request, number).situation_id, preserve_request=True)
 
 
 @require_safe
@@ -186,7 +167,7 @@ def blank_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     activation = _get_activation_or_404(request, number)
     activation_rules.check_follow(activation, request.user)
     activation_figures = board.compute_stats(activation)
-    context = {"activation": activation, "plan": activation.scenario.plan, "counted": activation_figures}
+    context = {"activation": activation, "plan": activation.plan, "counted": activation_figures}
     return render_activation_page(request, "debrief_empty", context)
 
 
@@ -206,7 +187,7 @@ def _get_activation_or_404(request: HttpRequest, number: int) -> Activation:
     """Return the activation and set its situation's layout, which gives exercises a ribbon and watermark."""
     activation = or_404(board.find_activation(number))
     layout.set_page_context(
-        request, territories_queries.find_nearest_open(activation.scenario.plan.territory), activation.situation
+        request, territories_queries.find_nearest_open(activation.situation.territory), activation.situation
     )
     return activation
 

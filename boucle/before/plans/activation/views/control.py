@@ -9,6 +9,7 @@ from django.views.decorators.http import require_POST, require_safe
 from boucle.before.plans.activation import board, rules
 from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.views import activations
+from boucle.before.plans.models import Inject
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock
 from boucle.foundation.core.shortcuts import or_404
@@ -23,7 +24,7 @@ def exercise_control(request: HttpRequest, number: int) -> HttpResponseBase:
     now = clock.now()
     context = {
         "activation": activation,
-        "plan": activation.scenario.plan,
+        "plan": activation.plan,
         "cues": board.list_cues(activation, now),
         "is_playable": rules.is_playable(activation),
     }
@@ -35,7 +36,7 @@ def exercise_control(request: HttpRequest, number: int) -> HttpResponseBase:
 def play_inject(request: HttpRequest, number: int, inject: int) -> HttpResponseBase:
     """Play an inject, making it visible to the players."""
     activation = activations.get_managed_activation(request, number)
-    row = get_object_or_404(activation.scenario.injects, pk=inject)
+    row = get_object_or_404(Inject, scenario=activation.scenario_id, pk=inject)
     message = _("Played: %(title)s") % {"title": row.title}
     user = current_user.get_member(request)
     form_actions.run_with_message(

@@ -93,8 +93,9 @@ def download_blank_debrief(request: HttpRequest, number: int) -> HttpResponseBas
     """Download a blank debrief form as a PDF, for people who took part in the activation."""
     activation = or_404(board.find_activation(number))
     activation_rules.check_follow(activation, request.user)
-    result = documents.build_blank_debrief(activation, board.compute_stats(activation))
-    return page_cache.mark_private(_build_pdf_response(result, activation.scenario.plan, f"debriefing-{number}"))
+    plan = or_404(activation.plan)
+    result = documents.build_blank_debrief(plan, activation, board.compute_stats(activation))
+    return page_cache.mark_private(_build_pdf_response(result, plan, f"debriefing-{number}"))
 
 
 @transaction.atomic

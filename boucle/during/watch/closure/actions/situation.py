@@ -28,7 +28,6 @@ class ClosingChoices:
     alert_ids: frozenset[int] = frozenset()
     notice_ids: frozenset[int] = frozenset()
     task_ids: frozenset[int] = frozenset()
-    ends_activation: bool = False
     hand_over: HandOver = field(default_factory=HandOver)
 
 
@@ -57,6 +56,7 @@ def reopen_situation(*, situation: Situation, user: User) -> Situation:
     if not room.situation.is_closed:
         return room.situation
     reopened = reopen.reopen_situation(situation=situation, by=user)
+    activations.resume_activation(situation=reopened)
     entries.create_entry(room=room, draft=entries.EntryDraft(_("The situation is reopened.")), user=user)
     return reopened
 
@@ -77,7 +77,7 @@ def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
     for task in inventory.tasks:
         if task.pk in choices.task_ids:
             tasks_actions.drop_task(task=task, by=user, reason=reason)
-    if inventory.activation is not None and choices.ends_activation:
+    if inventory.activation is not None:
         activations.end_activation(activation=inventory.activation, user=user)
 
 

@@ -9,10 +9,10 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import actions, rules
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
-from boucle.during.watch.log.attachments import Attachment
 from boucle.during.watch.models import LogEntry, LogFile, Room, Strike, Tick
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 

@@ -11,10 +11,10 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
-from boucle.during.watch.log.attachments import Attachment
 from boucle.during.watch.models import LogEntry, LogFile, Room, Signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 

@@ -6,12 +6,12 @@ from uuid import uuid5
 
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.activation.recipients import find_role_contacts
 from boucle.during.watch import actions
 from boucle.during.watch.enums import Origin, Priority, Urgency
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Signal
 from boucle.during.watch.signals.actions import ingest
+from boucle.during.watch.workspace.actions import tasks as workspace_tasks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
@@ -29,9 +29,7 @@ def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
     draft = tasks_actions.TaskDraft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
     signal.tasks.add(task)
-    for contact in find_role_contacts(role, situation.territory):
-        tasks_actions.assign_to_contact(tasks=[task], contact=contact)
-        messages_actions.notify_task_contact(task=task, contact=contact)
+    workspace_tasks.notify_role(room=signal.room, task=task)
     return task
 
 
@@ -51,6 +49,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
         task.save(update_fields=["detail"])
         for entrusted in task.entrusted.select_related("contact"):
             messages_actions.notify_task_contact(task=task, contact=entrusted.contact, update=str(entry.number))
+        workspace_tasks.notify_field_staff(task=task, text=entry.text, update=str(entry.number))
 
 
 def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:

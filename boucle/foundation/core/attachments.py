@@ -1,20 +1,19 @@
-"""Attachments of log entries. Images are re-encoded; any other file is served only as a download."""
+"""Attachments of log entries and tasks. Images are re-encoded; any other file is served only as a download."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import PurePath
 from typing import Any
 
+from django.core.exceptions import ValidationError
 from django.http import HttpResponse
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.models import LogFile
 from boucle.foundation.core import downloads, images, text
 from boucle.foundation.core.fields import format_image_error
-from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_FILE_BYTES = 10 * 1024 * 1024
-MAX_FILES = 5  # per entry
+MAX_FILES = 5  # per upload
 IMAGE_CONTENT_TYPE = "image/webp"
 IMAGE_EXTENSIONS = frozenset({".jpg", ".jpeg", ".png", ".webp", ".gif"})
 DOWNLOAD_CONTENT_TYPE = "application/octet-stream"
@@ -28,9 +27,9 @@ class Attachment:
 
 
 def clean_uploads(uploads: Sequence[Any]) -> list[Attachment]:
-    """Validate a form's uploads. Raise NotAllowedError if any is rejected, so that nothing is saved without it."""
+    """Validate a form's uploads. Raise ValidationError if any is rejected, so that nothing is saved without it."""
     if len(uploads) > MAX_FILES:
-        raise NotAllowedError(_("Send %(most)d files at once, at most.") % {"most": MAX_FILES})
+        raise ValidationError(_("Send %(most)d files at once, at most.") % {"most": MAX_FILES})
     return [_clean_upload(upload) for upload in uploads]
 
 
@@ -38,19 +37,19 @@ def _clean_upload(upload: Any) -> Attachment:
     name = text.clean_line(PurePath(upload.name or "").name)
     stem, extension = PurePath(name).stem[:100] or _("file"), PurePath(name).suffix.lower()
     if upload.size > MAX_FILE_BYTES:
-        raise NotAllowedError(_("“%(name)s” weighs more than 10 MB.") % {"name": name})
+        raise ValidationError(_("“%(name)s” weighs more than 10 MB.") % {"name": name})
     content = upload.read()
     if extension in IMAGE_EXTENSIONS or str(upload.content_type).startswith("image/"):
         try:
             return Attachment(f"{stem}.webp", IMAGE_CONTENT_TYPE, images.reencode(content).image)
         except images.ImageError as error:
-            raise NotAllowedError(f"{name}: {format_image_error(error.code)}") from error
+            raise ValidationError(f"{name}: {format_image_error(error.code)}") from error
     return Attachment(f"{stem}{extension[:20]}", DOWNLOAD_CONTENT_TYPE, content)
 
 
-def build_file_response(file: LogFile) -> HttpResponse:
+def build_file_response(file: Attachment) -> HttpResponse:
     """Serve a re-encoded image inline, and anything else as a download that never renders on this origin."""
-    response = HttpResponse(bytes(file.content), content_type=file.type)
+    response = HttpResponse(file.content, content_type=file.type)
     downloads.as_file(response, file.name, inline=file.type == IMAGE_CONTENT_TYPE)
     response["Content-Security-Policy"] = "default-src 'none'; sandbox"
     return response

@@ -1,0 +1,1 @@
+"""The debrief of a crisis, the lessons that it starts, and its after-action report."""

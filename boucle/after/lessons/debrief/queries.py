@@ -1,0 +1,34 @@
+"""A debrief's proposals, with the lessons that they became."""
+
+from dataclasses import dataclass
+from uuid import NAMESPACE_URL, UUID, uuid5
+
+from django.db.models import QuerySet
+
+from boucle.after.lessons.models import Lesson
+from boucle.before.plans.models import Debrief
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.situations.models import Situation
+
+BULLETS = " -–•*"
+
+
+@dataclass(frozen=True)
+class Proposal:
+    text: str
+    key: UUID  # the form key of its lesson
+
+
+def find_debrief(situation: Situation) -> Debrief | None:
+    return Debrief.objects.filter(activation__situation=situation).first()
+
+
+def select_lessons(situation: Situation) -> QuerySet[Lesson]:
+    lessons = Lesson.objects.filter(event=situation, contribution__erased_at=None)
+    return lessons.exclude(contribution__state=State.WITHDRAWN).select_related("contribution").order_by("pk")
+
+
+def list_proposals(debrief: Debrief) -> list[Proposal]:
+    """Return each line of the answer to "What next?"."""
+    lines = dict.fromkeys(filter(None, (line.strip(BULLETS) for line in debrief.next.splitlines())))
+    return [Proposal(line, uuid5(NAMESPACE_URL, f"debrief:{debrief.pk}:{line}")) for line in lines]

@@ -1,0 +1,90 @@
+"""The debrief page of a workspace, and the download of its after-action report."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.after.lessons.debrief import actions, exports, queries, report
+from boucle.before.plans.activation.forms import DebriefForm
+from boucle.before.plans.activation.views.activations import build_debrief_context
+from boucle.before.plans.models import Activation, Debrief
+from boucle.during.watch.board.debrief import build_delay_context
+from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.core import downloads
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.models import Situation
+
+MAX_EXPECTED_LENGTH = 4000
+RENDERERS = {
+    "pdf": (exports.render_pdf, "application/pdf"),
+    "odt": (exports.render_odt, "application/vnd.oasis.opendocument.text"),
+}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show or save a crisis's debrief, with its figures, its lessons and its after-action report."""
+    ctx = get_room_context(request, number)
+    situation, debrief = ctx.room.situation, queries.find_debrief(ctx.room.situation)
+    activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()
+    form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=_build_initial(activation))
+    if request.method == "POST":
+        accounts_rules.check_coordinate(ctx.user, situation.territory_id)
+    if form_actions.run_form_action(
+        form, lambda: actions.save_debrief(situation=situation, user=ctx.user, **form.cleaned_data)
+    ):
+        messages.success(request, _("The debrief is written."))
+        return redirect("watch:debrief", number)
+    context = {
+        **(build_debrief_context(activation, is_staff=True) if activation else {}),
+        **build_delay_context(ctx.room),
+        **_build_lesson_context(situation, debrief),
+        "form": form,
+        "can_debrief": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
+        "open_count": situation.tasks.open().count(),
+    }
+    return render_room(request, ctx, "lessons/debrief/debrief.html", context, status=form_actions.get_form_status(form))
+
+
+def _build_initial(activation: Activation | None) -> dict[str, str]:
+    """Start from what the plan expected, so that nobody retypes it."""
+    tasks = activation.situation.tasks.exclude(origin=None).order_by("id") if activation else ()
+    expected = "\n".join(f"- {task.title} ({task.role})" for task in tasks)
+    return {"expected": expected if len(expected) <= MAX_EXPECTED_LENGTH else ""}
+
+
+def _build_lesson_context(situation: Situation, debrief: Debrief | None) -> dict[str, Any]:
+    lessons = list(queries.select_lessons(situation))
+    used = {lesson.contribution.form_key for lesson in lessons}
+    proposals = queries.list_proposals(debrief) if debrief else []
+    return {"lessons": lessons, "proposals": [each for each in proposals if each.key not in used]}
+
+
+@require_POST
+@room_view
+def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Turn one line of a debrief into a lesson."""
+    ctx, key = get_room_context(request, number), request.POST.get("proposal", "")
+    form_actions.run_with_message(
+        request, _("It is saved."), lambda: actions.create_lesson(situation=ctx.room.situation, user=ctx.user, key=key)
+    )
+    return redirect(f"{reverse('watch:debrief', args=[number])}#lessons")
+
+
+@require_safe
+@room_view
+def download_report(request: HttpRequest, number: int, extension: str) -> HttpResponseBase:
+    """Download a crisis's after-action report as PDF or ODT."""
+    room = get_room_context(request, number).room
+    if extension not in RENDERERS:
+        raise Http404
+    render, content_type = RENDERERS[extension]
+    response = HttpResponse(render(report.build_report(room)), content_type=content_type)
+    return downloads.as_file(response, f"{room.situation.slug}.{extension}", inline=extension == "pdf")

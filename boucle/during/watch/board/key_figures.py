@@ -1,0 +1,67 @@
+"""The overview's figures about people, and the prepared things that a new crisis has not used yet."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import Count, Q
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation.board import count_roll_call
+from boucle.before.plans.entries.presets import PresetMessage
+from boucle.before.plans.models import Recipient, Scenario
+from boucle.during.exchange.enums import SAFE_OUTCOMES
+from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
+from boucle.during.watch.alerts import initial_data
+from boucle.during.watch.models import PublicAlert, Room
+from boucle.during.watch.queries import is_exercise
+from boucle.foundation.territories.queries import match_within
+
+MAX_PREPARED_MESSAGES = 3
+
+
+@dataclass(frozen=True)
+class KeyFigure:
+    count: int
+    total: int
+    label: Any
+    url: str
+
+
+@dataclass(frozen=True)
+class FirstSteps:
+    messages: list[tuple[str, PresetMessage]]  # until an alert is written
+    registered_count: int  # until welfare calls begin
+
+    def __bool__(self) -> bool:
+        return bool(self.messages or self.registered_count)
+
+
+def list_key_figures(room: Room) -> list[KeyFigure]:
+    roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
+    callees = Callee.objects.filter(campaign__situation=room.pk)
+    calls = callees.aggregate(total=Count("pk"), safe=Count("pk", filter=Q(outcome__in=SAFE_OUTCOMES)))
+    campaigns = reverse("exchange:campaigns", args=[room.situation.territory.slug])
+    figures = [
+        KeyFigure(
+            roll_call.available,
+            roll_call.total,
+            _("of the crisis cell available"),
+            reverse("watch:tasks", args=[room.pk]),
+        ),
+        KeyFigure(calls["safe"], calls["total"], _("vulnerable people safe or taken care of"), campaigns),
+    ]
+    return [figure for figure in figures if figure.total]
+
+
+def get_first_steps(room: Room) -> FirstSteps:
+    messages = [] if PublicAlert.objects.filter(room=room).exists() else initial_data.list_preset_messages(room)
+    hazard = (
+        Scenario.objects.filter(activations__situation=room.pk).values_list("hazard", flat=True).first()
+        if messages
+        else ""
+    )
+    fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
+    has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
+    registered = RegisteredPerson.objects.filter(match_within([room.situation.territory_id]))
+    return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count())

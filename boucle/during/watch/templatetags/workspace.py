@@ -1,0 +1,58 @@
+"""Parts of the workspace that appear on the pages of lower packages."""
+
+from typing import Any
+
+from django import template
+from django.forms import BaseForm
+
+from boucle.during.watch import actions
+from boucle.during.watch.models import FieldMember
+from boucle.during.watch.workspace import queries
+from boucle.during.watch.workspace.forms import TaskForm
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Post
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import phones
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.tasks.models import Task
+
+register = template.Library()
+
+
+@register.inclusion_tag("watch/workspace/new_task.html")
+def new_task_form(situation: Situation, form: BaseForm | None) -> dict[str, Any]:
+    roles = queries.list_roles(actions.get_or_create_room(situation))
+    return {"situation": situation, "form": form or TaskForm(), "roles": roles}
+
+
+@register.inclusion_tag("watch/workspace/start_buttons.html")
+def start_buttons(user: User) -> dict[str, Any]:
+    scopes = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR)
+    return {"territories": list(dict.fromkeys(scope.territory for scope in scopes))}
+
+
+@register.inclusion_tag("watch/workspace/field_contacts.html")
+def field_contacts(contact: Contact) -> dict[str, Any]:
+    member = FieldMember.objects.filter(contact=contact).select_related("room__situation__territory").first()
+    if member is None or member.room.situation.is_closed:
+        return {}
+    return {
+        "member": member,
+        "team": [each for each in queries.list_field_members(member.room, member.role) if each != member],
+    }
+
+
+@register.simple_tag
+def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, OutgoingSms | None]]:
+    """List a task's field staff with the latest SMS sent to each about it, and log the access."""
+    contacts = list(Contact.objects.filter(entrusted__task=task, field_member__isnull=False))
+    if not contacts:
+        return []
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=reader)
+    sent = {
+        sms.number: sms for sms in OutgoingSms.objects.filter(batch__startswith=f"given:{task.uid}:").order_by("pk")
+    }
+    return [(each, sent.get(phones.find_mobile(each.phone, task.territory.country))) for each in contacts]

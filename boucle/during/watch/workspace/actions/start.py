@@ -1,0 +1,67 @@
+"""Start a crisis: its situation, room, log, tasks and call-out, in one transaction."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from uuid import UUID
+
+from django.db import transaction
+
+from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.models import Scenario
+from boucle.commons.moderation.actions import situation as moderation_situation
+from boucle.during.watch.workspace import queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation, Template
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+END_REVIEW_DELAY = timedelta(days=7)
+
+
+class SameCrisisError(Exception):
+    def __init__(self, situation: Situation) -> None:
+        super().__init__(situation.pk)
+        self.situation = situation
+
+
+@dataclass(frozen=True)
+class CrisisDraft:
+    name: str
+    nature: Nature
+    form_key: UUID
+    scenario: Scenario | None = None
+    template: Template | None = None  # of the public texts, if the scenario has none
+    communes: Sequence[Territory] = ()  # empty: the whole territory
+    starts_at: datetime | None = None
+    distinct_from: int | None = None  # id of a similar situation that the user has declared to be another crisis
+
+
+@transaction.atomic
+def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Situation:
+    """Open the situation; idempotent on `form_key`. Raise SameCrisisError if somebody seems to have done it already."""
+    place = draft.scenario.plan.territory if draft.scenario else territory
+    # Two people who start at once in overlapping territories lock at least one row in common.
+    around = Territory.objects.filter(pk__in=territories_queries.list_ancestor_ids(place.pk))
+    list(around.order_by("pk").select_for_update(no_key=True).values_list("pk"))
+    if replay := Situation.objects.filter(form_key=draft.form_key).first():
+        return replay
+    same = queries.find_same_crisis(place, draft.nature, draft.scenario)
+    if same is not None and same.pk != draft.distinct_from:
+        raise SameCrisisError(same)
+    situation = moderation_situation.activate(
+        territory=place,
+        by=user,
+        template=(draft.scenario and draft.scenario.template) or draft.template,
+        form_key=draft.form_key,
+        name=draft.name,
+        nature=draft.nature,
+        end_review_on=clock.today() + END_REVIEW_DELAY,
+    )
+    situation.communes.set(each for each in draft.communes if territories_queries.is_within(each.pk, place.pk))
+    activations.activate_cell(
+        situation=situation, scenario=draft.scenario, user=user, start=draft.starts_at or clock.now(), plays_alone=True
+    )
+    return situation

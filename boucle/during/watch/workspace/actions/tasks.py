@@ -1,0 +1,73 @@
+"""Add a task to a crisis, and notify the people who fill its role."""
+
+from typing import Any
+
+from django.conf import settings
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation.recipients import find_role_contacts
+from boucle.during.watch import actions
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import FieldMember, Room
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.workspace import queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import phones
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue
+from boucle.foundation.sms.enums import Priority
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.enums import TaskStatus
+from boucle.foundation.tasks.models import Task
+
+
+@transaction.atomic
+def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: str = "") -> Task:
+    """Create, log and notify; idempotent on the draft's `form_key`. `role` is the user's, for the log."""
+    situation = actions.lock_room(room).situation
+    if draft.form_key and (replay := Task.objects.filter(form_key=draft.form_key).first()):
+        return replay
+    if situation.is_closed:
+        raise NotAllowedError(_("This situation is closed."))
+    task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
+    text = _("Task given: %(title)s") % {"title": f"{task.title} ({task.place})" if task.place else task.title}
+    entries.create_entry(room=room, draft=entries.EntryDraft(text, recipient=task.role), user=user, role=role)
+    notify_role(room=room, task=task)
+    return task
+
+
+def notify_role(*, room: Room, task: Task) -> None:
+    """Give the task to its role's people: by email in a plan's directory, by SMS in the field staff."""
+    for contact in find_role_contacts(task.role, room.situation.territory):
+        tasks_actions.assign_to_contact(tasks=[task], contact=contact)
+        messages_actions.notify_task_contact(task=task, contact=contact)
+    for member in queries.list_field_members(room, task.role):
+        tasks_actions.assign_to_contact(tasks=[task], contact=member.contact)
+    notify_field_staff(task=task, text=_("New task: %(title)s") % {"title": task.title})
+
+
+def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
+    """Receiver of `task_ended`: withdraw the unsent SMS about the task, and notify the field staff if it is dropped."""
+    enqueue.cancel_batch(batch=f"given:{task.uid}:")
+    if task.standing == TaskStatus.DROPPED and task.ended_at is not None:
+        text = _("Task cancelled: %(title)s. %(note)s") % {"title": task.title, "note": task.reason}
+        notify_field_staff(task=task, text=text, update=str(int(task.ended_at.timestamp())))
+
+
+def notify_field_staff(*, task: Task, text: str, update: str = "") -> None:
+    """Send an SMS to the mobiles of the task's field staff, if there is a gateway. A new `update` key sends another."""
+    members = FieldMember.objects.filter(contact__entrusted__task=task).select_related("contact", "room__situation")
+    for member in members if sms_queries.has_gateway() else ():
+        if number := phones.find_mobile(member.contact.phone, task.territory.country):
+            url = settings.ORIGIN.rstrip("/") + tasks_queries.build_contact_path(member.contact)
+            enqueue.enqueue_sms(
+                batch=f"given:{task.uid}:{update}",
+                number=number,
+                text=" ".join([*([_("EXERCISE.")] if is_exercise(member.room) else []), text, url]),
+                territory=task.territory,
+                priority=Priority.CALL_OUT,
+            )

@@ -1,0 +1,198 @@
+"""The menu of a crisis workspace. It replaces the staff menu on every page that belongs to a situation."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.http import HttpRequest
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from boucle.during.exchange import queries as exchange_queries
+from boucle.during.watch.models import Signal
+from boucle.during.watch.signals import queue
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.core.counts import count_together
+from boucle.foundation.core.navigation import NavLink
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.queries import match_within
+
+WATCH, EXCHANGE = "boucle.during.watch", "boucle.during.exchange"
+ACTIVATION_VIEWS = "boucle.before.plans.activation.views"
+
+
+@dataclass(frozen=True)
+class Page:
+    label: Any  # lazy
+    route: str
+    views: tuple[str, ...]  # prefixes of the dotted paths of the views on which this page is current
+    arguments: tuple[str, ...] = ("situation",)  # of the route: keys of `_build_route_arguments`
+    is_for_coordinators: bool = False
+    is_real_only: bool = False  # it shows real people, so an exercise hides it
+
+
+@dataclass(frozen=True)
+class Section:
+    label: Any  # lazy
+    pages: Sequence[Page]
+
+
+SECTIONS = (
+    Section(
+        _("Overview"),
+        (
+            Page(_("Overview"), "watch:board", (f"{WATCH}.board.views", f"{WATCH}.open_items")),
+            Page(_("Debrief"), "watch:debrief", ("boucle.after.lessons.debrief",)),
+            Page(
+                _("End of the crisis"),
+                "moderation:situation_close",
+                (f"{WATCH}.closure",),
+                ("territory", "slug"),
+                is_for_coordinators=True,
+            ),
+        ),
+    ),
+    Section(
+        _("Log"),
+        (
+            Page(_("Log"), "watch:log", (f"{WATCH}.log",)),
+            Page(_("Handover"), "watch:handover", (f"{WATCH}.log.handover",)),
+        ),
+    ),
+    Section(
+        _("Signals"),
+        (
+            Page(
+                _("Signals"),
+                "watch:signals",
+                (f"{WATCH}.signals.views", f"{WATCH}.classification", f"{WATCH}.verification.views"),
+            ),
+        ),
+    ),
+    Section(
+        _("Tasks"),
+        (
+            Page(
+                _("Tasks and roll call"),
+                "watch:tasks",
+                (
+                    f"{WATCH}.workspace.views.tasks",
+                    "boucle.foundation.tasks.views.task_detail",
+                    "boucle.foundation.tasks.views.update_task",
+                    f"{ACTIVATION_VIEWS}.activations",
+                    f"{ACTIVATION_VIEWS}.control",
+                ),
+            ),
+            Page(_("Field staff"), "watch:field_staff", (f"{WATCH}.workspace.views.field_staff.field_staff_list",)),
+        ),
+    ),
+    Section(
+        pgettext_lazy("workspace", "People"),
+        (
+            Page(
+                _("Requests for help"),
+                "exchange:board",
+                (f"{EXCHANGE}.board", f"{EXCHANGE}.volunteers"),
+                ("territory",),
+                is_real_only=True,
+            ),
+            Page(
+                _("Welfare calls"),
+                "exchange:campaigns",
+                (f"{EXCHANGE}.calls", f"{EXCHANGE}.register"),
+                ("territory",),
+                is_real_only=True,
+            ),
+        ),
+    ),
+    Section(
+        _("Communication"),
+        (
+            Page(_("Alerts"), "watch:alerts", (f"{WATCH}.alerts.views.staff",)),
+            Page(_("Situation reports"), "watch:reports", (f"{WATCH}.reports.views",)),
+            Page(
+                _("Public instructions"),
+                "moderation:situation",
+                ("boucle.commons.moderation.views.situation.edit_situation",),
+                ("territory", "slug"),
+                is_for_coordinators=True,
+            ),
+        ),
+    ),
+)
+
+
+@dataclass(frozen=True)
+class Workspace:
+    situation: Situation
+    menu: list[NavLink]
+
+
+def build_workspace(request: HttpRequest) -> Workspace | None:
+    """Return the workspace that frames this page, or None if it has none or the user may not enter it."""
+    situation: Situation | None = getattr(request, "situation", None)
+    current = _find_current_page(request)
+    if situation is None or current is None:
+        return None
+    if not accounts_rules.can(request.user, Right.SEE, territory_id=situation.territory_id, theme_id=None):
+        return None
+    arguments, counts, menu = _build_route_arguments(situation), _count_waiting(situation), []
+    allowed = _list_allowed_pages(situation, request.user)
+    for section in SECTIONS:
+        links = [
+            NavLink(
+                page.label,
+                reverse(page.route, args=[arguments[name] for name in page.arguments]),
+                page is current,
+                counts.get(page.route, 0),
+            )
+            for page in section.pages
+            if page.route in allowed
+        ]
+        if links:
+            is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
+            menu.append(NavLink(section.label, links[0].url, is_current, count, links if links[1:] else ()))
+    return Workspace(situation, menu)
+
+
+def _find_current_page(request: HttpRequest) -> Page | None:
+    view = request.resolver_match.func if request.resolver_match else None
+    path = f"{view.__module__}.{view.__name__}" if view else ""
+    pages = [page for section in SECTIONS for page in section.pages]
+    matches = {prefix: page for page in pages for prefix in page.views if path.startswith(prefix)}
+    return matches[max(matches, key=len)] if matches else None
+
+
+def _list_allowed_pages(situation: Situation, user: accounts_queries.AnyUser) -> set[str]:
+    can_run = not situation.is_closed and accounts_rules.can_coordinate(user, situation.territory_id)
+    is_real = situation.nature in PUBLIC_NATURES
+    return {
+        page.route
+        for section in SECTIONS
+        for page in section.pages
+        if (can_run or not page.is_for_coordinators) and (is_real or not page.is_real_only)
+    }
+
+
+def _build_route_arguments(situation: Situation) -> dict[str, int | str]:
+    return {"situation": situation.pk, "territory": situation.territory.slug, "slug": situation.slug}
+
+
+def _count_waiting(situation: Situation) -> dict[str, int]:
+    inside = [situation.territory_id]
+    signals = Signal.objects.filter(queue.OPEN, queue.UNREAD | queue.URGENT, room=situation.pk)
+    needs = exchange_queries.select_open_needs().filter(match_within(inside, "contribution__territory"))
+    callees = exchange_queries.select_callees_to_reach().filter(match_within(inside, "campaign__territory"))
+    return count_together(
+        {
+            "watch:signals": signals,
+            "watch:tasks": Task.objects.open().filter(situation=situation),
+            "exchange:board": needs,
+            "exchange:campaigns": callees,
+        }
+    )

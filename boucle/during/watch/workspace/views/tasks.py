@@ -1,0 +1,35 @@
+"""The tasks page of a workspace."""
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans.activation.views.activations import render_board
+from boucle.during.watch.views import get_room_context, room_view
+from boucle.during.watch.workspace.actions import tasks
+from boucle.during.watch.workspace.forms import TaskForm
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show a crisis's tasks by role and its roll call, or add a task."""
+    ctx = get_room_context(request, number)
+    situation, form = ctx.room.situation, TaskForm(form_actions.get_post_data(request))
+    if form.is_valid():
+        try:
+            task = tasks.add_task(
+                room=ctx.room, user=ctx.user, draft=form.build_draft(situation.territory), role=ctx.role
+            )
+        except NotAllowedError as error:
+            form.add_error(None, str(error))
+        else:
+            messages.success(request, _("Task given: %(title)s") % {"title": task.title})
+            if not task.entrusted.exists():
+                messages.warning(request, _("Nobody in this role was emailed: contact them yourself."))
+            return redirect("watch:tasks", number)
+    return render_board(request, situation, getattr(situation, "activation", None), is_staff=True, task_form=form)

@@ -1,0 +1,101 @@
+"""One ending, one debrief and one after-action report."""
+
+import io
+import zipfile
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+
+from boucle.after.lessons.debrief import report
+from boucle.after.lessons.models import Lesson
+from boucle.before.plans.models import Activation
+from boucle.during.watch import actions
+from boucle.during.watch.enums import EntryKind
+from boucle.during.watch.log.actions import entries
+from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Nature
+from tests.factories import accounts, plan_active, watch
+
+ANSWERS = {"format": "debrief", "people": 4, "expected": "Une heure.", "happened": "Deux heures.", "why": "La clé."}
+
+
+def client_for(user):
+    client = Client()
+    client.force_login(user)
+    return client
+
+
+def write_debrief(client, situation_id, **changes):
+    data = {**ANSWERS, "held_on": clock.today(), "next": "- Doubler la clé\n- Tester la sirène", **changes}
+    return client.post(f"/room/{situation_id}/debrief/", data, follow=True)
+
+
+@pytest.fixture
+def activation(db):
+    return plan_active.activation(nature=Nature.REAL)
+
+
+def test_closing_ends_the_activation_and_leads_to_the_debrief_until_it_is_reopened(activation):
+    client, situation = client_for(activation.started_by), activation.situation
+    url = client.get(f"/activations/{activation.pk}/end/").url
+    page = client.post(url, {"step": "close"}, follow=True)
+    assert page.redirect_chain == [(f"/room/{situation.pk}/debrief/", 302)] and Activation.objects.get().ended_at
+    assert plan_active.tasks(activation)[0].title in page.context["form"]["expected"].value()
+    client.post(url.replace("close", "reopen"))
+    assert Activation.objects.get().ended_at is None
+
+
+def test_a_situation_without_an_activation_is_debriefed_by_its_coordinators(db):
+    crew = watch.crew()
+    assert write_debrief(client_for(crew.checker), crew.room.pk).status_code == 403
+    write_debrief(client_for(crew.mayor), crew.room.pk)
+    assert "Deux heures." in client_for(crew.phone).get(f"/room/{crew.room.pk}/debrief/").text
+
+
+def test_a_line_of_the_debrief_becomes_one_private_analysed_lesson(activation):
+    client, url = client_for(activation.started_by), f"/room/{activation.situation_id}/debrief/lesson/"
+    first, second = write_debrief(client, activation.situation_id).context["proposals"]
+    for _ in range(2):
+        page = client.post(url, {"proposal": first.key}, follow=True)
+    lesson = Lesson.objects.get()
+    assert (lesson.next, lesson.happened, lesson.stage) == ("Doubler la clé", "Deux heures.", "analysed")
+    assert not lesson.contribution.is_public and page.context["proposals"] == [second]
+    assert "modifié entre-temps" in client.post(url, {"proposal": "other"}, follow=True).text
+
+
+def test_the_report_holds_findings_tasks_evidence_decisions_and_the_timeline(activation):
+    client, task = client_for(activation.started_by), plan_active.tasks(activation)[0]
+    room = actions.get_or_create_room(activation.situation)
+    decision = entries.EntryDraft("Évacuer #le <quai> $x", kind=EntryKind.DECISION, sender="Maire", reason="La crue")
+    entries.create_entry(room=room, draft=decision)
+    for _ in range(2):
+        client.post(f"/tasks/{task.uid}/files/", {"files": SimpleUploadedFile("facture.html", b"<b>12</b>")})
+    client.post(f"/tasks/{task.uid}/move/", {"do": "finish", "evidence": "Vu à 23 h"})
+    write_debrief(client, room.pk)
+    odt = client.get(f"/room/{room.pk}/debrief/report.odt").content
+    xml = zipfile.ZipFile(io.BytesIO(odt)).read("content.xml").decode()
+    for text in (
+        "Deux heures.",
+        "Vu à 23 h",
+        "facture.html",
+        "Évacuer #le &lt;quai&gt; $x",
+        "La crue",
+        "Déclenchement",
+    ):
+        assert text in xml
+    assert client.get(f"/room/{room.pk}/debrief/report.pdf").content.startswith(b"%PDF")
+    file_url = f"/tasks/{task.uid}/files/{task.files.get().pk}/"
+    assert client.get(file_url)["Content-Type"] == "application/octet-stream"
+    for url in (file_url, f"/room/{room.pk}/debrief/report.pdf"):
+        assert client_for(accounts.stranger()).get(url).status_code == 403
+
+
+def test_the_timeline_of_a_long_log_says_what_it_leaves_out(activation, monkeypatch):
+    monkeypatch.setattr(report, "MAX_TIMELINE_ENTRIES", 1)
+    room = actions.get_or_create_room(activation.situation)
+    entries.create_entry(
+        room=room, draft=entries.EntryDraft("Évacuer", kind=EntryKind.DECISION, sender="M", reason="R")
+    )
+    timeline = report.build_report(room).sections[-1]
+    assert [row[2] for row in timeline.rows] == ["Évacuer"] and "sur 2" in timeline.paragraphs[0]
