@@ -3,7 +3,9 @@
 from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.watch.models.publications import PublicAlert, Reader, SituationReport
+from boucle.during.watch.models.resources import Commitment, Resource
 from boucle.during.watch.models.room import FieldMember, Room, Seat
+from boucle.during.watch.models.shelters import Household, RegisterAccess, Shelter
 from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
 from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source
 from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber
@@ -14,10 +16,12 @@ __all__ = [
     "AlertPush",
     "AlertSubscriber",
     "Check",
+    "Commitment",
     "Escalation",
     "ExternalAlert",
     "FieldMember",
     "GaugeReading",
+    "Household",
     "LogEntry",
     "LogFile",
     "Message",
@@ -26,9 +30,12 @@ __all__ = [
     "Proposal",
     "PublicAlert",
     "Reader",
+    "RegisterAccess",
+    "Resource",
     "Room",
     "Seat",
     "ServiceQuota",
+    "Shelter",
     "Signal",
     "SimilarityKey",
     "SituationReport",

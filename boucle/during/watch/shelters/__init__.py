@@ -1,0 +1,1 @@
+"""Shelters: opening, public listing, and the register of households."""
