@@ -19,6 +19,7 @@ class ExchangeConfig(AppConfig):
         from boucle.commons.moderation import registry as moderation_registry
         from boucle.during.exchange.board import facts
         from boucle.during.exchange.board import queries as board_queries
+        from boucle.during.exchange.calls import actions as calls_actions
         from boucle.during.exchange.matching.actions import erasure, periodic, sms_replies, withdrawal
         from boucle.during.exchange.register.actions import purge_register
         from boucle.foundation.core import recompute_registry
@@ -33,6 +34,7 @@ class ExchangeConfig(AppConfig):
             registry.Job("neighbours", withdrawal.end_matches_if_withdrawn, ended, frozenset({"need", "offer"}))
         )
         reply_received.connect(sms_replies.attach_reply)
+        reply_received.connect(calls_actions.flag_sms_sender)
         registry.register_facts("exchange", facts.list_facts)
         moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)
         registry.register_periodic(

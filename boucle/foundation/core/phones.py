@@ -55,6 +55,11 @@ def split(text: str) -> list[str]:
     return [number for part in parts if part for number in _split_at_spaces(part)]
 
 
+def is_same_number(written: str, e164: str, country: str) -> bool:
+    """Compare the last digits first: parsing is slow, and callers scan whole lists."""
+    return e164[-6:] in re.sub(r"\D", "", written) and to_e164(written, country) == e164
+
+
 def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -> bool:
     """Return whether `text` has at least one number and all are complete. The default countries are FR and BE."""
     countries = (country,) if country else COUNTRIES

@@ -74,7 +74,7 @@ def test_three_unanswered_calls_become_urgent_with_their_times(crew, caller):
         page = record(caller, "Marie", "again")
     assert page.count("pas de réponse,") == 3 and page.index("Marie Peeters") < page.index("Odile Dupont")
     assert [item.is_urgent for item in exchange.items("welfare_call", unattended=True)] == [True]
-    assert "Peeters" not in crew.room.entries.get().text
+    assert "Peeters" not in crew.room.entries.get(priority=1).text
 
 
 @pytest.mark.parametrize(("outcome", "heard"), [("emergency", ""), ("fine", "Son mari est inconscient par terre")])
@@ -82,7 +82,7 @@ def test_an_emergency_reaches_the_log_and_the_wall_without_a_name(crew, caller, 
     assert 'href="tel:112"' in record(caller, "Odile", outcome, heard=heard)
     wall = caller.get(f"/room/{crew.room.pk}/").text
     assert f"/neighbours/call/{find('Odile').pk}/" in wall and "Dupont" not in wall
-    assert crew.room.entries.get().priority == 1
+    assert crew.room.entries.filter(priority=1).count() == 1
 
 
 def test_only_somebody_who_saw_the_emergency_ends_it(caller):

@@ -8,6 +8,7 @@ import pytest
 from boucle.during.exchange.actions import claim_need
 from boucle.during.exchange.engine import access, scams, text_rules
 from boucle.during.exchange.enums import TrustLevel
+from boucle.during.exchange.matching import disclosure
 from boucle.during.exchange.matching.actions import notes, workflow
 from boucle.during.exchange.models import Offer
 from boucle.during.exchange.needs import actions as needs_actions
@@ -124,3 +125,23 @@ def test_a_door_code_in_groups_of_digits_is_recognised(text, is_code):
 @pytest.mark.parametrize("text", ["m'aider a prendre ma douche", "l'habiller le matin", "le double est sous le pot"])
 def test_personal_care_and_a_hidden_key_count_as_entering_the_home(text):
     assert "home" in text_rules.infer_sensitivities(text)
+
+
+@pytest.mark.parametrize("is_ended", [False, True])
+def test_a_message_that_is_not_relayed_reaches_staff_at_once_but_never_the_volunteer(pair, client, is_ended):
+    match, url = pair
+    if is_ended:
+        workflow.end_match(match, "")
+    client.post(url, {"match": match.pk, "do": "write", "text": "Le code est 2580A"})
+    assert [item.title for item in exchange.items("note", unattended=True)] == ["Le code est 2580A"]
+    assert disclosure.build_visible_match(match, is_helper=True).notes == []
+
+
+@pytest.mark.parametrize(
+    "summary", ["Albert a besoin de pain", "pain pour albert", "Pour M. Durand", "Chez Zoé", "91 ans, vit seul"]
+)
+def test_a_summary_never_names_the_neighbour_for_whom_help_is_asked(summary):
+    place = exchange.place()
+    need, _ = exchange.need(place, "Pour mon voisin M. Albert Roux : des courses lundi")
+    with pytest.raises(workflow.ProposalFormError):
+        workflow.propose_match(need=need, offer=exchange.offer(place)[0], user=None, summary=summary)

@@ -12,10 +12,11 @@ from boucle.during.watch.enums import FirstHand, Origin, Urgency, VerificationLe
 from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items.actions import screening
 from boucle.during.watch.signals import queue
-from boucle.during.watch.signals.actions import dispatch, ingest, membership, triage
+from boucle.during.watch.signals.actions import ingest, membership, triage
 from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.during.watch.workspace.actions import tasks as workspace_tasks
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import jobs
@@ -200,7 +201,7 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     contact = Contact.objects.create(
         purpose="directory", email="barque@example.org", consent_at=clock.now(), keep_until=clock.today()
     )
-    monkeypatch.setattr(dispatch, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else [])
+    monkeypatch.setattr(workspace_tasks, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else [])
     signal = receive(crew, "Bébé coincé", Origin.RESIDENT, place="3 rue des Lilas", is_urgent=True)
     triage.assign_task(signal=signal, user=crew.mayor, title="Barque", to="Logistique")
     url = f"/room/{crew.room.pk}/signals/{signal.pk}/"

@@ -166,3 +166,12 @@ def test_a_disabled_link_and_a_removed_member_give_nothing(crew):
     assert (join(link).status_code, Client().get(own_page).status_code) == (404, 200)
     client_for(crew.mayor).post(url, {"remove": FieldMember.objects.get().pk})
     assert Client().get(own_page).status_code == 404
+
+
+def test_a_type_button_never_ends_an_emergency(crew):
+    signal = watch.signal(crew.room, "Mon voisin se noie, il ne respire plus")
+    page = client_for(crew.mayor).post(
+        f"/room/{crew.room.pk}/signals/{signal.pk}/sort/", {"reading": "noise"}, follow=True
+    )
+    signal.refresh_from_db()
+    assert signal.is_open and "C’est une urgence" in page.text

@@ -27,7 +27,7 @@ def test_a_gateway_url_alone_selects_the_generic_protocol(gateway, monkeypatch):
     ask_somebody_without_mail()
     [(number, text)] = gateway.sent
     assert number == "+33639980899"
-    assert text.startswith("Bron: Un voisin pourrait vous aider http") and "/neighbours/need/" in text
+    assert text.startswith("Bron: ") and "Acceptez-vous" in text and "/neighbours/need/" in text
     assert not OutgoingEmail.objects.filter(next_at__isnull=False).exists() and not exchange.items("callback")
 
 

@@ -88,7 +88,7 @@ def list_people(plan: Plan) -> list[ListedPerson]:
 
 def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
     people = (person for plan in Plan.objects.filter(territory=territory) for person in list_people(plan))
-    return [person.contact for person in people if person.contact and person.email and fold(role) in person.names]
+    return [person.contact for person in people if person.contact and fold(role) in person.names]
 
 
 def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:

@@ -75,6 +75,7 @@ def render_workspace(
     item = moderation_item.build_item(contribution, user) if contribution is not None else None
     set_page_context(request, user)
     entries = moderation_queue.list_queue_entries(references, user)
+    is_exercise = contribution is not None and contribution.nature in EXERCISE_NATURES
     context = {
         "queue": queue,
         "tabs": [(each, queue.counts[each.value], reverse("moderation:queue") + build_tab_query(each)) for each in Tab],
@@ -91,7 +92,9 @@ def render_workspace(
         "contacts": contacts,
         "is_side_by_side": "cote" in request.GET,
         "is_whole": "entiere" in request.GET,
-        "exercise": contribution is not None and contribution.nature in EXERCISE_NATURES,
+        # The staff home lists real crises, so the ribbon ("nothing below is real") would be false there.
+        "exercise": is_exercise and not is_start,
+        "is_exercise_item": is_exercise,
         **(_build_item_context(item, queue) if item else {}),
     }
     return render(request, "moderation/workspace.html", context, status=status)

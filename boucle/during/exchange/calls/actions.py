@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import timedelta
+from typing import Any
 
 from django.db import transaction
 from django.db.models import Count, Q
@@ -13,11 +14,12 @@ from boucle.during.exchange.enums import OUTCOMES_TO_CALL, SAFE_OUTCOMES, Outcom
 from boucle.during.exchange.models import CallAttempt, Callee, Campaign, RegisteredPerson
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, phones, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.events import action_recorded
+from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.territories.models import Territory
 
 CLAIM_DURATION = timedelta(minutes=20)
@@ -183,3 +185,23 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
 def count_outcomes(campaign: Campaign) -> dict[str, int]:
     totals = campaign.callees.aggregate(**{each: Count("pk", filter=Q(outcome=each)) for each in Outcome.values})
     return {name: int(number) for name, number in totals.items()}
+
+
+def flag_sms_sender(*, message: IncomingSms, **kwargs: Any) -> bool:
+    """Make an alarming SMS from somebody in a campaign an emergency of that campaign.
+
+    Return False, so that the message also reaches the crisis room.
+    """
+    if not detector.may_be_in_danger(message.text):
+        return False
+    running = Callee.objects.filter(campaign__ended_at=None)
+    ids = [
+        pk
+        for pk, numbers, country in running.values_list("pk", "phones", "campaign__territory__country")
+        if any(phones.is_same_number(each, message.number, country) for each in numbers)
+    ]
+    for callee in running.filter(pk__in=ids):
+        note = _("SMS received: %(text)s") % {"text": message.text}
+        CallAttempt.objects.get_or_create(callee=callee, outcome=Outcome.EMERGENCY, note=note, at=message.received_at)
+        flag_callee_as_urgent(callee=callee)
+    return False

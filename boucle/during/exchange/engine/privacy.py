@@ -1,4 +1,4 @@
-"""Details that a volunteer must not read before both sides have agreed. Every function takes folded text."""
+"""Details that a volunteer must not read before both sides have agreed."""
 
 import re
 
@@ -9,8 +9,12 @@ _PATTERNS = (
     r"\d(?:[\s./()-]{0,2}\d){8,}",
     rf"\b\d+\s*(?:bis|ter|[a-z])?[\s,]+(?:{STREET_TYPES})\b",
     r"\b(?:mme|mlle|madame|monsieur|mrs?)\b\.? \w+",
+    r"(?<!\d )(?<!\d)\bm\. ?\w+",
+    r"\b(?:vit|vivant|habite|est|ans,?|toute?) seule?\b|\bliv(?:es|ing) alone\b",
     r"\bcodes?\b",
 )
+_INNER_WORD = re.compile(r"(?:(?<=[\w,;)] )|(?<=[(’'-])|(?<=\bM\. ))[^\W\d_]{2,}")
+_ACRONYMS = frozenset("CAF CCAS CPAM CPAS EHPAD RDV SMS SNCB SNCF TV".split())
 _PRIVATE = re.compile("|".join(_PATTERNS))
 # Parts of a name or an address that identify nobody.
 _COMMON = re.compile(
@@ -21,7 +25,7 @@ _COMMON = re.compile(
 def find_private_detail(text: str, *, identity: str, public: str) -> str:
     """Return the first private detail, or "".
 
-    `identity` is the requester's name and street; `public` is shown anyway.
+    All three texts are folded. `identity` holds the names and the street; `public` is shown anyway.
     """
     if found := _PRIVATE.search(text):
         return found.group()
@@ -29,6 +33,11 @@ def find_private_detail(text: str, *, identity: str, public: str) -> str:
         return detail
     private = {word for word in _tokenize(identity) if not _COMMON.fullmatch(word)} - set(_tokenize(public))
     return next((word for word in _tokenize(text) if word in private), "")
+
+
+def list_proper_nouns(raw_text: str) -> list[str]:
+    """Return the capitalised words of an unfolded text that do not begin a sentence and are not well-known acronyms."""
+    return [word for word in _INNER_WORD.findall(raw_text) if word[0].isupper() and word not in _ACRONYMS]
 
 
 def _tokenize(text: str) -> list[str]:

@@ -299,6 +299,7 @@ class Note(models.Model):
     text = models.CharField(max_length=1000)
     at = models.DateTimeField()
     review_by = models.DateTimeField(null=True, blank=True)  # null once a dispatcher has read it
+    is_withheld = models.BooleanField(default=False)  # not relayed: only staff read it
 
     class Meta:
         ordering = ["id"]

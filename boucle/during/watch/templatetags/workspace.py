@@ -47,8 +47,8 @@ def field_contacts(contact: Contact) -> dict[str, Any]:
 
 @register.simple_tag
 def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, OutgoingSms | None]]:
-    """List a task's field staff with the latest SMS sent to each about it, and log the access."""
-    contacts = list(Contact.objects.filter(entrusted__task=task, field_member__isnull=False))
+    """List a task's assignees without an email, with the latest SMS sent to each about it, and log the access."""
+    contacts = list(Contact.objects.filter(entrusted__task=task, email=""))
     if not contacts:
         return []
     lifecycle_actions.log_contact_access(contacts=contacts, reader=reader)

@@ -124,6 +124,9 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
         messages.error(request, rules.get_unverified_error())
         return redirect("watch:signal", number, signal)
     notice = notices_actions.find_correctable_notice(found)
+    if notice is None and ctx.room.situation.is_closed:
+        messages.error(request, _("This situation is closed: reopen it to publish a new notice."))
+        return redirect("watch:signal", number, signal)
     opposite = contradictions.list_opposite_notices(found, ctx.user)
     form = NoticeForm(form_actions.get_post_data(request), signal=found, notice=notice, opposite=opposite)
 

@@ -28,7 +28,6 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
 
 CLAIM_DURATION = timedelta(minutes=30)  # outlasts EMAIL_TIMEOUT and backends.DATA_TIMEOUT_SECONDS
-FULL_TEXT_EVENTS = ("overdue", "over", "ended", "paused", "warning")
 SIZE_EXCEEDED = 552  # in reply to MAIL FROM, which declares the size
 
 
@@ -148,9 +147,10 @@ def _build_sms_text(email: OutgoingEmail) -> str:
     with translation.override(email.language):
         context = _build_template_context(email, "")
         subject, _body = engine.split_subject(render_to_string(f"messages/mail/{email.template}.txt", context))
-    # Bad news and warnings must be readable on a phone without Internet.
-    text = context.get("words") if context.get("event") in FULL_TEXT_EVENTS else None
-    return f"{text or subject} {context.get('private_url', '')}".strip()
+    # A phone without Internet cannot open the link, so the SMS has the message and a number to call. A neighbour's
+    # own message can be long, and is only announced.
+    text = subject if context.get("event") == "note" else context.get("words") or subject
+    return " ".join(str(part) for part in (text, context.get("phone"), context.get("private_url")) if part)
 
 
 def _build_template_context(email: OutgoingEmail, unsubscribe_path: str) -> dict[str, object]:

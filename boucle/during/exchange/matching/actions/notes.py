@@ -29,7 +29,7 @@ class WithheldNoteError(NotAllowedError):
 def send_note(
     *, match: Match, is_helper: bool, text: str, declares_danger: bool = False, is_by_staff: bool = False
 ) -> Note:
-    """Relay a message. A possible emergency reaches staff even if the message is then refused."""
+    """Relay a message. One that cannot be relayed is saved for staff to read at once, then raises NotAllowedError."""
     cleaned = core_text.clean(text)
     grade = detector.grade_text(cleaned)
     if declares_danger or grade == Grade.DANGER:
@@ -42,25 +42,39 @@ def send_note(
                 "The match is on hold until a dispatcher has read it."
             )
         )
+    if not cleaned:
+        raise NotAllowedError(_("Write up to %(most)d characters.") % {"most": MAX_NOTE_LENGTH})
     with transaction.atomic():
         locked = workflow.lock_match(match)
-        if locked.standing != MatchStatus.AGREED or locked.is_paused:
-            raise NotAllowedError(_("Your message was not passed on: this match is not active."))
-        if not cleaned or len(cleaned) > MAX_NOTE_LENGTH:
-            raise NotAllowedError(_("Write up to %(most)d characters.") % {"most": MAX_NOTE_LENGTH})
-        if not is_helper and locked.offer.trust < get_required_trust_for_text(locked.need, cleaned):
-            raise WithheldNoteError(
-                _(
-                    "The message was not passed on. It seems to mention a code, a key, entering the home, a child, "
-                    "money or medicines, and this volunteer is not verified enough for that."
-                )
-            )
-        review_by = None if is_by_staff else clock.now() + (READ_WITHIN if grade == Grade.CALM else timedelta())
+        error = _find_relay_error(locked, cleaned, is_helper=is_helper)
+        delay = READ_WITHIN if grade == Grade.CALM and error is None else timedelta()
         note = Note.objects.create(
-            match=locked, is_of_helper=is_helper, text=cleaned, at=clock.now(), review_by=review_by
+            match=locked,
+            is_of_helper=is_helper,
+            text=cleaned[:MAX_NOTE_LENGTH],
+            at=clock.now(),
+            review_by=None if is_by_staff else clock.now() + delay,
+            is_withheld=error is not None,
         )
-        notifications.notify_match(locked, Event.NOTE, to_helper=not is_helper, mark=str(note.pk), text=cleaned)
-    return note
+        if error is None:
+            notifications.notify_match(locked, Event.NOTE, to_helper=not is_helper, mark=str(note.pk), text=cleaned)
+            return note
+    raise error
+
+
+def _find_relay_error(match: Match, text: str, *, is_helper: bool) -> NotAllowedError | None:
+    if match.standing != MatchStatus.AGREED or match.is_paused:
+        return NotAllowedError(_("Your message was not passed on: this match is not active."))
+    if len(text) > MAX_NOTE_LENGTH:
+        return NotAllowedError(_("Write up to %(most)d characters.") % {"most": MAX_NOTE_LENGTH})
+    if not is_helper and match.offer.trust < get_required_trust_for_text(match.need, text):
+        return WithheldNoteError(
+            _(
+                "The message was not passed on. It seems to mention a code, a key, entering the home, a child, "
+                "money or medicines, and this volunteer is not verified enough for that."
+            )
+        )
+    return None
 
 
 def mark_notes_read(*, need: Need, last_id: int) -> None:

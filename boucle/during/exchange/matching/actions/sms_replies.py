@@ -1,5 +1,6 @@
 """Attach an incoming SMS to the open requests of its sender, and bring them back to a dispatcher."""
 
+import re
 from collections.abc import Iterator
 from functools import partial
 from typing import Any
@@ -41,4 +42,5 @@ def _iter_involvements(number: str) -> Iterator[tuple[Need, Contact, bool]]:
 
 def _has_number(number: str, contact: Contact) -> bool:
     country = contact.contribution.territory.country if contact.contribution else "FR"
-    return number in phones.list_numbers(contact.phone, country)
+    # Parsing is slow, so compare the last digits first.
+    return number[-6:] in re.sub(r"\D", "", contact.phone) and number in phones.list_numbers(contact.phone, country)

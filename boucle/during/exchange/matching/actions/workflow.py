@@ -74,9 +74,11 @@ def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
 
 def _check_summary(need: Need, offer: Offer, summary: str) -> None:
     contact = identity.find_author_contact(need.contribution)
+    # A request made for a neighbour has their name only in its text, so every proper noun counts as a name.
+    names = privacy.list_proper_nouns(f"{need.contribution.text}\n{summary}")
     detail = privacy.find_private_detail(
         text.fold(text.clean_line(summary)),
-        identity=text.fold(f"{contact.name} {contact.street}") if contact else "",
+        identity=text.fold(" ".join([contact.name, contact.street, *names] if contact else names)),
         public=text.fold(need.contribution.territory.name),
     )
     if detail:

@@ -49,7 +49,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
         task.save(update_fields=["detail"])
         for entrusted in task.entrusted.select_related("contact"):
             messages_actions.notify_task_contact(task=task, contact=entrusted.contact, update=str(entry.number))
-        workspace_tasks.notify_field_staff(task=task, text=entry.text, update=str(entry.number))
+        workspace_tasks.notify_by_sms(task=task, text=entry.text, update=str(entry.number))
 
 
 def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:

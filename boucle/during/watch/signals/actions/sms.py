@@ -33,7 +33,7 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
         )
         room = actions.get_or_create_room(situation)
         contact = calls.create_sender_contact(
-            room, name=_describe_sender(message.number, text, situation.territory), phone=message.number
+            room, name=_describe_sender(message.number, situation.territory), phone=message.number
         )
         draft = MessageDraft(text, Origin.SMS, external_id=str(message.pk), author=message.number, contact=contact)
         ingest_messages(room=room, drafts=[draft])
@@ -44,12 +44,12 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     return territory is not None
 
 
-def _describe_sender(number: str, text: str, territory: Territory) -> str:
+def _describe_sender(number: str, territory: Territory) -> str:
     """Their function in the crisis cell, or else the name and address on file, which may not be where they are."""
     called = Recipient.objects.filter(sms__number=number, activation__ended_at=None).last()
     if called is not None:
         return " ".join(filter(None, [str(called), called.contact.name if called.contact else ""]))[:80]
-    if person := register_sms.identify_sender(number=number, text=text, territory=territory):
+    if person := register_sms.identify_sender(number=number, territory=territory):
         return ", ".join(filter(None, [person.contact.name[:30], person.contact.street]))[:80]
     subscriber = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False).last()
     return ", ".join(filter(None, [subscriber.name[:30], subscriber.address]))[:80] if subscriber else ""
@@ -60,7 +60,7 @@ def _submit_for_review(territory: Territory, number: str, text: str) -> None:
     needs_actions.submit_need(
         territory=territory,
         content={"title": title, "text": text, "territory": territory.code},
-        contact=ContactDetails(name=_describe_sender(number, text, territory) or _("Sender of the SMS"), phone=number),
+        contact=ContactDetails(name=_describe_sender(number, territory) or _("Sender of the SMS"), phone=number),
         follow=None,
         needs_review=True,
     )

@@ -43,6 +43,10 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
             setattr(locked, name, core_text.clean_line(changes[name])[:max_length] or getattr(locked, name))
     # A signal classified as noise stays unsorted until somebody submits its category.
     locked.is_sorted = locked.is_sorted or "reading" in changes or locked.reading != MessageCategory.NOISE
+    if was_open and not locked.is_open and locked.urgency == former_urgency == Urgency.HIGH:
+        raise NotAllowedError(
+            _("This is an emergency. On its page, end it and say what was done, or lower its urgency first.")
+        )
     if locked.urgency < former_urgency or (was_open and not locked.is_open):
         attention.check_all_seen(locked)
         if former_urgency == Urgency.HIGH:

@@ -9,13 +9,14 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.activation.recipients import find_role_contacts
 from boucle.during.watch import actions
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import FieldMember, Room
-from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.models import Room
 from boucle.during.watch.workspace import queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
@@ -41,33 +42,34 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
 
 
 def notify_role(*, room: Room, task: Task) -> None:
-    """Give the task to its role's people: by email in a plan's directory, by SMS in the field staff."""
+    """Give the task to the people who fill its role, in a plan's directory or in the field staff."""
     for contact in find_role_contacts(task.role, room.situation.territory):
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
         messages_actions.notify_task_contact(task=task, contact=contact)
     for member in queries.list_field_members(room, task.role):
         tasks_actions.assign_to_contact(tasks=[task], contact=member.contact)
-    notify_field_staff(task=task, text=_("New task: %(title)s") % {"title": task.title})
+    notify_by_sms(task=task, text=_("New task: %(title)s") % {"title": task.title})
 
 
 def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
-    """Receiver of `task_ended`: withdraw the unsent SMS about the task, and notify the field staff if it is dropped."""
+    """Receiver of `task_ended`: withdraw the unsent SMS about the task, and send one if the task is dropped."""
     enqueue.cancel_batch(batch=f"given:{task.uid}:")
     if task.standing == TaskStatus.DROPPED and task.ended_at is not None:
         text = _("Task cancelled: %(title)s. %(note)s") % {"title": task.title, "note": task.reason}
-        notify_field_staff(task=task, text=text, update=str(int(task.ended_at.timestamp())))
+        notify_by_sms(task=task, text=text, update=str(int(task.ended_at.timestamp())))
 
 
-def notify_field_staff(*, task: Task, text: str, update: str = "") -> None:
-    """Send an SMS to the mobiles of the task's field staff, if there is a gateway. A new `update` key sends another."""
-    members = FieldMember.objects.filter(contact__entrusted__task=task).select_related("contact", "room__situation")
-    for member in members if sms_queries.has_gateway() else ():
-        if number := phones.find_mobile(member.contact.phone, task.territory.country):
-            url = settings.ORIGIN.rstrip("/") + tasks_queries.build_contact_path(member.contact)
+def notify_by_sms(*, task: Task, text: str, update: str = "") -> None:
+    """Send an SMS to the task's assignees who have no email, if there is a gateway. A new `update` sends another."""
+    if task.situation is None or not sms_queries.has_gateway():
+        return
+    prefix = "" if task.situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
+    for contact in Contact.objects.filter(entrusted__task=task, email=""):
+        if number := phones.find_mobile(contact.phone, task.territory.country):
             enqueue.enqueue_sms(
                 batch=f"given:{task.uid}:{update}",
                 number=number,
-                text=" ".join([*([_("EXERCISE.")] if is_exercise(member.room) else []), text, url]),
+                text=f"{prefix}{text} {settings.ORIGIN.rstrip('/')}{tasks_queries.build_contact_path(contact)}",
                 territory=task.territory,
                 priority=Priority.CALL_OUT,
             )

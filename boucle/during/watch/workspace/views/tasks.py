@@ -12,6 +12,7 @@ from boucle.during.watch.workspace.actions import tasks
 from boucle.during.watch.workspace.forms import TaskForm
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.sms import queries as sms_queries
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -31,5 +32,7 @@ def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
             messages.success(request, _("Task given: %(title)s") % {"title": task.title})
             if not task.entrusted.exists():
                 messages.warning(request, _("Nobody in this role was emailed: contact them yourself."))
+            elif not (sms_queries.has_gateway() or task.entrusted.exclude(contact__email="").exists()):
+                messages.warning(request, _("No message was sent: call the team. Its numbers are on the task’s page."))
             return redirect("watch:tasks", number)
     return render_board(request, situation, getattr(situation, "activation", None), is_staff=True, task_form=form)
