@@ -14,11 +14,14 @@ from boucle.before.plans.activation.actions import activations, scenarios
 from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
 from boucle.demo.plans import context
+from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.addresses import actions as addresses_actions
+from boucle.foundation.territories.models import Territory
 
 TROOZ = "BE-62122"
 SEE_RIGHTS, DECIDE_RIGHTS = frozenset({Right.SEE}), frozenset({Right.SEE, Right.DECIDE})
@@ -27,6 +30,13 @@ MEMBERS = (
     seed.Member("verification@boucle.example", "Karim, à la vérification", TROOZ, rights=DECIDE_RIGHTS),
     seed.Member("bourgmestre@boucle.example", "Anne, bourgmestre", TROOZ, post=Post.COORDINATOR),
     seed.Member("communication@boucle.example", "Léa, à la communication", TROOZ, rights=DECIDE_RIGHTS),
+)
+SUBSCRIBERS = (  # French numbers, because ARCEP reserves these ranges for fiction
+    ("Jeanne Exemple", AlertChannel.SMS, "+33639980101", "12 rue de la Gare"),
+    ("Marc Exemple", AlertChannel.SMS, "+33639980102", "3 Grand'Rue"),
+    ("Samira Exemple", AlertChannel.SMS, "+33639980103", ""),
+    ("Odette Exemple", AlertChannel.CALL, "+33465710104", "5 rue de la Gare"),
+    ("Luc Exemple", AlertChannel.EMAIL, "luc@boucle.example", "8 Grand'Rue"),
 )
 
 
@@ -42,6 +52,7 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentenc
     coordinator = User.objects.get(email="liege@boucle.example")
     for member in MEMBERS:
         seed.create_member(member, plan.territory, {TROOZ: plan.territory})
+    _seed_subscribers(plan.territory, coordinator)
     scenario = scenarios.create_scenario(
         plan=plan,
         user=coordinator,
@@ -59,6 +70,14 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentenc
         end_review_on=clock.today() + timedelta(days=7),
         plays_alone=True,
     )
+
+
+def _seed_subscribers(territory: Territory, user: User) -> None:
+    for name, channel, destination, address in SUBSCRIBERS:
+        details = subscriptions.Details(
+            territory=territory, channel=channel, destination=destination, name=name, address=address, language="fr"
+        )
+        subscriptions.enrol(details, user=user)
 
 
 def list_demo_links(plan: Plan) -> Iterator[context.DemoLink]:

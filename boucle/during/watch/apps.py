@@ -100,7 +100,9 @@ def _register_alert_sending() -> None:
     from boucle.during.watch.subscribers import queries
     from boucle.during.watch.subscribers.actions import dispatch, push, subscriptions
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+    from boucle.foundation.sms.events import opt_out_removed
 
+    opt_out_removed.connect(dispatch.resume_alerts)
     register_periodic(PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1))
     register_periodic(
         PeriodicTask("alert notifications", 3, push.send_due_pushes, threads=1, next_in=queries.seconds_until_next_push)

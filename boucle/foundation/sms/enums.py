@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Priority(models.IntegerChoices):
-    """The lowest value leaves first."""
+    """The sending order of messages: the lowest value is sent first."""
 
     CALL_OUT = 0  # to the crisis cell; never held back by the daily limit
     SINGLE = 1

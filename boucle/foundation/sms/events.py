@@ -11,6 +11,9 @@ unsolicited_received = Signal()
 # With `message`, an OutgoingSms that the gateway accepted and then reported as not delivered.
 delivery_failed = Signal()
 
+# With `number`, when somebody who had replied STOP accepts messages again.
+opt_out_removed = Signal()
+
 # With `problem`: an ErrorType that stops the queue, or NEAR_LIMIT. Sent repeatedly while it lasts.
 attention_needed = Signal()
 NEAR_LIMIT = "near_limit"

@@ -76,7 +76,7 @@ class OptOut(models.Model):
 
 
 class GatewayState(models.Model):
-    """A single row. An outage pauses the queue here, so that it costs one write however long the queue is."""
+    """The gateway's state, in a single row. Pausing the queue here costs one write, however long the queue is."""
 
     error = models.CharField(max_length=9, choices=ErrorType.choices, blank=True)
     detail = models.CharField(max_length=60, blank=True)  # status code or exception type, never a number

@@ -7,7 +7,7 @@ from boucle.during.watch.models.resources import Commitment, Resource
 from boucle.during.watch.models.room import FieldMember, Room, Seat
 from boucle.during.watch.models.shelters import Household, RegisterAccess, Shelter
 from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
-from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source
+from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
 from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber
 
 __all__ = [
@@ -42,4 +42,5 @@ __all__ = [
     "Source",
     "Strike",
     "Tick",
+    "Worsening",
 ]

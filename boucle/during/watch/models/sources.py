@@ -29,6 +29,7 @@ class Source(models.Model):
     failures = models.PositiveSmallIntegerField(default=0)  # consecutive
     trouble = models.CharField(max_length=300, blank=True)  # code of the last fetch error
     rivers = models.CharField(max_length=500, blank=True, default="")  # Vigicrues: the sections near the territory
+    footprint_digest = models.CharField(max_length=64, blank=True, default="")  # of the borders at the last fetch
     added_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
 
     class Meta:
@@ -55,6 +56,7 @@ class ExternalAlert(models.Model):
     status = models.CharField(max_length=8)
     type = models.CharField(max_length=8)
     sent_at = models.DateTimeField()
+    received_at = models.DateTimeField(null=True, blank=True)
     expires_at = models.DateTimeField(null=True, blank=True)
     severity = models.CharField(max_length=8, choices=CapSeverity.choices, default=CapSeverity.UNKNOWN)
     texts = models.JSONField(default=list)  # by language: event, headline, description, instruction, sender's name
@@ -69,6 +71,10 @@ class ExternalAlert(models.Model):
     version = models.CharField(max_length=64, blank=True, default="")  # digest of its feed entries when fetched
     absences = models.PositiveSmallIntegerField(default=0)  # consecutive polls in which its feed did not list it
     subject = models.CharField(max_length=100, blank=True, default="")  # Vigicrues: section code; Ecowatt: period
+
+    # These two are not stored: `list_warnings` sets them for the territory that is shown.
+    is_nearby = False  # issued for a neighbouring département or province
+    is_uncertain = False  # kept as a precaution
 
     class Meta:
         db_table = "watch_outsidealert"
@@ -117,7 +123,9 @@ class Proposal(models.Model):
     reason = models.CharField(max_length=400)
     raised_at = models.DateTimeField()
     met_at = models.DateTimeField()  # last seen to be met
-    cleared_at = models.DateTimeField(null=True, blank=True)  # no longer met
+    notified_at = models.DateTimeField(null=True, blank=True)  # shared by the scenario's undecided proposals
+    ended_at = models.DateTimeField(null=True, blank=True)  # no longer met
+    cleared_at = models.DateTimeField(null=True, blank=True)  # not met for an hour: the episode is over
     declined_at = models.DateTimeField(null=True, blank=True)
     declined_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     decline_reason = models.CharField(max_length=300, blank=True)
@@ -129,6 +137,30 @@ class Proposal(models.Model):
                 fields=["trigger", "cause"], condition=Q(cleared_at__isnull=True), name="proposal_once"
             )
         ]
+
+    def __str__(self) -> str:
+        return self.reason
+
+    @property
+    def is_met(self) -> bool:
+        return self.ended_at is None and self.cleared_at is None
+
+
+class Worsening(models.Model):
+    """The latest rise of a warning or of a river during a real situation. A member must acknowledge it."""
+
+    situation = models.ForeignKey(Situation, models.CASCADE, related_name="+")
+    cause = models.CharField(max_length=250)  # the same for every version of a warning
+    level = models.PositiveSmallIntegerField()  # the warning's current colour; 0 for a gauge
+    reason = models.CharField(max_length=400)
+    raised_at = models.DateTimeField()
+    ended_at = models.DateTimeField(null=True, blank=True)
+    acknowledged_at = models.DateTimeField(null=True, blank=True)
+    acknowledged_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+
+    class Meta:
+        ordering = ["-raised_at", "-id"]
+        constraints = [models.UniqueConstraint(fields=["situation", "cause"], name="worsening_once")]
 
     def __str__(self) -> str:
         return self.reason

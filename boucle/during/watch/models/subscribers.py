@@ -23,7 +23,8 @@ class AlertSubscriber(models.Model):
     destination = models.CharField(max_length=1000, db_index=True)  # E.164 number, email address or push endpoint
     contact = models.OneToOneField(Contact, models.CASCADE, null=True, blank=True, related_name="+")  # for email
     push_keys = models.JSONField(null=True, blank=True)
-    name = models.CharField(max_length=80, blank=True)
+    name = models.TextField(blank=True)  # of everybody who shares this number and address
+    other_numbers = models.JSONField(default=list, blank=True)  # landlines in E.164, for the call list
     address = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)

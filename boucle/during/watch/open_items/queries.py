@@ -70,6 +70,7 @@ def _list_sources() -> list[ItemSource]:
     return [
         signals,
         *proposals_queries.list_item_sources(),
+        *proposals_queries.list_worsening_sources(),
         *exchange_queries.list_item_sources(),
         *initiatives_open_items.list_report_sources(),
         *alerts_open_items.list_item_sources(),

@@ -39,7 +39,10 @@ def fetch_heights(station: str, since: datetime) -> dict[datetime, int]:
 
 
 def fetch_grid_periods() -> list[ecowatt.Period]:
-    """The caller must hold the quota. A token lasts two hours, but asking for one each time saves storing it."""
+    """Fetch Ecowatt's periods. The caller must have claimed the `ServiceQuota` first.
+
+    A new access token is requested each time, so that none has to be stored.
+    """
     credentials = presets.get_ecowatt_credentials()
     if not credentials:
         raise FetchError("no credentials")

@@ -1,4 +1,4 @@
-"""Whether the official warnings of a territory are really being read. Silence is good news only if they are."""
+"""Check that a territory's official warnings are being read, before a page says that there are none."""
 
 from dataclasses import dataclass
 from datetime import timedelta

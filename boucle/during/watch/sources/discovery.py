@@ -25,7 +25,7 @@ class Sample:
 
 @dataclass(frozen=True)
 class DiscoveredSource:
-    """`others` holds the URL and title of the other feeds on the same page."""
+    """A source found at a URL. `others` holds the URL and title of the other feeds on the same page."""
 
     variety: SourceType
     name: str
@@ -36,7 +36,7 @@ class DiscoveredSource:
 
 
 def discover_source(user_input: str) -> DiscoveredSource:
-    """Raises FetchError if nothing there can be watched."""
+    """Detect the source at a URL, or raise FetchError if nothing there can be watched."""
     timeline = mastodon.parse_timeline(user_input.strip())
     if timeline is not None:
         found = _probe_mastodon(timeline)
@@ -52,7 +52,7 @@ def discover_source(user_input: str) -> DiscoveredSource:
 
 
 def _probe_mastodon(timeline: mastodon.Timeline) -> DiscoveredSource | None:
-    """Return None if the server lacks the Mastodon API; other services have similar URLs."""
+    """Try the URL as a Mastodon timeline. Return None if the server lacks that API, since others have similar URLs."""
     try:
         account = ""
         if timeline.is_account:
@@ -90,7 +90,7 @@ def _detect_source(response: http_client.Response) -> DiscoveredSource | None:
 
 
 def _links_to_alerts(entries: Sequence[Entry]) -> bool:
-    """Some alert feeds do not declare themselves, so fetch the first link to find out."""
+    """Return whether a feed's first link is a CAP alert. Some alert feeds do not declare what they are."""
     url = entries[0].address if entries else ""
     if not urlsplit(url).path.lower().endswith(feeds.CAP_SUFFIXES):
         return False

@@ -36,7 +36,7 @@ class CacheValidators:
 
 @dataclass(frozen=True)
 class FetchResult:
-    """`alerts` pairs each URL with its alert, or with None if it held nothing usable."""
+    """What one poll fetched. `alerts` pairs each URL with its alert, or with None if it held nothing usable."""
 
     title: str = ""
     entries: Sequence[Entry] = ()
@@ -146,12 +146,15 @@ def fetch_posts(source: Source) -> FetchResult:
 
 
 def post_id_sort_key(number: str) -> tuple[int, str]:
-    """Post ids are strings that may exceed any integer type, so longer means later."""
+    """Return a key that sorts post ids by age. They are numeric strings, so a longer one is later."""
     return len(number), number
 
 
 def fetch_alerts(source: Source, known: Mapping[str, str], is_wanted: Callable[[Entry], bool]) -> FetchResult:
-    """Fetch CAP alerts, skipping entries that `is_wanted` rejects and URLs whose version is the one in `known`."""
+    """Fetch a source's CAP alerts.
+
+    An entry is skipped if `is_wanted` rejects it, or if `known` already holds this version of its URL.
+    """
     response = _fetch_if_changed(source)
     if response.status == 304:
         validators = CacheValidators(source.etag, source.modified)

@@ -1,28 +1,72 @@
 """A territory's shape, names and codes, for matching against external alerts."""
 
+import hashlib
+
 import shapely
 from shapely.geometry import base
 
 from boucle.during.watch.sources.engine import areas, geocodes
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Outline, Territory, Within
 
 DEFAULT_RADIUS_METRES = 2000.0  # the median French commune
 HULL_MARGIN_DEGREES = 0.03  # around the centres of a territory's communes
+# A commune is rarely round, and its town is rarely in the middle: its villages lie up to three radii away.
+REACH_RADII = 3
+DEFAULT_REACH_KM = 15.0  # for a commune of unknown area; merged Belgian communes are this wide
 COUNTRY_NAMES = {"FR": ("France",), "BE": ("Belgique", "Belgium", "België")}
 
 
 def load_footprint(territory: Territory) -> areas.Footprint:
-    ancestors = Territory.objects.filter(inward__inside=territory.pk)
-    names = [*ancestors.values_list("name", flat=True), *COUNTRY_NAMES.get(territory.country, ())]
     # The ancestors of everything inside: a basin may span several provinces without lying in any.
     inside = Within.objects.filter(outside=territory.pk).values("inside")
-    codes = Within.objects.filter(inside__in=inside).values_list("outside__code", flat=True).distinct()
+    related = dict(Within.objects.filter(inside__in=inside).values_list("outside__code", "outside__name").distinct())
+    names = [*related.values(), *COUNTRY_NAMES.get(territory.country, ())]
+    shape = load_shape(territory)
     return areas.Footprint(
-        shape=load_shape(territory),
+        shape=shape,
         names=frozenset(map(areas.normalize_place_name, names)),
         country=territory.country,
-        codes=geocodes.add_districts(codes),
+        codes=geocodes.add_districts(related),
+        margin=None if shape is None else _build_margin(territory, shape),
     )
+
+
+def _build_margin(territory: Territory, shape: base.BaseGeometry) -> base.BaseGeometry | None:
+    """Return all the land that may belong to a territory, or None if its border is loaded."""
+    if Outline.objects.filter(territory=territory.pk).exists():
+        return None
+    communes = territories_queries.list_communes(territory).filter(lat__isnull=False)
+    rows = list(
+        communes.values_list("lon", "lat", "radius", "drawn__west", "drawn__south", "drawn__east", "drawn__north")
+    )
+    parts = [
+        shapely.box(*box)
+        if box[0] is not None
+        else areas.build_circle(lon, lat, REACH_RADII * radius / 1000 if radius else DEFAULT_REACH_KM)
+        for lon, lat, radius, *box in rows
+    ]
+    return shapely.GeometryCollection([shape, *parts]).convex_hull
+
+
+def load_zone_names() -> frozenset[str]:
+    """Return the normalized names of the départements and provinces, for which weather warnings are issued."""
+    names = Territory.objects.filter(level=Level.DEPARTMENT).values_list("name", flat=True)
+    return frozenset(map(areas.normalize_place_name, names))
+
+
+def lacks_borders(territory: Territory) -> bool:
+    return (
+        not Outline.objects.filter(territory=territory.pk).exists()
+        and territories_queries.list_communes(territory).filter(drawn=None).exists()
+    )
+
+
+def compute_digest(footprint: areas.Footprint) -> str:
+    """Return a value that changes when the territory's border or communes do."""
+    shapes = [each.normalize().wkb_hex for each in (footprint.shape, footprint.margin) if each is not None]
+    return hashlib.sha256(" ".join([*shapes, *sorted(footprint.codes)]).encode()).hexdigest()
 
 
 def load_shape(territory: Territory) -> base.BaseGeometry | None:

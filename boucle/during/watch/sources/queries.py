@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import translation
+from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import OFFICIAL_SOURCE_TYPES, CapSeverity, CapStatus, SourceType
 from boucle.during.watch.models import ExternalAlert, Source
@@ -47,11 +48,12 @@ class LocalizedAlert:
 
 def localize_alert(alert: ExternalAlert) -> LocalizedAlert:
     text = _pick_translation(alert.texts)
+    headline = text.get("headline") or text.get("event") or alert.identifier
     return LocalizedAlert(
         alert=alert,
         language=text.get("language", ""),
         event=text.get("event", ""),
-        headline=text.get("headline") or text.get("event") or alert.identifier,
+        headline=_("Neighbouring area: %(headline)s") % {"headline": headline} if alert.is_nearby else headline,
         description=text.get("description", ""),
         instruction=text.get("instruction", ""),
         sender=text.get("sender") or alert.sender,
@@ -74,24 +76,30 @@ def list_alerts_in_force(territory: Territory) -> list[LocalizedAlert]:
 
 
 def list_warnings(territory: Territory) -> list[ExternalAlert]:
-    """Official warnings in force, the worst first, each once, from the sources of every territory in or around this.
+    """Return the official warnings in force, from the sources of this territory and of those in or around it.
 
-    An alert that was received for a wider territory is shown where its own area touches."""
-    found = select_warnings(territory)
-    alerts = {
-        (each.sender, each.subject or each.identifier): each for each in found.order_by("is_inside", "pk")
-    }.values()
-    footprint = None if all(each.is_inside for each in alerts) else footprints.load_footprint(territory)
+    Orange and red warnings come first, and among them the territory's own come before a neighbour's. An alert that
+    was received for a wider territory is listed only if its area may touch this one.
+    """
+    found = select_warnings(territory).order_by("is_inside", "pk")
+    alerts = {(each.sender, each.subject or each.identifier): each for each in found}.values()
+    if not alerts:
+        return []
+    footprint = footprints.load_footprint(territory)
     near = [
-        each
-        for each in alerts
-        if each.is_inside
-        or (footprint is not None and areas.is_stored_area_relevant(each.shape, each.codes, footprint))
+        each for each in alerts if each.is_inside or areas.is_stored_area_relevant(each.shape, each.codes, footprint)
     ]
-    near.sort(
-        key=lambda each: (SEVERITY_RANKS.get(each.severity, len(SEVERITY_RANKS)), -each.sent_at.timestamp(), each.pk)
-    )
+    zones = footprints.load_zone_names()
+    for each in near:
+        certainty = areas.assess_stored_area(each.shape, each.codes, each.area, footprint, zones)
+        each.is_nearby, each.is_uncertain = certainty == "neighbour", certainty != "here"
+    near.sort(key=_rank_warning)
     return list(near[:MAX_WARNINGS])
+
+
+def _rank_warning(alert: ExternalAlert) -> tuple[bool, bool, int, float, int]:
+    rank = SEVERITY_RANKS.get(alert.severity, len(SEVERITY_RANKS))
+    return rank > SEVERITY_RANKS[CapSeverity.SEVERE], alert.is_nearby, rank, -alert.sent_at.timestamp(), alert.pk
 
 
 def select_warnings(territory: Territory) -> QuerySet[Any]:
@@ -114,7 +122,7 @@ def get_public_url(source: Source) -> str:
 
 
 def list_sources(territory: Territory) -> list[Source]:
-    """Annotated with `brought` (message count) and `warnings` (local alerts in force)."""
+    """Return a territory's sources, with their number of messages (`brought`) and of alerts in force (`warnings`)."""
     in_force = Q(alerts__is_here=True, alerts__is_over=False)
     counted = Source.objects.filter(territory=territory).annotate(
         brought=Count("messages", distinct=True), warnings=Count("alerts", filter=in_force, distinct=True)
@@ -122,8 +130,17 @@ def list_sources(territory: Territory) -> list[Source]:
     return list(counted.order_by("-is_on", "name", "id"))
 
 
+def list_watched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
+    """Return the member's territories that have an official source in or around them."""
+    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme=None)
+    official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES)
+    around = Exists(official.filter(territory__inward__inside=OuterRef("pk")))
+    inside = Exists(official.filter(territory__outward__outside=OuterRef("pk")))
+    return list(Territory.objects.filter(around | inside, pk__in=scopes.values("territory")))
+
+
 def list_unwatched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
-    """The territories where the member could switch on official sources, and nobody has chosen any."""
+    """Return the territories that have no official source yet, and where the member may switch one on."""
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.DECIDE), theme=None)
     official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES, territory__inward__inside=OuterRef("pk"))
     unwatched = Territory.objects.filter(~Exists(official), pk__in=scopes.values("territory"))

@@ -6,22 +6,25 @@ from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.watch import actions
 from boucle.during.watch import queries as watch_queries
 from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Source
-from boucle.during.watch.sources import coverage, discovery, error_messages, presets, queries
+from boucle.during.watch.sources import coverage, discovery, error_messages, footprints, presets, queries
 from boucle.during.watch.sources.actions import file_import
 from boucle.during.watch.sources.actions import sources as sources_actions
 from boucle.during.watch.sources.fetchers import FetchError
 from boucle.during.watch.sources.forms import MessageImportForm, SourceForm, SourceUrlForm
+from boucle.during.watch.sources.proposals import actions as proposals_actions
+from boucle.during.watch.sources.proposals import queries as proposals_queries
 from boucle.during.watch.sources.rooms import list_open_situations
 from boucle.during.watch.views import room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -42,11 +45,16 @@ def get_territory_and_user(request: HttpRequest, slug: str) -> tuple[Territory, 
     return territory, request.user
 
 
-@require_safe
+@require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """List a territory's watched sources and the external alerts in force."""
+    """List a territory's watched sources and the external alerts in force; POST acknowledges a worsening warning."""
     territory, user = get_territory_and_user(request, slug)
+    if request.method == "POST":
+        proposals_actions.acknowledge_worsening(
+            territory=territory, worsening_id=get_post_int(request, "worsening"), user=user
+        )
+        return redirect("watch:sources", slug)
     sources = queries.list_sources(territory)
     context = {
         "place": territory,
@@ -54,6 +62,8 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
             (each, error_messages.format_error(each.trouble), queries.get_public_url(each)) for each in sources
         ],
         "alerts": queries.list_alerts_in_force(territory),
+        "worsenings": proposals_queries.select_unacknowledged(territory),
+        "lacks_borders": footprints.lacks_borders(territory),
         "stale": [source for source in coverage.get_coverage(territory).failing if source.read_at],
         "form": SourceUrlForm(),
         "can_change": accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None),

@@ -1,6 +1,6 @@
-"""Who is sent an alert, and in which words.
+"""Decide who is sent an alert, and in which language.
 
-Somebody whose address is unknown gets every alert that touches their commune.
+A subscriber is left out only if their address shows that they are outside the alert's area.
 """
 
 from collections import Counter
@@ -19,7 +19,7 @@ from boucle.foundation.core import text, tiles
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
-from boucle.foundation.territories.models import Within
+from boucle.foundation.territories.models import Territory, Within
 
 CHUNK_SIZE = 1000
 MARGIN_METRES = 50  # a street without house numbers has a single point
@@ -49,6 +49,8 @@ class Area:
             areas.parse_polygon(alert.polygon).buffer(MARGIN_METRES / METRES_PER_DEGREE) if alert.polygon else None
         )
         self.streets = {name: streets.list_key_words(name) for name in alert.streets}
+        self.names_district = any(map(streets.is_district, alert.streets))
+        self._street_words: dict[int, frozenset[str]] = {}
 
     def includes(self, recipient: Recipient) -> bool:
         if recipient.territory_id not in self.territory_ids:
@@ -64,10 +66,22 @@ class Area:
         return self.polygon is None or bool(shapely.contains_xy(self.polygon, lon, lat))
 
     def can_locate(self, recipient: Recipient) -> bool:
-        """Whether enough is known to tell if they are in the alert's area."""
+        """Return whether the subscriber's address shows if they are in the alert's area."""
         if self.streets:
-            return bool(recipient.address)
-        return recipient.lat is not None or not (self.circle or self.polygon)
+            return bool(self.list_streets(recipient)) or (not self.names_district and self._has_known_street(recipient))
+        if not (self.circle or self.polygon):
+            return True
+        # The point of a hamlet or of a vague address may be far from the house.
+        return recipient.lat is not None and (not recipient.address or bool(streets.parse_street(recipient.address)))
+
+    def _has_known_street(self, recipient: Recipient) -> bool:
+        """Return whether the address names a street. If an address base is loaded, the street must be in it."""
+        words, place = streets.parse_street(recipient.address), recipient.territory_id
+        if not words:
+            return False
+        if place not in self._street_words:
+            self._street_words[place] = streets.load_street_words(Territory.objects.get(pk=place))
+        return not self._street_words[place] or words[0] in self._street_words[place]
 
     def list_streets(self, recipient: Recipient) -> list[str]:
         words = text.tokenize(recipient.address) if self.streets else []
@@ -75,7 +89,10 @@ class Area:
 
 
 class Audience:
-    """The end of an alert also goes to the areas of its earlier versions, whose people may have been told to leave."""
+    """The recipients and texts of an alert.
+
+    The end of an alert also goes to the areas of its earlier versions, whose people may have been told to leave.
+    """
 
     def __init__(self, alert: PublicAlert) -> None:
         is_end = alert.type == CapMessageType.CANCEL
@@ -129,7 +146,10 @@ def preview_audience(alert: PublicAlert) -> Preview:
         for recipient in recipients:
             if not audience.includes(recipient):
                 preview.dropped += any(area.includes(recipient) for area in audience.earlier_areas[:1])
-            elif recipient.destination not in seen or recipient.channel == AlertChannel.CALL:
+            elif (
+                recipient.destination not in seen
+                or get_channel(recipient, has_gateway=preview.has_gateway) == AlertChannel.CALL
+            ):
                 seen.add(recipient.destination)
                 _count_recipient(preview, audience, recipient)
     return preview

@@ -1,4 +1,4 @@
-"""Alerts whose call list is not finished."""
+"""List as open items the alerts that still have people to phone."""
 
 from datetime import timedelta
 from typing import Any

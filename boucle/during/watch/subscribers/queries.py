@@ -1,4 +1,4 @@
-"""Subscribers, their private links, and how far an alert has got."""
+"""Look up subscribers, their private links, and the delivery counts of an alert."""
 
 import math
 from dataclasses import dataclass
@@ -8,6 +8,7 @@ from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.crypto import salted_hmac
 
+from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
 from boucle.foundation.core import clock, phones, tokens
 from boucle.foundation.messages import queries as messages_queries
@@ -77,7 +78,7 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
 
 
 def select_dispatched() -> QuerySet[PublicAlert]:
-    """Alerts that subscribers must still hear of: not expired, and not stopped by a later one."""
+    """Return the alerts that are still being sent: they have not expired, and no later alert has stopped them."""
     return PublicAlert.objects.filter(dispatch__is_stopped=False, expires_at__gt=clock.now())
 
 
@@ -91,8 +92,16 @@ def select_subscribers(territory: Territory, search: str = "") -> QuerySet[Alert
     found = AlertSubscriber.objects.filter(territories_queries.match_within([territory.pk]), confirmed_at__isnull=False)
     if search:
         destination = phones.to_e164(search, territory.country) or search.lower()
-        found = found.filter(Q(destination=destination) | Q(name__icontains=search) | Q(address__icontains=search))
+        is_number = Q(destination=destination) | Q(other_numbers__icontains=destination)
+        found = found.filter(is_number | Q(name__icontains=search) | Q(address__icontains=search))
     return found
+
+
+def count_reachable(subscribers: QuerySet[AlertSubscriber]) -> tuple[dict[str, int], int]:
+    """Return the number of subscribers by channel, and the number left out of it because they replied STOP."""
+    has_opted_out = Q(channel=AlertChannel.SMS, destination__in=OptOut.objects.values("number"))
+    counts = subscribers.exclude(has_opted_out).order_by().values_list("channel").annotate(Count("pk"))
+    return dict(counts), subscribers.filter(has_opted_out).count()
 
 
 def annotate_opt_outs(subscribers: QuerySet[AlertSubscriber]) -> QuerySet[AlertSubscriber]:

@@ -1,15 +1,30 @@
 """Match written addresses to streets, loosely: a needless alert costs less than a missed one."""
 
+import re
+
 from rapidfuzz import fuzz
 
 from boucle.foundation.core import text
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import tokens
+from boucle.foundation.territories.models import Street, Territory
 
 MIN_WORD_SIMILARITY = 75  # out of 100: one wrong letter in four
 GENERIC_WORDS = tokens.STREET_TYPES | tokens.TITLES | tokens.ARTICLES | {"r", "chaussee"}
 GENERIC_WORDS |= {
     short for word, shorts in tokens.ABBREVIATIONS.items() if word in GENERIC_WORDS for short in shorts.split()
 }
+# These places span several streets, or lie in a street that has another name.
+DISTRICT_TYPES = frozenset(
+    "cite clos domaine hameau lieu lieudit lotissement quartier residence villa zone za zi".split()
+)
+ROAD_TYPES = (tokens.STREET_TYPES | {"r", "chaussee"}) - DISTRICT_TYPES
+COMPOUND_ROAD = re.compile(r".{3,}(straat|laan|plein|weg|dreef|lei|strasse)")  # Dutch and German
+LANDMARK_WORDS = frozenset("angle coin carrefour croisement intersection face pres derriere entre cote hoek".split())
+PLACEHOLDER_WORDS = frozenset(
+    "inconnu inconnue non nc nr na sans nom adresse renseigne renseignee communique communiquee connu connue preciser"
+    " completer verifier voir aucun aucune neant idem onbekend unknown xx xxx".split()
+)
 
 
 def list_key_words(street: str) -> list[str]:
@@ -19,4 +34,34 @@ def list_key_words(street: str) -> list[str]:
 
 
 def is_in_street(address_words: list[str], key_words: list[str]) -> bool:
-    return all(any(fuzz.ratio(key, word) >= MIN_WORD_SIMILARITY for word in address_words) for key in key_words)
+    """Return whether an address has the street's last key word: people write "rue Dormoy" for "rue Marx Dormoy"."""
+    return any(fuzz.ratio(key, word) >= MIN_WORD_SIMILARITY for key in key_words[-1:] for word in address_words)
+
+
+def is_district(name: str) -> bool:
+    return any(tokens.EXPANSIONS.get(word, word) in DISTRICT_TYPES for word in text.tokenize(name)[:1])
+
+
+def parse_street(address: str) -> list[str]:
+    """Return the key words of the one street that an address names, or [] if it names none for certain.
+
+    Placeholders, hamlets, residences and street corners name none.
+    """
+    found = []
+    for part in re.split(r"[,;/&]|\b\d{4,5}\s+(?=\D+$)(?=[A-Z])", address):
+        words = text.tokenize(part)
+        for position, word in enumerate(words):
+            if word in LANDMARK_WORDS:
+                return []
+            if COMPOUND_ROAD.fullmatch(word) or tokens.EXPANSIONS.get(word, word) in ROAD_TYPES:
+                rest = words[position:]
+                found.append([each for each in rest if len(each) > 1 and each not in GENERIC_WORDS and each.isalpha()])
+                break
+    return found[0] if len(found) == 1 and PLACEHOLDER_WORDS.isdisjoint(found[0]) else []
+
+
+@territories_queries.cache_by_revision
+def load_street_words(territory: Territory) -> frozenset[str]:
+    """Return the key words of the streets in a territory's address base. The set is empty if none is loaded."""
+    rows = Street.objects.filter(territory__outward__outside=territory, is_hamlet=False)
+    return frozenset(word for names in rows.values_list("names", flat=True) for word in list_key_words(names))

@@ -4,7 +4,7 @@ from typing import Any
 
 from django import template
 
-from boucle.during.watch.sources import queries
+from boucle.during.watch.sources import coverage, queries
 from boucle.foundation.accounts.models import User
 
 register = template.Library()
@@ -12,4 +12,9 @@ register = template.Library()
 
 @register.inclusion_tag("watch/sources/offer.html")
 def offer_sources(user: User) -> dict[str, Any]:
-    return {"places": queries.list_unwatched_territories(user)}
+    """Show the warnings in force and the failing sources of a member's territories, or offer sources if none is on."""
+    watched = [
+        (place, queries.list_alerts_in_force(place), coverage.get_coverage(place))
+        for place in queries.list_watched_territories(user)
+    ]
+    return {"places": queries.list_unwatched_territories(user), "watched": watched}

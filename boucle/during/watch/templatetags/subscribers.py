@@ -14,3 +14,9 @@ def destination(subscriber: AlertSubscriber) -> str:
     if subscriber.channel == AlertChannel.PUSH:
         return subscriber.get_channel_display()
     return phones.format_for_display(subscriber.destination, subscriber.territory.country)
+
+
+@register.filter
+def other_numbers(subscriber: AlertSubscriber) -> list[tuple[str, str]]:
+    """Return each of a subscriber's landlines, in E.164 and as it is displayed."""
+    return [(each, phones.format_for_display(each, subscriber.territory.country)) for each in subscriber.other_numbers]

@@ -1,1 +1,1 @@
-"""Writes of the SMS queue."""
+"""Actions that queue, send and receive SMS."""

@@ -54,7 +54,7 @@ def enqueue_many(
 
 
 def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
-    """Raw SQL, because `bulk_create` converts every value of every row and takes ten times as long."""
+    """Insert one copy of a message per number. It uses raw SQL, because `bulk_create` takes ten times as long."""
     if not numbers:
         return
     fields = [field for field in OutgoingSms._meta.concrete_fields if field.name not in ("id", "number")]

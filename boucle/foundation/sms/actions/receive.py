@@ -135,4 +135,5 @@ def _apply_keyword(message: IncomingSms) -> bool:
 
 def remove_opt_out(*, number: str) -> None:
     """Allow messages to this number again. Call it only if the number's owner has asked for them."""
-    OptOut.objects.filter(number=number).delete()
+    if OptOut.objects.filter(number=number).delete()[0]:
+        events.opt_out_removed.send(sender=OptOut, number=number)

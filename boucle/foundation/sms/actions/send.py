@@ -26,7 +26,7 @@ BURST_SECONDS = 0.15  # how much unused rate is caught up
 
 
 class RateLimiter:
-    """A token bucket."""
+    """Limit the sending rate with a token bucket."""
 
     def __init__(self) -> None:
         self.tokens, self.updated_at = 1.0, 0.0

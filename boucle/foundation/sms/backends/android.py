@@ -51,7 +51,7 @@ class AndroidBackend(Backend):
     def _check_signature(self, request: HttpRequest) -> None:
         """Verify the webhook's signature.
 
-        Old timestamps pass: the phone retries for two days, and repeats are harmless.
+        Old timestamps are accepted, because the phone retries for two days and repeats are harmless.
         """
         if self.config.signing_key:
             signed = request.body + request.headers.get("X-Timestamp", "").encode()

@@ -81,10 +81,13 @@ class Backend(ABC):
 
     @abstractmethod
     def send(self, message: OutgoingSms) -> str:
-        """Return the gateway's id for the message, or "" if it gives none. Raise GatewayError if it is not accepted."""
+        """Send a message and return the gateway's id for it, or "". Raise GatewayError if it is not accepted."""
 
     def parse_webhook(self, request: HttpRequest) -> list[Receipt | Incoming]:
-        """Raise ForgedWebhookError for a wrong signature; ValueError, TypeError or KeyError if malformed."""
+        """Parse a webhook call into receipts and incoming messages.
+
+        Raise ForgedWebhookError for a wrong signature, and ValueError, TypeError or KeyError if it is malformed.
+        """
         return []
 
     def fetch_incoming(self) -> Iterator[Incoming]:
@@ -96,9 +99,9 @@ class Backend(ABC):
         return False
 
     def classify_error(self, status: int, body: bytes) -> ErrorType:
-        """Classify a refusal.
+        """Classify an error response.
 
-        An unknown one is treated as our mistake and retried, since blaming the number is final.
+        An unknown error is treated as ours and retried, because a message to a wrong number is never sent again.
         """
         return ERRORS_BY_STATUS.get(status, ErrorType.UNAVAILABLE if status >= 500 else ErrorType.CONFIGURATION)
 
@@ -129,7 +132,7 @@ class Backend(ABC):
 
 
 def parse_object(body: bytes) -> dict[str, Any]:
-    """Raise ValueError unless `body` is a JSON object."""
+    """Parse a JSON object, or raise ValueError."""
     found = orjson.loads(body)
     if not isinstance(found, dict):
         raise ValueError("not an object")

@@ -127,11 +127,12 @@ def test_a_refusal_does_not_cover_a_warning_that_was_not_seen(
 
 def test_an_episode_ends_an_hour_after_its_warning(scenario: Scenario, river: Vigicrues) -> None:
     for level in (3, 1, 3, 1):
-        assert len(set_level(river, level)) == 1
+        [item] = set_level(river, level)
+        assert item.is_urgent == (level == 3)
     with clock.freeze(clock.now() + timedelta(hours=1)):
         actions.evaluate_triggers()
         assert [item.is_urgent for item in list_items()] == [False] and not list_notified()
-        assert [item.is_urgent for item in set_level(river, 3)] == [True, False]
+        assert [item.is_urgent for item in set_level(river, 3)] == [True]
 
 
 @pytest.mark.parametrize(
@@ -200,3 +201,39 @@ def test_an_episode_has_one_proposal(river: Vigicrues) -> None:
     twin.pk = None
     with pytest.raises(IntegrityError):
         twin.save()
+
+
+@pytest.mark.parametrize("has_trigger", [True, False])
+def test_a_warning_that_worsens_during_a_crisis_notifies_until_acknowledged(
+    scenario: Scenario, river: Vigicrues, client: Client, has_trigger: bool
+) -> None:
+    if not has_trigger:
+        Trigger.objects.all().delete()
+    set_level(river, 3)
+    with clock.freeze(clock.now() + timedelta(minutes=1)):
+        plan_active.activation(scenario, nature=Nature.REAL)
+        set_level(river, 3)
+        assert not open_items.list_open_items(kind="worsening")
+    with clock.freeze(clock.now() + timedelta(minutes=2)):
+        set_level(river, 4)
+        [group] = open_items.list_open_items(kind="worsening")
+        assert group.urgent_count == 1 and "rouge" in group.items[0].status and list_notified()
+        assert ("scénario était en cours" in client.get(get_url(scenario)).text) == has_trigger
+        [shown] = client.get(group.items[0].url).context["worsenings"]
+        client.post(group.items[0].url, {"worsening": shown.pk})
+        set_level(river, 4)
+        assert not open_items.list_open_items(kind="worsening")
+
+
+def test_a_gauge_and_a_warning_make_one_item_and_one_sms(
+    scenario: Scenario, river: Vigicrues, server: Web, client: Client, gateway
+) -> None:
+    directory = plan_entries.section(Content.DIRECTORY, of=scenario.plan)
+    plan_entries.entry(directory, ContactDetails(phone="0639980001"), rank=1, on_call="01/01/2020 - 01/01/2090")
+    HubEau(server).measure(2500)
+    client.post(reverse("watch:choose_gauge", args=[scenario.plan.territory.slug]), {"station": STATION, "name": "P"})
+    client.post(get_url(scenario), {"do": "gauge", "station": STATION, "height": "2,40"})
+    for level, count in ((3, 1), (4, 2)):
+        assert len(set_level(river, level)) == 1 and Proposal.objects.count() == 2
+        sms_jobs.send_all_due()
+        assert len(gateway.sent) == count

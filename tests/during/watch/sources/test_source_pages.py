@@ -134,7 +134,7 @@ def test_the_list_of_sources_has_a_fixed_number_of_queries(
     poller.poll_due_sources()
     with django_assert_max_num_queries(30):
         page = client.get(watch_url(crew, "sources")).content.decode()
-    assert page.count("Vigilance orange orages") == 1
+    assert page.count("Vigilance orange orages</h3>") == 1
 
 
 # Files of messages

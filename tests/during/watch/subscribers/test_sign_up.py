@@ -89,6 +89,9 @@ def test_an_unusable_destination_is_explained(crew, gateway, client, destination
 def test_the_page_says_when_the_code_has_not_left(crew, gateway, client):
     gateway.failure = 401, {}
     assert "pas pu être envoyé" in client.get(sign_up(client).url).text
+    assert "pas envoyer de SMS" in client.get(URL).text
+    untried = client.post(URL, {"destination": "0639980002", "language": "fr"}, follow=True)
+    assert "pas pu être envoyé" in untried.text
 
 
 def test_staff_enrol_search_and_remove(crew, client):

@@ -35,8 +35,21 @@ def list_known_versions(sources: Sequence[Source]) -> dict[str, str]:
     return dict(set.intersection(*known)) if known else {}
 
 
+@transaction.atomic
+def reset_if_borders_changed(source: Source, footprint: areas.Footprint) -> None:
+    """Make the next fetch read every alert again if the territory's shape has changed, since some may now apply."""
+    digest = footprints.compute_digest(footprint)
+    if digest != source.footprint_digest:
+        source.footprint_digest, source.etag, source.modified = digest, "", ""
+        Source.objects.filter(pk=source.pk).update(footprint_digest=digest, etag="", modified="")
+        source.alerts.filter(is_over=False).update(version="")
+
+
 def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]], versions: Mapping[str, str]) -> int:
-    """Save (URL, alert) pairs and return how many are new. Oldest first, so that an update finds what it replaces."""
+    """Save (URL, alert) pairs and return how many are new.
+
+    The oldest are saved first, so that an update finds the alert that it replaces.
+    """
     footprint = footprints.load_footprint(source.territory)
     count = 0
     for address, alert in sorted(alerts, key=lambda each: (each[1] is not None, each[1] and each[1].sent_at)):
@@ -58,7 +71,7 @@ def _save_placeholder(source: Source, address: str) -> bool:
 
 @transaction.atomic
 def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: areas.Footprint) -> bool:
-    """Return whether it is new. Some services reuse an alert's identifier for its update; the later one wins."""
+    """Save an alert and return whether it is new. If an update reuses an identifier, the later version is kept."""
     identifier = alert.identifier[:300]
     existing = ExternalAlert.objects.select_for_update().filter(source=source, identifier=identifier).first()
     fields = _build_alert_fields(alert, footprint)
@@ -69,7 +82,7 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
     record = existing or ExternalAlert(source=source, identifier=identifier)
     for name, value in fields.items():
         setattr(record, name, value)
-    record.address, record.absences = address or record.address, 0
+    record.address, record.absences, record.received_at = address or record.address, 0, clock.now()
     record.is_over = record.is_over or was_replaced
     ended = _end_referenced_alerts(source, alert)
     if not alert.infos:  # a cancellation may hold only references
@@ -89,6 +102,8 @@ def _supersedes(fields: Mapping[str, Any], existing: ExternalAlert) -> bool:
         return False
     if not existing.texts or fields["sent_at"] != existing.sent_at:
         return not existing.texts or bool(fields["sent_at"] > existing.sent_at)
+    if fields["texts"] and fields["is_here"] != existing.is_here:  # the borders have changed
+        return not existing.is_over
     # Some issuers edit an alert without dating it again.
     return bool(fields["texts"]) and any(
         fields[name] != getattr(existing, name) for name in ("severity", "texts", "expires_at")
@@ -114,7 +129,7 @@ def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAle
 
 
 def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[str, Any]:
-    """Use the info blocks that concern the territory, or all of them if none does."""
+    """Build an alert's fields from the info blocks that concern the territory, or from all of them if none does."""
     relevant = areas.filter_relevant_infos(alert.infos, footprint)
     infos = relevant or list(alert.infos)
     infos = [info for info in infos if not info.is_green] or infos

@@ -46,7 +46,7 @@ class ParsedFile:
 
 
 def parse_file(file: BinaryIO, name: str) -> ParsedFile:
-    """Raises NotAllowedError if the file holds no messages."""
+    """Parse the messages in a file, or raise NotAllowedError if it holds none."""
     aliases = {each: field_name for field_name, names in COLUMN_ALIASES.items() for each in names.split("|")}
     parsed = ParsedFile()
     try:

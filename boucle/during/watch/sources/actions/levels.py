@@ -22,7 +22,7 @@ from boucle.foundation.core import clock, ids
 
 
 def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
-    """Return an error code if the level of a section near the territory is not known, else ""."""
+    """Save the levels of the nearby river sections. Return an error code if one is unknown, and otherwise ""."""
     shape = footprints.load_shape(source.territory)
     if shape is None:
         return "no position"
@@ -125,7 +125,7 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, kept: Co
         has_changed = True
     for alert in wanted.values():
         alert.source, alert.status, alert.type = source, CapStatus.ACTUAL, CapMessageType.ALERT
-        alert.identifier = str(ids.uuid7())
+        alert.identifier, alert.received_at = str(ids.uuid7()), now
         alert.save()
         external_alerts.log_alert(source, alert, now)
     if has_changed or wanted:

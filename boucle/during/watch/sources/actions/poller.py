@@ -127,14 +127,25 @@ POLLERS: dict[str, Callable[[Sequence[Source]], None]] = {
 
 def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
     source = sources[0]
-    if len({(each.etag, each.modified) for each in sources}) > 1:
-        source.etag = source.modified = ""  # one of them is behind the others
+    if source.variety == SourceType.ALERTS:
+        return _fetch_alerts(sources)
+    _align_validators(sources)
     if source.variety == SourceType.FEED:
         return fetchers.fetch_feed(source)
-    if source.variety == SourceType.MASTODON:
-        source.cursor = _find_oldest_cursor(sources)
-        return fetchers.fetch_posts(source)
+    source.cursor = _find_oldest_cursor(sources)
+    return fetchers.fetch_posts(source)
+
+
+def _align_validators(sources: Sequence[Source]) -> None:
+    if len({(each.etag, each.modified) for each in sources}) > 1:
+        sources[0].etag = sources[0].modified = ""  # one of them is behind the others
+
+
+def _fetch_alerts(sources: Sequence[Source]) -> FetchResult:
     source_footprints = [footprints.load_footprint(each.territory) for each in sources]
+    for source, footprint in zip(sources, source_footprints, strict=True):
+        external_alerts.reset_if_borders_changed(source, footprint)
+    _align_validators(sources)
 
     def is_wanted(entry: Entry) -> bool:
         if entry.said_at is not None and entry.said_at < clock.now() - external_alerts.RETENTION:
@@ -142,7 +153,7 @@ def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
         # A name alone rules nothing out: the alert itself may have a geometry.
         return any(areas.locate_area(entry.area, footprint) is not False for footprint in source_footprints)
 
-    return fetchers.fetch_alerts(source, external_alerts.list_known_versions(sources), is_wanted)
+    return fetchers.fetch_alerts(sources[0], external_alerts.list_known_versions(sources), is_wanted)
 
 
 def _find_oldest_cursor(sources: Sequence[Source]) -> str:
@@ -162,7 +173,10 @@ def _save_fetch_result(source: Source, result: FetchResult) -> None:
 
 
 def _record_poll(source: Source, result: FetchResult, error_code: str, *, has_news: bool = False) -> None:
-    """With `error_code`, the service answered but something is missing: the poll is not counted as successful."""
+    """Record a poll and schedule the next.
+
+    An `error_code` means that the response was incomplete, so the poll does not count as successful.
+    """
     now = clock.now()
     wait = (
         backoff.compute_poll_delay(source.variety, result.headers, result.ttl_minutes, now)
@@ -200,8 +214,10 @@ def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
 
 
 def _invalidate_public_pages(source: Source, *, is_current: bool) -> None:
-    """Invalidate cached pages that show whether official warnings are being read; `source` is the row before this
-    poll."""
+    """Invalidate the cached pages that show whether official warnings are being read.
+
+    `source` holds the values from before this poll.
+    """
     if source.variety in WARNING_SOURCE_TYPES and coverage.is_current(source) != is_current:
         external_alerts.invalidate_pages([source.territory_id])
 

@@ -48,7 +48,7 @@ def add_source(
 
 @transaction.atomic
 def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
-    """A disabled source is not polled and its alerts are hidden; an enabled one is polled at once."""
+    """Enable a source, which is then polled at once, or disable it, which also hides its alerts."""
     check_manage_sources(source.territory, user)
     source.is_on, source.next_at, source.failures, source.trouble = is_on, clock.now(), 0, ""
     source.save(update_fields=["is_on", "next_at", "failures", "trouble"])
@@ -57,14 +57,14 @@ def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
 
 @transaction.atomic
 def delete_source(*, source: Source, user: User) -> None:
-    """Its alerts are deleted too; its messages stay in their rooms."""
+    """Delete a source and its alerts. Its messages stay in their rooms."""
     check_manage_sources(source.territory, user)
     source.delete()
     external_alerts.invalidate_pages([source.territory_id])
 
 
 def add_preset(*, territory: Territory, user: User, preset: presets.SourcePreset) -> Source:
-    """Raises NotAllowedError if the service needs credentials that the site lacks."""
+    """Add an official source, or raise NotAllowedError if it needs credentials that the site lacks."""
     check_manage_sources(territory, user)
     if preset.lacks_credentials:
         raise NotAllowedError(error_messages.format_error("no credentials"))

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 import shapely
 from shapely.geometry import base
@@ -23,7 +23,9 @@ KM_PER_DEGREE = 111.2  # along a meridian
 MIN_OVERLAP = 0.1  # of the smaller shape: zone borders are rough, and neighbours overlap a little
 COUNTRY_CODE_SYSTEMS = ("EMMA_ID", "NUTS")  # systems whose codes begin with a country
 MAX_POINTS = 400
-NAME_SEPARATOR = re.compile(r"[;,/\n]|\bet\b|\band\b")
+MIN_ZONE_AREA = 0.05  # square degrees, about 400 km²: a smaller shape was drawn for the alert, and is precise
+NAME_SEPARATOR = re.compile(r"[;,/\n():]|\s-\s")
+CONJUNCTION = re.compile(r"\s(?:et|and)\s")
 NAME_STOP_WORDS = frozenset(
     "departement province region commune communes ville metropole agglomeration de du des la le les l d of the"
     " provincie".split()
@@ -32,16 +34,21 @@ NAME_STOP_WORDS = frozenset(
 
 @dataclass(frozen=True)
 class Footprint:
-    """A territory's `shape` in degrees (None if unknown), and the `names` of it and its ancestors."""
+    """What is known of a territory's extent: its shape in degrees, if any, and the names and codes that cover it."""
 
     shape: base.BaseGeometry | None
     names: frozenset[str]
     country: str
     codes: frozenset[str] = frozenset()  # of the territories that it lies in or contains
+    margin: base.BaseGeometry | None = None  # if the border is unknown, all the land that may be in the territory
+
+    @property
+    def reach(self) -> base.BaseGeometry | None:
+        return self.shape if self.margin is None else self.margin
 
 
 def normalize_place_name(name: str) -> str:
-    """`Département du Rhône` and `RHONE` give the same result."""
+    """Normalize a place name, so that `Département du Rhône` equals `RHONE`."""
     return " ".join(word for word in text.tokenize(name) if word not in NAME_STOP_WORDS)
 
 
@@ -59,34 +66,64 @@ def _is_area_relevant(area: Area, footprint: Footprint) -> bool:
     located = locate_area(area, footprint)
     if located is not None:
         return located
-    place_names = {normalize_place_name(part) for part in NAME_SEPARATOR.split(text.fold(area.description))} - {""}
-    return bool(place_names & footprint.names) or not (area.description or area.codes)
+    return bool(list_place_names(area.description) & footprint.names) or not (area.description or area.codes)
+
+
+def list_place_names(description: str) -> set[str]:
+    """Return the normalized names in a description. "Eure et Loir" may be one name or two, so it gives all three."""
+    parts = NAME_SEPARATOR.split(text.fold(description))
+    return {normalize_place_name(name) for part in parts for name in (part, *CONJUNCTION.split(part))} - {""}
 
 
 def locate_area(area: Area, footprint: Footprint) -> bool | None:
-    """Whether the area touches the territory; None if it has neither a geometry nor a known code."""
+    """Return whether the area may touch the territory, or None if it has neither a geometry nor a known code."""
     geometry = _build_area_geometry(area)
     if geometry is not None:
-        return footprint.shape is None or bool(geometry.intersects(footprint.shape))
+        return footprint.reach is None or bool(geometry.intersects(footprint.reach))
     codes = geocodes.resolve_codes(area.codes)
     if codes & footprint.codes:
         return True
     zones = [zone for system, code in area.codes if (zone := _find_zone(system, code)) is not None]
     if zones and footprint.shape is not None:
-        return any(_has_significant_overlap(zone, footprint.shape) for zone in zones)
+        if any(_has_significant_overlap(zone, footprint.shape) for zone in zones):
+            return True
+        # A zone's rough border may leave out one of its own communes.
+        is_named = bool(list_place_names(area.description) & footprint.names)
+        return is_named and any(zone.intersects(footprint.reach) for zone in zones)
     countries = {code[:2] for system, code in area.codes if system.upper().startswith(COUNTRY_CODE_SYSTEMS)}
     return False if codes or (countries and footprint.country not in countries) else None
 
 
 def is_stored_area_relevant(shape: dict[str, Any] | None, codes: Collection[str], footprint: Footprint) -> bool:
-    """The same test for a stored GeoJSON shape and territory codes; an alert with neither counts as relevant."""
+    """Return whether a stored alert may touch the territory. An alert with neither shape nor codes always may."""
     if shape is None or not footprint.codes.isdisjoint(codes):
         return not codes or not footprint.codes.isdisjoint(codes)
-    return footprint.shape is None or _has_significant_overlap(shapely.geometry.shape(shape), footprint.shape)
+    if footprint.shape is None:
+        return True
+    stored = shapely.make_valid(shapely.geometry.shape(shape))
+    if _has_significant_overlap(stored, footprint.shape):
+        return True
+    return any(part.area < MIN_ZONE_AREA and part.intersects(footprint.reach) for part in shapely.get_parts(stored))
+
+
+def assess_stored_area(
+    shape: dict[str, Any] | None, codes: Collection[str], description: str, footprint: Footprint, zones: Collection[str]
+) -> Literal["here", "maybe", "neighbour"]:
+    """Return how surely a relevant alert applies. `zones` holds the normalized names of départements and provinces.
+
+    It is "maybe" if only the margin around an unknown border touches it, and "neighbour" if it names another zone.
+    """
+    names = list_place_names(description)
+    if shape is None or footprint.shape is None or names & footprint.names or not footprint.codes.isdisjoint(codes):
+        return "here"
+    stored = shapely.make_valid(shapely.geometry.shape(shape))
+    if stored.area >= MIN_ZONE_AREA and (codes or (names and names <= set(zones))):
+        return "neighbour"
+    return "here" if stored.intersects(footprint.shape) else "maybe"
 
 
 def list_territory_codes(infos: Iterable[Info]) -> list[str]:
-    """Codes of the areas that have no geometry, which would be more precise."""
+    """Return the territory codes of the areas that have no geometry. Where there is one, it is more precise."""
     coded = [area for info in infos for area in info.areas if _build_area_geometry(area) is None]
     return sorted(geocodes.resolve_codes(code for area in coded for code in area.codes))
 

@@ -19,7 +19,7 @@ MAX_ALERTS = 200  # per document
 
 @dataclass(frozen=True)
 class Area:
-    """`polygons` and `circles` are in CAP format: `lat,lon lat,lon …` and `lat,lon km`."""
+    """The area of an alert. `polygons` and `circles` are in CAP format: `lat,lon lat,lon …` and `lat,lon km`."""
 
     description: str = ""
     polygons: tuple[str, ...] = ()
@@ -67,7 +67,7 @@ class Alert:
 
 
 def parse_alerts(content: bytes, content_type: str = "", zone: tzinfo = timestamps.CENTRAL_EUROPE) -> list[Alert]:
-    """`zone` applies to dates without an offset."""
+    """Parse the CAP alerts in a document. Dates without an offset are read in `zone`."""
     text = charsets.strip_declaration(charsets.decode_body(content, content_type))
     root = parse_xml(text) if "alert" in text[:100_000] else None
     if root is None:
@@ -160,7 +160,7 @@ def _get_child_text(element: Any, name: str) -> str:
 
 
 def _join_child_texts(element: Any, name: str) -> str:
-    """Some issuers write one element per line, where the standard allows only one element."""
+    """Join the texts of repeated elements. The standard allows only one, but some issuers write one per line."""
     found = ["".join(each.itertext()) for each in element.iterchildren(f"{{*}}{name}")]
     return "\n".join(filter(None, (core_text.clean(markup.strip_tags(each)) for each in found)))
 

@@ -9,7 +9,7 @@ from boucle.during.watch.sources.engine import charsets
 
 
 def parse_object(content: bytes) -> dict[str, Any]:
-    """Return an empty object for anything else, such as a maintenance page."""
+    """Parse a JSON object. Anything else, such as a maintenance page, gives an empty object."""
     try:
         found = orjson.loads(charsets.decode_body(content))
     except ValueError:

@@ -58,7 +58,7 @@ class Feed:
 def parse_feed(
     content: bytes, url: str, content_type: str = "", zone: tzinfo = timestamps.CENTRAL_EUROPE
 ) -> Feed | None:
-    """`zone` applies to dates without an offset."""
+    """Parse an Atom, RSS or JSON feed. Dates without an offset are read in `zone`."""
     text = charsets.decode_body(content, content_type).lstrip()
     if text.startswith("{"):
         return _parse_json_feed(text, url, zone)
@@ -114,7 +114,7 @@ def _add_areas(entries: list[Entry], text: str) -> list[Entry]:
 
 
 def _parse_entry_date(entry: Any, zone: tzinfo) -> datetime | None:
-    """feedparser's own result comes second, because it takes CET and a missing zone for UTC."""
+    """Parse an entry's date. feedparser's result is only a fallback, because it reads CET and no zone as UTC."""
     for name in ("published", "updated", "created"):
         if name in entry and (found := timestamps.parse_timestamp(str(entry[name]), zone)):
             return found

@@ -12,12 +12,12 @@ CITY_DISTRICTS = {r"751\d\d": "75056", r"6938\d": "69123", r"132(0\d|1[0-6])": "
 
 
 def resolve_codes(codes: Iterable[tuple[str, str]]) -> set[str]:
-    """Take (system, code) pairs; those of other systems are left out."""
+    """Return the territory codes of (system, code) pairs, ignoring unknown systems."""
     return {found for system, code in codes if (found := _resolve_code(system.upper(), code.upper()))}
 
 
 def add_districts(territory_codes: Iterable[str]) -> frozenset[str]:
-    """Add the Belgian arrondissements, which are not territories: a commune's NIS code starts with its own."""
+    """Add the code of each Belgian commune's arrondissement, which alerts may name but which is not a territory."""
     codes = set(territory_codes)
     return frozenset(codes | {f"{code[:5]}000" for code in codes if code.startswith("BE-")})
 

@@ -25,7 +25,7 @@ PATH = re.compile(r"/(?:web/)?(?:tags?/([^/]+)|(@[\w.-]+(?:@[\w.-]+)?))/?")
 
 @dataclass(frozen=True)
 class Timeline:
-    """`query` is a hashtag without `#`, or `@account`."""
+    """The posts of a hashtag or an account. `query` is the hashtag without `#`, or `@account`."""
 
     server: str
     query: str
@@ -36,7 +36,7 @@ class Timeline:
 
     @property
     def encoded_tag(self) -> str:
-        """Decoded first, because some stored hashtags are percent-encoded already."""
+        """Return the percent-encoded hashtag. It is decoded first, because some stored hashtags are already encoded."""
         return quote(unquote(self.query), safe="")
 
 
@@ -61,7 +61,7 @@ def build_account_lookup_url(timeline: Timeline) -> str:
 
 
 def build_posts_url(timeline: Timeline, account: str, after: str) -> str:
-    """`account` is the account's id; `after` is the latest known post id."""
+    """Return the URL of the posts that follow the post id `after`. `account` is the account's id, if any."""
     path = f"accounts/{quote(account)}/statuses" if timeline.is_account else f"timelines/tag/{timeline.encoded_tag}"
     options = {"limit": str(PAGE_SIZE), **({"min_id": after} if after else {})}
     return f"{timeline.server}/api/v1/{path}?{urlencode(options)}"
@@ -87,7 +87,7 @@ def parse_posts(content: bytes, server: str) -> list[tuple[str, Entry]] | None:
 
 
 def _parse_post(post: dict[str, Any], server: str) -> Entry:
-    """A boost is attributed to the original author."""
+    """Parse a post. A boost is attributed to the original author."""
     account = post.get("account") if isinstance(post.get("account"), dict) else {}
     name = str((account or {}).get("acct", ""))
     host = urlsplit(server).netloc

@@ -1,4 +1,4 @@
-"""Tell a feed item that is new or has changed from one that was already imported."""
+"""Find the feed items that are new, or that have changed since they were imported."""
 
 import hashlib
 from collections import Counter, defaultdict
@@ -35,7 +35,7 @@ def select_new(fetched: Sequence[Revision], stored: Iterable[Revision]) -> Itera
 
 
 def _has_changed_back(item: Revision, earlier: Sequence[Revision]) -> bool:
-    """A bridge that is open, closed, then open again is news each time."""
+    """Return whether an item is back to an earlier text. That is news too, as when a closed bridge reopens."""
     own = [each for each in earlier if each.source_id == item.source_id]
     is_same_dated_item = item.said_at is not None and any(
         (each.text, each.said_at) == (item.text, item.said_at) for each in own

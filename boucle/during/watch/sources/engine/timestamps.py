@@ -16,7 +16,7 @@ ZONE_NAME = re.compile(rf"\s+({'|'.join(OFFSETS)})$", re.IGNORECASE)
 
 
 def parse_timestamp(text: str, zone: tzinfo) -> datetime | None:
-    """`zone` applies to a date that has neither an offset nor a zone name."""
+    """Parse a date. If it has neither an offset nor a zone name, it is read in `zone`."""
     value = text.strip()
     if named := ZONE_NAME.search(value):
         value, zone = value[: named.start()], datetime.strptime(OFFSETS[named[1].upper()], "%z").tzinfo or zone

@@ -33,7 +33,7 @@ class Bulletin:
 
 
 def parse_bulletin(content: bytes) -> Bulletin | None:
-    """Return None if no section can be read: an empty map does not mean that all rivers are calm."""
+    """Parse the bulletin. Return None if no section can be read, since that does not mean that rivers are calm."""
     document = documents.parse_object(content)
     sections = [found for each in documents.get_objects(document, "features") or () if (found := _parse_section(each))]
     issued_at = timestamps.parse_timestamp(str(document.get("DtHrInfoVigiCru") or ""), timestamps.CENTRAL_EUROPE)

@@ -14,14 +14,14 @@ MAX_CLOCK_SKEW = timedelta(minutes=10)
 
 
 def find_resume_time(sources: Sequence[Source]) -> datetime:
-    """Start a little before the latest known measurement, because stations correct recent ones."""
+    """Return the time to fetch from: a little before the latest measurement, since stations correct recent ones."""
     start = clock.now() - queries.CHART_PERIOD
     latest = [source.readings.aggregate(at=Max("measured_at"))["at"] or start for source in sources]
     return max(start, min(latest) - queries.MAX_AGE)
 
 
 def save_heights(*, source: Source, heights: Mapping[datetime, int]) -> str:
-    """Return an error code if the station has gone silent, else ""."""
+    """Save water heights. Return an error code if the station has gone silent, and otherwise ""."""
     now = clock.now()
     readings = [
         GaugeReading(source=source, measured_at=at, height_mm=height)

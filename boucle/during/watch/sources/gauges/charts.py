@@ -20,7 +20,7 @@ MIN_RANGE_METRES = 0.5  # a calm river must not look like a flood
 
 
 def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Trigger]) -> Figure:
-    """`readings` is not empty, and oldest first."""
+    """Build the chart of a gauge. `readings` must not be empty, and must be sorted oldest first."""
     latest, peak = readings[-1], max(readings, key=lambda each: each.height_mm)
     levels = sorted({(each.height_mm or 0) / 1000 for each in thresholds})
     hourly = {each.measured_at.replace(minute=0, second=0): each for each in readings}
@@ -73,7 +73,7 @@ def _split_runs(readings: Sequence[GaugeReading]) -> list[list[tuple[float, floa
 
 
 def _list_ticks(values: Sequence[float]) -> list[Mark]:
-    """The axis does not start at zero, which is arbitrary on a gauge."""
+    """Return the ticks of the height axis. It does not start at zero, because a gauge's zero is arbitrary."""
     step = shapes.compute_ticks(max(max(values) - min(values), MIN_RANGE_METRES), 4)[1]
     first = math.floor(min(values) / step)
     last = max(math.floor(max(values) / step) + 1, first + round(MIN_RANGE_METRES / step))

@@ -28,7 +28,7 @@ class Gauge:
 
 
 def list_gauges(territory: Territory) -> list[Gauge]:
-    """The gauges that are switched on in or around a territory, each station once."""
+    """Return the gauges that are switched on in or around a territory, each station once."""
     near = Q(territories_queries.match_within([territory.pk])) | territories_queries.match_containing(territory.pk)
     latest = GaugeReading.objects.filter(source=OuterRef("pk")).order_by("-measured_at").values("pk")[:1]
     sources: QuerySet[Any] = Source.objects.filter(near, variety=SourceType.GAUGE, is_on=True)
@@ -47,7 +47,10 @@ def list_readings(source: Source) -> list[GaugeReading]:
 
 
 def find_recent_peak(station: str) -> GaugeReading | None:
-    """The highest recent measurement, so that a peak between two polls counts and a wavering level counts once."""
+    """Return the highest recent measurement.
+
+    Using the peak catches a rise between two polls, and counts a wavering level only once.
+    """
     readings = GaugeReading.objects.filter(source__query=station, source__is_on=True)
     return readings.filter(measured_at__gte=clock.now() - MAX_AGE).order_by("-height_mm", "-measured_at").first()
 

@@ -1,37 +1,47 @@
-"""Propose the scenarios whose triggers are met, and record a refusal."""
+"""Propose the scenarios whose triggers are met, report warnings that worsen, and record people's answers."""
 
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import cache
+from typing import cast
 
 from django.conf import settings
 from django.db import transaction
+from django.db.models import Max
 from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.models import Scenario, Trigger
-from boucle.during.watch.models import Proposal
-from boucle.during.watch.sources import rooms
+from boucle.during.watch.models import ExternalAlert, Proposal, Worsening
+from boucle.during.watch.sources import coverage, rooms
+from boucle.during.watch.sources import queries as sources_queries
+from boucle.during.watch.sources.engine import awareness
 from boucle.during.watch.sources.proposals import on_call, queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, sms, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
+from boucle.foundation.territories.models import Territory
 
-CLEAR_AFTER = timedelta(hours=1)  # a warning that lapses just before its renewal is the same episode
+NOTIFICATION_VALIDITY = timedelta(minutes=30)  # after this, a further proposal notifies people again
 
 
 def evaluate_triggers() -> int:
-    """Return the number of new proposals: one per episode, and another if a warning gets worse."""
+    """Propose the scenarios whose triggers are met, report worsening warnings, and return the number of proposals.
+
+    A trigger proposes its scenario once per episode, and again if the warning gets worse.
+    """
     list_warnings = cache(queries.list_plan_warnings)
     count = 0
     with translation.override(settings.LANGUAGE_CODE):
+        _report_warnings()
         for trigger in Trigger.objects.select_related("scenario__plan"):
             if trigger.station:
                 matches = queries.match_gauge(trigger)
@@ -52,17 +62,23 @@ def _update_proposals(trigger: Trigger, matches: Sequence[queries.Match]) -> int
             return 0
         for match in matches:
             # The level follows a warning down, so that a second rise is proposed again.
-            if current.filter(cause=match.cause, level__gte=match.level).update(met_at=now, level=match.level):
+            known = current.filter(cause=match.cause, level__gte=match.level)
+            if known.update(met_at=now, level=match.level, ended_at=None):
                 queries.select_undecided().filter(pk__in=current, cause=match.cause).update(reason=match.reason)
             else:
                 _propose_scenario(trigger, match)
                 count += 1
-        current.filter(met_at__lte=now - CLEAR_AFTER).update(cleared_at=now)
+        ended = current.filter(ended_at=None).exclude(cause__in=[match.cause for match in matches])
+        # A warning that expires while its source cannot be read may have been renewed.
+        if ended.exists() and (trigger.station or not coverage.get_coverage(trigger.scenario.plan.territory).failing):
+            ended.update(ended_at=now)
+        current.filter(met_at__lte=now - queries.EPISODE_GAP).update(cleared_at=now)
     return count
 
 
 def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
     scenario, now = trigger.scenario, clock.now()
+    notified_at = _find_recent_notification(scenario, match)
     superseded = Proposal.objects.filter(trigger=trigger, cause=match.cause, cleared_at=None)
     queries.select_undecided().filter(pk__in=superseded).delete()
     superseded.update(cleared_at=now)
@@ -76,12 +92,30 @@ def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
         raised_at=now,
         met_at=now,
     )
-    if queries.select_undecided().filter(pk=proposal.pk).exists():
+    undecided = queries.select_undecided().filter(scenario=scenario)
+    if not undecided.filter(pk=proposal.pk).exists():  # the scenario is already running
+        if trigger.station:  # warnings are reported whether or not they meet a trigger
+            _report_gauge(trigger, match)
+        return
+    undecided.update(notified_at=notified_at or now)
+    if notified_at is None:
         _notify_duty_person(proposal)
 
 
+def _find_recent_notification(scenario: Scenario, match: queries.Match) -> datetime | None:
+    """Return when people were asked about this scenario, if that also covers `match`.
+
+    A gauge and a warning about the same flood wake people once, but a worse colour wakes them again.
+    """
+    waiting = queries.select_undecided().filter(queries.IS_MET, scenario=scenario)
+    found = waiting.aggregate(level=Max("level"), at=Max("notified_at"))
+    if found["at"] is None or clock.now() - found["at"] > NOTIFICATION_VALIDITY or 0 < found["level"] < match.level:
+        return None
+    return cast(datetime, found["at"])
+
+
 def _notify_duty_person(proposal: Proposal) -> None:
-    """They may have no account, so they are not among the members whom the open item notifies."""
+    """Notify the plan's duty person by email and SMS. They may have no account, so the open item would miss them."""
     plan, key = proposal.scenario.plan, f"proposal:{proposal.pk}"
     person = on_call.find_duty_person(plan)
     if person is None:
@@ -112,3 +146,62 @@ def decline_proposals(*, scenario: Scenario, user: User, reason: str, latest_see
     undecided.filter(pk__lte=latest_seen).update(
         declined_at=clock.now(), declined_by=user, decline_reason=text.clean_line(reason)[:300]
     )
+
+
+def _report_warnings() -> None:
+    """Tell the staff of each real situation about new or worse warnings, whether or not they meet a trigger."""
+    for situation in rooms.list_open_situations().select_related("territory"):
+        worst: dict[str, tuple[queries.Match, ExternalAlert]] = {}
+        for warning in sources_queries.list_warnings(situation.territory):
+            match = queries.build_match(warning)
+            cause = f"{match.cause} {warning.subject}"  # each river section counts separately
+            if match.level >= awareness.ORANGE and (cause not in worst or match.level > worst[cause][0].level):
+                worst[cause] = match, warning
+        known = {each.cause: each for each in Worsening.objects.filter(situation=situation, level__gt=0)}
+        for cause, (match, warning) in worst.items():
+            _follow_warning(situation, cause, match, warning, known.get(cause))
+        ended = [each.pk for cause, each in known.items() if cause not in worst and each.ended_at is None]
+        if ended and not coverage.get_coverage(situation.territory).failing:
+            Worsening.objects.filter(pk__in=ended).update(ended_at=clock.now())
+
+
+def _follow_warning(
+    situation: Situation, cause: str, match: queries.Match, warning: ExternalAlert, known: Worsening | None
+) -> None:
+    if known is None:
+        # Whoever opened the situation could see the warnings that had already arrived.
+        was_seen = (warning.received_at or warning.sent_at) < (situation.activated_at or warning.sent_at)
+        _create_worsening(situation, cause, match, was_seen=was_seen)
+    elif match.level > known.level or (known.ended_at and clock.now() - known.ended_at >= queries.EPISODE_GAP):
+        _create_worsening(situation, cause, match, replaces=known.pk)
+    elif match.level < known.level or known.ended_at:
+        Worsening.objects.filter(pk=known.pk).update(level=match.level, reason=match.reason, ended_at=None)
+
+
+def _report_gauge(trigger: Trigger, match: queries.Match) -> None:
+    """Report a threshold that the water reached while its scenario was already running."""
+    cause = f"gauge {trigger.station} {trigger.height_mm}"
+    for situation in rooms.list_open_situations().filter(activation__scenario=trigger.scenario_id):
+        earlier = Worsening.objects.filter(situation=situation, cause=cause).first()
+        _create_worsening(situation, cause, match, replaces=earlier.pk if earlier else 0)
+
+
+@transaction.atomic
+def _create_worsening(
+    situation: Situation, cause: str, match: queries.Match, *, replaces: int = 0, was_seen: bool = False
+) -> None:
+    """Create a row with a new id, so that a page opened before the rise cannot acknowledge it."""
+    now = clock.now()
+    Worsening.objects.filter(pk=replaces).delete()
+    fields = {
+        "level": match.level,
+        "reason": match.reason,
+        "raised_at": now,
+        "acknowledged_at": now if was_seen else None,
+    }
+    Worsening.objects.get_or_create(situation=situation, cause=cause, defaults=fields)
+
+
+def acknowledge_worsening(*, territory: Territory, worsening_id: int | None, user: User) -> None:
+    rows = queries.select_unacknowledged(territory).filter(pk=worsening_id or 0)
+    rows.update(acknowledged_at=clock.now(), acknowledged_by=user)

@@ -1,4 +1,4 @@
-"""Who hears first that a scenario is proposed."""
+"""Find the people to notify first when a scenario is proposed."""
 
 from django.db.models import F
 
@@ -11,14 +11,14 @@ from boucle.foundation.core import clock
 
 
 def find_duty_person(plan: Plan) -> recipients.ListedPerson | None:
-    """From the plan's directory: the first whose on-call period is under way, or else the first of the call order."""
+    """Return the first person of the plan's directory who is on call now, or else the first of the call order."""
     people = [each for each in recipients.list_people(plan) if each.is_on_call(clock.now())]
     on_duty = [each for each in people if each.on_call] or [each for each in people if each.is_on_call_list]
     return next(iter(on_duty), None)
 
 
 def list_on_call(plan: Plan) -> list[User]:
-    """The closest coordinators who are present, since only a coordinator can activate the plan."""
+    """Return the closest coordinators who are present, since only a coordinator can activate the plan."""
     present = Scope.objects.filter(accounts_queries.match_present(), post=Post.COORDINATOR, user__is_active=True)
     around = present.filter(territory__inward__inside=plan.territory_id).select_related("user")
     scopes = list(around.annotate(distance=F("territory__inward__distance")))

@@ -1,12 +1,12 @@
-"""What meets a trigger, and the proposals that await a decision."""
+"""Find the warnings and water heights that meet a trigger, and the proposals that await a decision."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from functools import partial
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils import formats, timezone
 from django.utils.translation import gettext as _
@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.enums import Phenomenon
 from boucle.before.plans.models import Activation, Plan, Scenario, Trigger
 from boucle.during.watch.enums import SourceType
-from boucle.during.watch.models import ExternalAlert, Proposal
+from boucle.during.watch.models import ExternalAlert, Proposal, Worsening
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.engine import awareness
@@ -22,8 +22,11 @@ from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.sources.proposals import on_call
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
+EPISODE_GAP = timedelta(hours=1)  # a warning that lapses just before its renewal is the same episode
+IS_MET = Q(ended_at=None, cleared_at=None)
 LEVELS = {severity: level for level, severity in awareness.SEVERITIES.items()}
 SOURCE_TYPES: dict[str, set[str]] = {  # that can announce a phenomenon; CAP sources announce the others
     "": {SourceType.ALERTS, SourceType.FLOODS, SourceType.ECOWATT},
@@ -50,15 +53,21 @@ def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[
     for warning in sorted(warnings, key=lambda each: LEVELS.get(each.severity, 0)):
         level = LEVELS.get(warning.severity, 0)
         if level >= (trigger.level or 0) and trigger.phenomenon in ("", *warning.phenomena):
-            content = sources_queries.localize_alert(warning)
-            cause = (trigger.phenomenon or " ".join(warning.phenomena) or content.headline)[:120]
-            parts = [content.headline[:160], content.area[:100], content.sender[:60], _format_time(content.begins_at)]
-            matches[cause] = Match(cause, level, " · ".join(filter(None, parts)))
+            match = build_match(warning, trigger.phenomenon)
+            matches[match.cause] = match
     return list(matches.values())
 
 
+def build_match(warning: ExternalAlert, phenomenon: str = "") -> Match:
+    """Describe a warning. An uncertain one has its own cause, so that declining it never hides a certain one."""
+    content = sources_queries.localize_alert(warning)
+    cause = ("~" if warning.is_uncertain else "") + (phenomenon or " ".join(warning.phenomena) or content.headline)
+    parts = [content.headline[:160], content.area[:100], content.sender[:60], _format_time(content.begins_at)]
+    return Match(cause[:120], LEVELS.get(warning.severity, 0), " · ".join(filter(None, parts)))
+
+
 def match_gauge(trigger: Trigger) -> list[Match] | None:
-    """Return None if the gauge is silent: the water may still be high."""
+    """Return a match if the water has reached the threshold, or None if the gauge is silent and nobody can tell."""
     peak = gauges_queries.find_recent_peak(trigger.station)
     if peak is None:
         return None
@@ -73,7 +82,7 @@ def _format_time(at: datetime) -> str:
 
 
 def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
-    """Each trigger, and whether a source that can meet it is being read."""
+    """Return each trigger of a scenario, and whether a source that can meet it is being read."""
     places = Territory.objects.filter(pk__in=scenario.plan.place_ids)
     read = {source.variety for place in places for source in coverage.get_coverage(place).current}
     return [
@@ -88,7 +97,10 @@ def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
 
 
 def select_proposals() -> QuerySet[Any]:
-    """Annotated with `is_activated`: the scenario was running for real, or has run since. Exercises do not count."""
+    """Return all proposals, annotated with what became of their scenario. Exercises do not count.
+
+    `was_running` means that it was already running when it was proposed. `is_activated` also covers a later start.
+    """
     since = OuterRef("raised_at")
     activations = Activation.objects.filter(
         Q(ended_at=None) | Q(ended_at__gt=since),
@@ -96,7 +108,9 @@ def select_proposals() -> QuerySet[Any]:
         scenario=OuterRef("scenario"),
         situation__nature=Nature.REAL,
     )
-    return Proposal.objects.annotate(is_activated=Exists(activations))
+    return Proposal.objects.annotate(
+        is_activated=Exists(activations), was_running=Exists(activations.filter(started_at__lt=since))
+    )
 
 
 def select_undecided() -> QuerySet[Any]:
@@ -104,25 +118,28 @@ def select_undecided() -> QuerySet[Any]:
 
 
 def list_item_sources() -> list[ItemSource]:
+    """Return the source of open items: one per scenario, which shows the worst of its undecided proposals."""
+    order = (F("cleared_at").desc(nulls_first=True), F("ended_at").desc(nulls_first=True), "-level", "-pk")
+    worst = select_undecided().filter(scenario=OuterRef("scenario")).order_by(*order).values("pk")[:1]
     return [
         ItemSource(
             kind="proposal",
             label=_("Proposed scenarios"),
-            rows=select_undecided().select_related("scenario__plan"),
+            rows=select_undecided().filter(pk=Subquery(worst)).select_related("scenario__plan"),
             build=_build_item,
             territory_field="scenario__plan__territory",
             situation_field="situation",
-            urgent=Q(cleared_at=None),
+            urgent=IS_MET,
             shared=Q(declined_at=None),
-            unattended=Q(cleared_at=None),
+            unattended=IS_MET,
         )
     ]
 
 
 def _build_item(proposal: Proposal) -> OpenItem:
-    scenario, is_met = proposal.scenario, proposal.cleared_at is None
+    scenario, is_met = proposal.scenario, proposal.is_met
     return OpenItem(
-        key=f"proposal:{proposal.pk}",
+        key=f"scenario_proposal:{scenario.pk}",
         title=_("Activate “%(scenario)s”?") % {"scenario": scenario.name},
         status=proposal.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": proposal.reason},
         url=reverse("watch:triggers", args=[scenario.plan.slug, scenario.pk]),
@@ -130,6 +147,41 @@ def _build_item(proposal: Proposal) -> OpenItem:
         situation_id=proposal.situation_id,
         since=proposal.raised_at,
         is_urgent=is_met,
-        unattended_since=proposal.raised_at if is_met else None,
+        unattended_since=(proposal.notified_at or proposal.raised_at) if is_met else None,
         list_on_call=partial(on_call.list_on_call, scenario.plan),
+    )
+
+
+def select_unacknowledged(territory: Territory | None = None) -> QuerySet[Worsening]:
+    rows = Worsening.objects.filter(acknowledged_at=None, situation__closed_at=None)
+    return rows.filter(territories_queries.match_within([territory.pk], "situation__territory")) if territory else rows
+
+
+def list_worsening_sources() -> list[ItemSource]:
+    return [
+        ItemSource(
+            kind="worsening",
+            label=_("Worsening warnings"),
+            rows=select_unacknowledged().select_related("situation__territory"),
+            build=_build_worsening_item,
+            territory_field="situation__territory",
+            situation_field="situation",
+            urgent=Q(ended_at=None),
+            unattended=Q(ended_at=None),
+        )
+    ]
+
+
+def _build_worsening_item(worsening: Worsening) -> OpenItem:
+    territory, is_met = worsening.situation.territory, worsening.ended_at is None
+    return OpenItem(
+        key=f"worsening:{worsening.pk}",
+        title=_("The situation is getting worse"),
+        status=worsening.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": worsening.reason},
+        url=reverse("watch:sources", args=[territory.slug]),
+        territory_id=territory.pk,
+        situation_id=worsening.situation_id,
+        since=worsening.raised_at,
+        is_urgent=is_met,
+        unattended_since=worsening.raised_at if is_met else None,
     )

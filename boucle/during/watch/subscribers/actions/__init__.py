@@ -1,1 +1,1 @@
-"""Writes about alert subscribers."""
+"""Actions that manage subscribers and send them alerts."""

@@ -71,7 +71,20 @@ def queue_current_alerts(subscriber_id: int) -> None:
     for alert in queries.select_dispatched().exclude(type=CapMessageType.CANCEL):
         audience = Audience(alert)
         rows = AlertSubscriber.objects.filter(pk=subscriber_id).values_list(*Recipient._fields)
-        _queue_recipients(alert, audience, list(filter(audience.includes, map(Recipient._make, rows))))
+        recipients = list(filter(audience.includes, map(Recipient._make, rows)))
+        # A batch has one row per number, so the row left by an earlier STOP would block the new message.
+        numbers = [each.destination for each in recipients]
+        OutgoingSms.objects.filter(
+            batch=queries.get_batch(alert.pk), number__in=numbers, error=ErrorType.OPTED_OUT
+        ).delete()
+        _queue_recipients(alert, audience, recipients)
+
+
+def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:
+    """Send the alerts in force that a number missed between its STOP and its START."""
+    subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
+    for pk in subscribers.values_list("pk", flat=True):
+        queue_current_alerts(pk)
 
 
 def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[Recipient]) -> None:
@@ -139,12 +152,14 @@ def _update_call_list(alert: PublicAlert) -> int:
     is_unreached = Q(status=Status.FAILED) & ~Q(error=ErrorType.OPTED_OUT)
     if sms_queries.get_blocking_error():
         is_unreached |= Q(status=Status.QUEUED, created_at__lt=clock.now() - MAX_PENDING)
-    unreached = messages.filter(is_unreached).exclude(number__in=alert.calls.values("subscriber__destination"))
-    subscribers = AlertSubscriber.objects.filter(destination__in=unreached.values("number"), confirmed_at__isnull=False)
-    rows = list(map(Recipient._make, subscribers.values_list(*Recipient._fields)[: 5 * CHUNK_SIZE]))
-    new = {each.destination: each.id for each in filter(Audience(alert).includes, rows)} if rows else {}
+    unreached = messages.filter(is_unreached).values("number")
+    # Several households may share a number, and each gets its own entry.
+    subscribers = AlertSubscriber.objects.filter(destination__in=unreached, confirmed_at__isnull=False)
+    unlisted = subscribers.exclude(pk__in=alert.calls.values("subscriber"))
+    rows = list(map(Recipient._make, unlisted.values_list(*Recipient._fields)))
+    new = [each.id for each in filter(Audience(alert).includes, rows)] if rows else []
     AlertCall.objects.bulk_create(
-        (AlertCall(alert=alert, subscriber_id=pk) for pk in new.values()), ignore_conflicts=True
+        (AlertCall(alert=alert, subscriber_id=pk) for pk in new), ignore_conflicts=True, batch_size=CHUNK_SIZE
     )
     reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED)).values("number")
     needless = alert.calls.filter(is_reached=False, subscriber__destination__in=reached)

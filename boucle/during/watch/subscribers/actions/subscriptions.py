@@ -1,6 +1,6 @@
 """Sign up, confirm, enrol and remove subscribers."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 
 from django.conf import settings
@@ -42,11 +42,12 @@ class Details:
     lat: float | None = None
     lon: float | None = None
     push_keys: dict[str, str] | None = None
+    other_numbers: list[str] = field(default_factory=list)
 
 
 @transaction.atomic
 def sign_up(details: Details) -> AlertSubscriber:
-    """Send a confirmation code, except for push notifications.
+    """Create a subscription and send its confirmation code. Push notifications need no code.
 
     An earlier subscription stays until the code is entered.
     """
@@ -101,7 +102,10 @@ def _send_code(subscriber: AlertSubscriber) -> None:
 
 
 def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:
-    """Raise NotAllowedError for a wrong code. Each attempt is counted first, so that parallel guesses count too."""
+    """Confirm a subscription, or raise NotAllowedError if the code is wrong.
+
+    Each attempt is counted before it is checked, so that parallel guesses count too.
+    """
     row = AlertSubscriber.objects.filter(pk=subscriber.pk)
     if not row.filter(wrong_codes__lt=MAX_WRONG_CODES).update(wrong_codes=F("wrong_codes") + 1):
         raise NotAllowedError(_("Too many wrong codes were entered. Sign up again to get a new one."))
@@ -126,9 +130,10 @@ def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
     for previous in earlier.filter(Q(enrolled_by=None) | Q(address__in=("", subscriber.address))):
         previous.calls.exclude(alert__in=subscriber.calls.values("alert")).update(subscriber=subscriber)
         subscriber.name = subscriber.name or previous.name
+        subscriber.other_numbers = list(dict.fromkeys([*subscriber.other_numbers, *previous.other_numbers]))
         remove_subscribers(AlertSubscriber.objects.filter(pk=previous.pk))
     subscriber.confirmed_at = subscriber.confirmed_at or clock.now()
-    subscriber.save(update_fields=["confirmed_at", "name"])
+    subscriber.save(update_fields=["confirmed_at", "name", "other_numbers"])
     return subscriber
 
 
@@ -146,11 +151,12 @@ def enrol(details: Details, *, user: User) -> bool:
         AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
         dispatch.queue_current_alerts(created.pk)
         return True
-    if details.name and details.name not in same.name:
-        same.name = ", ".join(filter(None, [same.name, details.name]))[:80]
+    if details.name and f", {details.name}, " not in f", {same.name}, ":
+        same.name = ", ".join(filter(None, [same.name, details.name]))
+    same.other_numbers = list(dict.fromkeys([*same.other_numbers, *details.other_numbers]))
     if details.lat is not None:  # addresses may have been loaded since
         same.lat, same.lon = details.lat, details.lon
-    same.save(update_fields=["name", "lat", "lon"])
+    same.save(update_fields=["name", "other_numbers", "lat", "lon"])
     return False
 
 

@@ -21,11 +21,16 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.views import layout
 from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import OutgoingSms
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
 MAX_SIGN_UPS_AN_HOUR = 200  # from one network: a shelter's Wi-Fi serves hundreds of people
 PUSH_WORKER_PATH = Path(__file__).parents[2] / "static" / "watch" / "push_worker.js"
+
+
+def _is_sms_blocked() -> bool:
+    return sms_queries.has_gateway() and sms_queries.get_blocking_error() not in (None, ErrorType.RATE)
 
 
 @never_cache
@@ -46,7 +51,12 @@ def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
         if created[0].confirmed_at:
             return redirect(queries.build_manage_path(created[0].pk))
         return redirect("watch:confirm_subscription", queries.PENDING_SIGNER.sign(created[0].pk))
-    context = {"form": form, "place": territory, "push_key": web_push.get_public_key()}
+    context = {
+        "form": form,
+        "place": territory,
+        "push_key": web_push.get_public_key(),
+        "is_sms_blocked": _is_sms_blocked(),
+    }
     return render(request, "watch/subscribers/sign_up.html", context, status=form_actions.get_form_status(form))
 
 
@@ -65,7 +75,8 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
         return redirect(queries.build_manage_path(subscriber.pk))
     key = f"alert-code:{subscriber.pk}"
     sms, email = OutgoingSms.objects.filter(batch=key).first(), OutgoingEmail.objects.filter(dedupe=key).first()
-    has_failed = (sms and sms.needs_call) or (email and email.delivery_state == "failed")
+    is_held = sms and sms.status == Status.QUEUED and _is_sms_blocked()
+    has_failed = is_held or (sms and sms.needs_call) or (email and email.delivery_state == "failed")
     context = {"form": form, "subscriber": subscriber, "has_failed": has_failed}
     return render(request, "watch/subscribers/confirm.html", context, status=form_actions.get_form_status(form))
 

@@ -4,7 +4,6 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.db.models import Count
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -50,11 +49,12 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     # Searched by POST, since names and numbers must stay out of URLs.
     search = text.clean_line(request.POST.get("search", ""))[:100]
     context = _run_import(request, territory, user)
-    counts = dict(subscribers.order_by().values_list("channel").annotate(Count("pk")))
+    counts, opted_out = queries.count_reachable(subscribers)
     context |= {
         "place": territory,
         "form": form,
         "counts": [(channel.label, counts.get(channel, 0)) for channel in AlertChannel],
+        "opted_out": opted_out,
         "has_gateway": sms_queries.has_gateway(),
         "search": search,
         "rows": queries.annotate_opt_outs(queries.select_subscribers(territory, search))
@@ -98,6 +98,7 @@ def call_list(request: HttpRequest, number: int, alert_id: int) -> HttpResponseB
     context = {
         "alert": alert,
         "texts": display.build_alert_texts(alert),
+        "has_gateway": sms_queries.has_gateway(),
         "is_current": queries.select_dispatched().filter(pk=alert.pk).exists(),
         "page": Paginator(queries.select_calls(alert), PAGE_SIZE).get_page(request.GET.get("page")),
     }

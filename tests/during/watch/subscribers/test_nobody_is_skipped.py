@@ -1,0 +1,98 @@
+"""Vague addresses, shared numbers and untidy spreadsheets leave nobody out."""
+
+import io
+
+import pytest
+
+from boucle.during.watch.models import AlertSubscriber
+from boucle.during.watch.subscribers import streets
+from boucle.during.watch.subscribers.actions import importer
+from boucle.foundation.territories.models import Street
+from tests import scenes
+from tests.during.watch.subscribers.helpers import subscribe, work
+from tests.during.watch.test_alerts import send
+from tests.factories import watch
+from tests.foundation.sms.helpers import reply
+
+MOBILE = "+33639980001"
+VAGUE = [
+    *("-", "inconnue", "rue inconnue", "Bron", "69500 Bron", "12", "angle Dormoy / Taillade", "rue Dormoy"),
+    *("Les Granges", "lieu-dit Le Puy", "Rés. des Tilleuls, bât. B", "en face du 3 rue Haute", "rue Haute / rue Basse"),
+]
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    return watch.crew()
+
+
+def run_import(crew, rows):
+    file = io.BytesIO(rows.encode())
+    return importer.import_subscribers(
+        territory=crew.room.situation.territory, user=crew.mayor, file=file, name="a.csv"
+    )
+
+
+def list_called(alert):
+    work()
+    return {call.subscriber.address for call in alert.calls.all()}
+
+
+@pytest.mark.parametrize("has_base", [False, True])
+def test_a_street_alert_leaves_out_only_those_in_another_street(crew, has_base):
+    if has_base:
+        Street.objects.create(territory=crew.room.situation.territory, names="Rue des Lilas", lat=45.7, lon=4.9)
+    for address in (*VAGUE, "8 rue des Lilas, 69500 Bron", "2 chemin Neuf"):
+        subscribe(crew, MOBILE, address=address)
+    assert list_called(send(crew, streets=["rue Marx Dormoy"])) >= {*VAGUE[1:], *["2 chemin Neuf"] * has_base}
+    called = list_called(send(crew, streets=["quai Perrache"]))
+    assert "-" in called and "8 rue des Lilas, 69500 Bron" not in called
+    assert "8 rue des Lilas, 69500 Bron" in list_called(send(crew, streets=["Hameau des Granges"]))
+
+
+@pytest.mark.parametrize("address", ["Kerkstraat 12", "Rés. du Parc, 3 av. Foch", "12, r. du 8 Mai 1945"])
+def test_a_street_is_recognised(address):
+    assert streets.parse_street(address)
+
+
+def test_households_that_share_a_failed_mobile_are_all_called_with_their_landlines(crew, gateway, client):
+    run_import(
+        crew, "Nom;Adresse;Portable;Fixe\nAnne;3 rue Basse;0639980001;\nJean;4 rue Haute;0639980001;0465710002\n"
+    )
+    gateway.invalid = {MOBILE}
+    alert = send(crew)
+    assert list_called(alert) == {"3 rue Basse", "4 rue Haute"}
+    client.force_login(crew.mayor)
+    assert "tel:+33465710002" in client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/calls/").text
+
+
+def test_the_import_reads_languages_and_reports_refusals_and_typos(crew):
+    report = run_import(
+        crew,
+        "Nom;Portable;Fixe;Courriel;Langue;Remarque\n"
+        "Anne;0639980001;;;Néerlandais;ne veut plus sortir\n"
+        "Paul;0639980002;;;;ne veut plus recevoir les alertes\n"
+        "Luce;06 39 98;0465710003;luce@example;klingon;\n",
+    )
+    assert list(AlertSubscriber.objects.values_list("name", "language")) == [("Anne", "nl"), ("Luce", "fr")]
+    for expected, warning in zip(("Paul", "06 39 98", "luce@example", "klingon"), report.warnings, strict=True):
+        assert expected in warning
+
+
+def test_a_file_without_headers_keeps_its_addresses(crew):
+    run_import(crew, "Anne Essai;3 rue Basse;0639980001\nPaul Essai;4 rue Haute;0639980002\n")
+    assert list(AlertSubscriber.objects.values_list("address", flat=True)) == ["3 rue Basse", "4 rue Haute"]
+
+
+def test_stop_is_not_counted_and_start_brings_the_alert_in_force(crew, gateway, client):
+    subscribe(crew, MOBILE)
+    reply("STOP", MOBILE)
+    send(crew)
+    work()
+    client.force_login(crew.mayor)
+    context = client.get("/t/bron/alerts/subscribers/").context
+    assert not gateway.sent and context["opted_out"] == 1 and not any(count for _label, count in context["counts"])
+    for _time in range(2):
+        reply("START", MOBILE)
+        work()
+    assert len(gateway.sent) == 1
