@@ -46,6 +46,7 @@ class WatchConfig(AppConfig):
 def _register_background_tasks() -> None:
     from boucle.during.watch.alerts.actions import reminders
     from boucle.during.watch.closure.actions import retention
+    from boucle.during.watch.shelters.actions import register
     from boucle.during.watch.signals.reporting import actions
     from boucle.during.watch.verification import actions as verification_actions
     from boucle.during.watch.verification.notices import actions as notices_actions
@@ -59,6 +60,7 @@ def _register_background_tasks() -> None:
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
     register_periodic(PeriodicTask("photos of reports", DAY_SECONDS, actions.purge_photos, is_irreversible=True))
     register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))
+    register_periodic(PeriodicTask("shelter registers", DAY_SECONDS, register.purge_registers, is_irreversible=True))
     register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))
     register_periodic(
         PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)

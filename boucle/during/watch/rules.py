@@ -14,6 +14,10 @@ def check_enter(room: Room, user: accounts_queries.AnyUser) -> None:
     accounts_rules.check_right(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
 
 
+def can_enter(room: Room, user: accounts_queries.AnyUser) -> bool:
+    return accounts_rules.can(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
+
+
 def can_publish(room: Room, user: accounts_queries.AnyUser) -> bool:
     """Return whether the user may publish, sign and approve: they decide on every theme of the territory."""
     return accounts_rules.can(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)

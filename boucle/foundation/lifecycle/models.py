@@ -16,6 +16,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
 
+MANAGED_PREFIX = "managed:"  # of `Contribution.source_key`
 USER = settings.AUTH_USER_MODEL
 
 KindRow = TypeVar("KindRow", bound=models.Model)
@@ -145,6 +146,11 @@ class Contribution(models.Model):
     @property
     def is_public(self) -> bool:
         return self.state == State.PUBLISHED
+
+    @property
+    def is_managed(self) -> bool:
+        """Whether the site keeps this fiche in step with another record, such as a shelter."""
+        return self.origin == Origin.STAFF and self.source_key.startswith(MANAGED_PREFIX)
 
 
 class Transition(models.Model):

@@ -107,6 +107,8 @@ def check_move(
     move = transitions.find_move(verb, State(contribution.state))
     if move is None or contribution.erased_at is not None or contribution.merged_into_id is not None:
         raise NotAllowedError(_format_state_error(contribution, verb))
+    if contribution.is_managed and not by.is_system:
+        raise NotAllowedError(_("This fiche is updated automatically: make the change in the crisis room."))
     if move.about_revision and not contribution.has_waiting_revision:
         raise NotAllowedError(_("No revision of this fiche is waiting for a decision."))
     if contribution.situation is not None and contribution.situation.is_closed and not by.is_system:

@@ -201,7 +201,9 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     contact = Contact.objects.create(
         purpose="directory", email="barque@example.org", consent_at=clock.now(), keep_until=clock.today()
     )
-    monkeypatch.setattr(workspace_tasks, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else [])
+    monkeypatch.setattr(
+        workspace_tasks, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else []
+    )
     signal = receive(crew, "Bébé coincé", Origin.RESIDENT, place="3 rue des Lilas", is_urgent=True)
     triage.assign_task(signal=signal, user=crew.mayor, title="Barque", to="Logistique")
     url = f"/room/{crew.room.pk}/signals/{signal.pk}/"

@@ -1,17 +1,18 @@
-"""Provide the plans' prepared messages to people who write to the public during a crisis."""
+"""Provide the plans' prepared messages, shelters and resources to the people who run a crisis."""
 
 from dataclasses import dataclass
 from itertools import chain
-from typing import Any
+from typing import Any, TypeVar
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
-from boucle.before.plans.models import Message
+from boucle.before.plans.models import Means, Message, Plan, Refuge, Reserve
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory, Within
 
 ACTIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
 IS_PUBLIC = Q(is_open=True, section__contribution__state=State.PUBLISHED, section__plan__opened_at__isnull=False)
+E = TypeVar("E", Refuge, Means, Reserve)
 
 
 @dataclass(frozen=True)
@@ -42,3 +43,13 @@ def list_preset_messages(territory: Territory) -> list[PresetMessage]:
         )
         for message in chain(messages.filter(own), published)
     ]
+
+
+def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
+    """Select the entries of the plans in or shared with the territory, and the public ones of its ancestors."""
+    inside = Within.objects.filter(outside=territory).values("inside")
+    own = Plan.objects.filter(Q(territory__in=inside) | Q(pk__in=territory.shared_plans.values("pk")))
+    ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")
+    is_usable = Q(section__plan__in=own) | (IS_PUBLIC & Q(section__plan__territory__in=ancestors))
+    entries = model.objects.filter(is_usable, section__contribution__state__in=ACTIVE_STATES)
+    return entries.order_by("section__plan", "section__position", "section", "position", "id")

@@ -12,8 +12,8 @@ from django.utils.translation import gettext as _
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
-from boucle.foundation.lifecycle.enums import Reason, State, Verb
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.enums import Origin, Reason, State, Verb
+from boucle.foundation.lifecycle.models import MANAGED_PREFIX, Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.models import OutgoingEmail
 
@@ -25,10 +25,11 @@ BATCH_SIZE = 500
 
 
 def _select_due(until: date) -> QuerySet[Contribution]:
-    """Select published fiches due for review by `until`. Skip closed situations and kinds that never expire."""
+    """Select published fiches due for review by `until`. Skip closed situations and those that never expire."""
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     kinds = [kind.code for kind in registry.KINDS.values() if kind.archives_when_overdue]
     contributions = Contribution.objects.filter(is_open, state=State.PUBLISHED, review_on__lte=until, kind__in=kinds)
+    contributions = contributions.exclude(origin=Origin.STAFF, source_key__startswith=MANAGED_PREFIX)
     return contributions.select_related("territory", "situation", "author").order_by("review_on", "id")
 
 

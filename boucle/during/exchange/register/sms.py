@@ -1,6 +1,5 @@
 """Recognise the sender of an SMS in the register of vulnerable people."""
 
-
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import RegisteredPerson
 from boucle.during.exchange.register import actions

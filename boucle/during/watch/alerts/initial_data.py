@@ -6,19 +6,23 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.utils import translation
+from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.entries.presets import PresetMessage
 from boucle.during.watch.alerts.engine import areas, phrases
 from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.during.watch.models import PublicAlert, Room
+from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.page_cache import cache_control
+from boucle.foundation.core.text import fold
 from boucle.foundation.territories.models import Territory
 
 DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
 SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
 MAX_HEADLINE_LENGTH = 160  # as the CAP standard advises
+MAX_SHELTERS = 3  # an alert must stay short; the public pages list them all
 HEADLINE_SENTENCES = 2  # they say what happens and who speaks; the steps follow
 
 
@@ -43,6 +47,16 @@ def build_blank_initial(room: Room) -> dict[str, Any]:
         "urgency": CapUrgency.IMMEDIATE,
         "certainty": CapCertainty.OBSERVED,
     }
+
+
+def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
+    """End the instructions with the shelters that have room, in place of those that an earlier alert named."""
+    with translation.override(phrases.list_languages(room.situation.territory.country)[0][0]):
+        prefix = _("Open shelter: %(name)s") % {"name": ""}
+    shelters = [each for each in shelters_queries.select_shelters(room).filter(closed_at=None) if not each.is_full]
+    named = [prefix + ", ".join(filter(None, [each.name, each.address])) for each in shelters[:MAX_SHELTERS]]
+    steps = [step for step in initial.get("steps", "").splitlines() if not fold(step).startswith(fold(prefix))]
+    return {**initial, "steps": "\n".join([*steps, *named])}
 
 
 def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:

@@ -14,6 +14,7 @@ from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import Room
 from boucle.during.watch.reports.figures import format_number
+from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.signals import queue
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table
@@ -124,7 +125,21 @@ def list_facts(situation: Situation) -> list[Fact]:
         Fact(_("Half of the time, %(step)s") % {"step": delay.name}, delay.median_minutes, _("minutes"), page)
         for delay in delays.measure_delays(room)
     ]
+    facts += _list_shelter_facts(room)
     gap = delays.find_longest_gap(room.entries.values_list("happened_at", flat=True))
     if gap is not None:
         facts.append(Fact(_("Longest silence of the log"), gap.minutes, _("minutes"), page))
     return facts
+
+
+def _list_shelter_facts(room: Room) -> list[Fact]:
+    shelters, page = list(room.shelters.all()), reverse("watch:shelters", args=[room.pk])
+    if not shelters:
+        return []
+    delay = min(each.opened_at for each in shelters) - room.situation.activated_at
+    return [
+        Fact(_("Shelters opened"), len(shelters), "", page),
+        Fact(_("Time until the first shelter opened"), max(0, round(delay.total_seconds() / 60)), _("minutes"), page),
+        Fact(_("People received in shelters"), shelters_queries.count_received(room), "", page),
+        Fact(_("Highest occupancy of a shelter"), max(each.peak for each in shelters) or None, "", page),
+    ]

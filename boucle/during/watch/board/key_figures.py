@@ -9,21 +9,23 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.board import count_roll_call
 from boucle.before.plans.entries.presets import PresetMessage
-from boucle.before.plans.models import Recipient, Scenario
+from boucle.before.plans.models import Recipient, Refuge, Scenario
 from boucle.during.exchange.enums import SAFE_OUTCOMES
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
 from boucle.during.watch.alerts import initial_data
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.foundation.territories.queries import match_within
 
 MAX_PREPARED_MESSAGES = 3
+MAX_PREPARED_SHELTERS = 4
 
 
 @dataclass(frozen=True)
 class KeyFigure:
     count: int
-    total: int
+    total: int | None  # None: unknown
     label: Any
     url: str
 
@@ -32,9 +34,10 @@ class KeyFigure:
 class FirstSteps:
     messages: list[tuple[str, PresetMessage]]  # until an alert is written
     registered_count: int  # until welfare calls begin
+    refuges: list[Refuge]  # not opened yet
 
     def __bool__(self) -> bool:
-        return bool(self.messages or self.registered_count)
+        return bool(self.messages or self.registered_count or self.refuges)
 
 
 def list_key_figures(room: Room) -> list[KeyFigure]:
@@ -51,7 +54,15 @@ def list_key_figures(room: Room) -> list[KeyFigure]:
         ),
         KeyFigure(calls["safe"], calls["total"], _("vulnerable people safe or taken care of"), campaigns),
     ]
-    return [figure for figure in figures if figure.total]
+    return [figure for figure in figures if figure.total] + _list_shelter_figures(room)
+
+
+def _list_shelter_figures(room: Room) -> list[KeyFigure]:
+    shelters = list(shelters_queries.select_shelters(room).filter(Q(closed_at=None) | Q(occupancy__gt=0)))
+    capacities = [each.capacity or 0 for each in shelters if each.closed_at is None]
+    present, url = sum(each.occupancy for each in shelters), reverse("watch:shelters", args=[room.pk])
+    total = sum(capacities) if capacities and all(capacities) else None
+    return [KeyFigure(present, total, _("people checked in at shelters"), url)] if shelters else []
 
 
 def get_first_steps(room: Room) -> FirstSteps:
@@ -64,4 +75,5 @@ def get_first_steps(room: Room) -> FirstSteps:
     fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
     has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
     registered = RegisteredPerson.objects.filter(match_within([room.situation.territory_id]))
-    return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count())
+    refuges = [] if room.situation.is_closed else shelters_queries.select_unopened_refuges(room)[:MAX_PREPARED_SHELTERS]
+    return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count(), list(refuges))

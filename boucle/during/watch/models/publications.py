@@ -32,6 +32,7 @@ class SituationReport(models.Model):
     sentences = models.JSONField(default=dict)  # by section: see reports.sections.SectionText
     severity = models.CharField(max_length=8, choices=CapSeverity.choices, default=CapSeverity.UNKNOWN)
     confidence = models.CharField(max_length=8, choices=CapCertainty.choices, default=CapCertainty.UNKNOWN)
+    evacuated = models.PositiveIntegerField(null=True, blank=True)  # people, as counted by the writer
     next_at = models.DateTimeField(null=True, blank=True)  # when the next one is expected
     version = models.PositiveIntegerField(default=1)  # incremented on save, to detect stale forms
     written_by = models.ForeignKey(USER, models.PROTECT, related_name="+")  # main author

@@ -14,6 +14,8 @@ from boucle.during.initiatives.queries import open_items as initiatives_open_ite
 from boucle.during.watch.alerts import open_items as alerts_open_items
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import sources
+from boucle.during.watch.resources import queries as resources_queries
+from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.sources.proposals import queries as proposals_queries
 from boucle.during.watch.subscribers import open_items as subscribers_open_items
 from boucle.foundation.accounts import queries as accounts_queries
@@ -77,6 +79,8 @@ def _list_sources() -> list[ItemSource]:
         *subscribers_open_items.list_item_sources(),
         *open_items.list_item_sources(),
         *rest,
+        *shelters_queries.list_item_sources(),
+        *resources_queries.list_item_sources(),
     ]
 
 

@@ -11,7 +11,7 @@ from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 from django.utils import formats, timezone, translation
 from django.utils.text import format_lazy
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch import queries
@@ -19,7 +19,8 @@ from boucle.during.watch.enums import EntryKind, MessageCategory, Priority, Topi
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import Room, SituationReport
 from boucle.during.watch.open_items.queries import list_open_items
-from boucle.during.watch.reports import engine
+from boucle.during.watch.reports import engine, people
+from boucle.during.watch.shelters.queries import count_received
 from boucle.during.watch.signals import queue
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import registry
@@ -28,6 +29,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 
+PEOPLE = "people"  # the group that leads a report, apart from the others
 GROUP_TITLES = {
     "open": _("Open items"),
     "log": _("Log"),
@@ -54,7 +56,7 @@ class Figure:
     name: str  # stable across reports
     group: str  # a key of GROUP_TITLES
     label: Translations
-    value: float
+    value: float | None  # None: not known
     address: str  # path of the page that lists its rows
     unit: Translations = field(default_factory=dict)
 
@@ -78,6 +80,8 @@ class ComparedFigure:
 
     @property
     def value(self) -> str:
+        if self.figure.value is None:
+            return pgettext("figure", "not known")
         unit = pick_translation(self.figure.unit)
         return f"{format_number(self.figure.value)} {unit}".strip()
 
@@ -105,9 +109,12 @@ def format_number(value: float) -> str:
     return formats.number_format(value, 0 if value == int(value) else 1, force_grouping=True)
 
 
-def compute_figures(room: Room, user: User, since: datetime, now: datetime) -> list[Figure]:
+def compute_figures(
+    room: Room, user: User, since: datetime, now: datetime, evacuated: int | None = None
+) -> list[Figure]:
     """Compute the current figures, for a user who may see everything in the room."""
     counts: list[Callable[[], Iterable[Figure]]] = [
+        lambda: _build_people_figures(room, evacuated),
         lambda: build_open_item_figures(room),
         lambda: _build_log_figures(room, since, now),
         lambda: _build_task_figures(room, since, now),
@@ -125,10 +132,31 @@ def _build_figure(name: str, label: Any, value: float | None, address: str, unit
         name=name,
         group=name.partition(".")[0],
         label=_translate_all(label),
-        value=value or 0,
+        value=value,
         address=address,
         unit=_translate_all(unit) if unit else {},
     )
+
+
+def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
+    """Use the writer's count. Boucle itself knows only those who came to a shelter, which is a lower bound."""
+    page = reverse("watch:shelters", args=[room.pk])
+    if declared is not None:
+        return _build_figure("people.evacuated", _("People evacuated"), declared, page)
+    return _build_figure("people.evacuated", _("People evacuated"), count_received(room), page, _("or more"))
+
+
+def _build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]:
+    counts, shelters = people.count_people(room), reverse("watch:shelters", args=[room.pk])
+    items = f"{reverse('watch:open_items')}?situation={room.pk}"
+    calls = items if queries.is_exercise(room) else reverse("exchange:campaigns", args=[room.situation.territory.slug])
+    yield build_evacuated_figure(room, evacuated)
+    yield _build_figure("people.sheltered", _("People in shelters"), counts.sheltered, shelters)
+    yield _build_figure("people.reached", _("Vulnerable people reached and safe"), counts.reached, calls)
+    yield _build_figure(
+        "people.not_reached", _("Vulnerable people not reached or not yet safe"), counts.not_reached, calls
+    )
+    yield _build_figure("people.unmet", _("Unmet needs (open requests)"), counts.unmet_needs, items)
 
 
 def build_open_item_figures(room: Room) -> Iterator[Figure]:
@@ -136,9 +164,14 @@ def build_open_item_figures(room: Room) -> Iterator[Figure]:
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
     page = f"{reverse('watch:open_items')}?situation={room.pk}"
     # Tasks, log entries and alerts are responses to an emergency, so counting them would count that emergency twice.
-    people = [group for kind, group in groups.items() if kind not in ("task", "log_entry", "alert")]
-    yield _build_figure("open.urgent", _("Open emergencies"), sum(group.urgent_count for group in people), page)
-    if count := sum(group.other_urgent_count for group in people):
+    asking = [group for kind, group in groups.items() if kind not in ("task", "log_entry", "alert")]
+    yield _build_figure(
+        "open.urgent",
+        _("Urgent reports and requests (one person may have several)"),
+        sum(group.urgent_count for group in asking),
+        page,
+    )
+    if count := sum(group.other_urgent_count for group in asking):
         yield _build_figure("open.other_urgent", _("Of these emergencies, attached to another crisis"), count, page)
     requests = room.signals.filter(queue.OPEN, reading=MessageCategory.REQUEST).count()
     signals = f"{reverse('watch:signals', args=[room.pk])}?reading={MessageCategory.REQUEST.value}"
@@ -250,21 +283,35 @@ def serialize_figures(figures: Iterable[Figure]) -> list[dict[str, Any]]:
 
 
 def compare_figures(report: SituationReport, last: SituationReport | None) -> list[ComparedFigure]:
-    """Compare figures with those of the last report, where a missing one counts as zero."""
-    before = {figure.name: figure.value for figure in load_figures(last)} if last else {}
+    """Compare figures with those of the last report."""
+    before = {figure.name: figure for figure in load_figures(last)} if last else {}
     rows = [
-        ComparedFigure(figure, figure.value - before.get(figure.name, 0) if last else None)
+        ComparedFigure(figure, _subtract(figure, before.get(figure.name)) if last else None)
         for figure in load_figures(report)
     ]
     return [row for row in rows if row.figure.value or row.difference or row.figure.group != "topics"]
 
 
+def _subtract(figure: Figure, before: Figure | None) -> float | None:
+    """Return None unless both values are known and counted alike. A missing figure is zero, except about people."""
+    if before is None:
+        return None if figure.group == PEOPLE else figure.value
+    if figure.value is None or before.value is None or (figure.group == PEOPLE and figure.unit != before.unit):
+        return None
+    return figure.value - before.value
+
+
+def list_people_figures(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
+    return [row for row in rows if row.figure.group == PEOPLE]
+
+
 def list_highlights(rows: Iterable[ComparedFigure], limit: int = MAX_HIGHLIGHTS) -> list[ComparedFigure]:
-    known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics")}
+    known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics", PEOPLE)}
     if (new := known.get("signals.reported")) and new.value == known["signals.unheld"].value:
         del known["signals.unheld"]  # redundant
-    before = {name: row.figure.value - row.difference for name, row in known.items() if row.difference is not None}
-    changed = engine.rank_changes(before, {name: row.figure.value for name, row in known.items()})
+    now = {name: row.figure.value or 0 for name, row in known.items()}
+    before = {name: now[name] - row.difference for name, row in known.items() if row.difference is not None}
+    changed = engine.rank_changes(before, now)
     return [known[name] for name in changed[:limit]] or [row for row in known.values() if row.figure.value][:limit]
 
 

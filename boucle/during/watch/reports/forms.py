@@ -58,6 +58,13 @@ class ReportForm(forms.Form):
     confidence = forms.ChoiceField(
         label=_("How sure are we of what is written here?"), choices=CONFIDENCES, required=False
     )
+    evacuated = forms.IntegerField(
+        label=_("People evacuated, in all"),
+        help_text=_("Empty: the report counts only those who came to a shelter."),
+        min_value=0,
+        max_value=10_000_000,
+        required=False,
+    )
     next_at = DateTimeField(
         label=_("When does the next report come?"),
         required=False,
@@ -67,7 +74,7 @@ class ReportForm(forms.Form):
     def __init__(
         self, data: Mapping[str, Any] | None, *, report: SituationReport, last: SituationReport | None
     ) -> None:
-        initial = {"severity": report.severity, "confidence": report.confidence, "next_at": report.next_at}
+        initial = {name: getattr(report, name) for name in ("severity", "confidence", "next_at", "evacuated")}
         super().__init__(data, initial=initial)
         self.last_report = last
         self.current = sections.load_texts(report)
@@ -111,6 +118,7 @@ class ReportForm(forms.Form):
             severity=CapSeverity(data["severity"] or CapSeverity.UNKNOWN),
             confidence=CapCertainty(data["confidence"] or CapCertainty.UNKNOWN),
             next_at=data["next_at"],
+            evacuated=data["evacuated"],
             lines=[int(line)] if line.isdecimal() and len(line) < 9 else [],
             is_ready=post.get("do") == "ready",
         )

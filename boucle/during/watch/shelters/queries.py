@@ -1,14 +1,26 @@
 """Reads of shelters and of their registers."""
 
+import re
 from dataclasses import dataclass
 
-from django.db.models import Q, QuerySet
+from django.db.models import BooleanField, ExpressionWrapper, F, Q, QuerySet, Sum, Value
+from django.db.models.functions import Replace
 from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
-from boucle.during.watch.models import Shelter
+from boucle.before.plans.entries import presets
+from boucle.before.plans.models import Refuge
+from boucle.during.watch.models import Household, Room, Shelter
+from boucle.during.watch.queries import is_exercise
+from boucle.foundation.core import text
+from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_containing, match_within
+
+MIN_PHONE_DIGITS = 6
+HAS_UNMET_NEEDS = Q(left_at=None, needs_met_at=None) & ~Q(needs="")
 
 
 @dataclass(frozen=True)
@@ -46,3 +58,87 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
         )
         for each in sorted(shelters, key=lambda each: (each.is_full, each.territory_id != territory.pk))
     ]
+
+
+def select_shelters(room: Room) -> QuerySet[Shelter]:
+    """Select the room's shelters and, in a real crisis, those that overlapping crises have open."""
+    if is_exercise(room):
+        return room.shelters.select_related("room__situation")
+    nearby = select_real_shelters(room.situation.territory)
+    return nearby.filter(Q(room=room) | Q(closed_at=None)).select_related("room__situation")
+
+
+def select_unopened_refuges(room: Room) -> QuerySet[Refuge]:
+    """Select the plans' shelters that the room does not list yet, each with `is_public`."""
+    opened = select_shelters(room).exclude(refuge=None).values("refuge")
+    refuges = presets.select_usable_entries(Refuge, room.situation.territory).exclude(pk__in=opened)
+    return refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField()))
+
+
+def list_alternatives(shelter: Shelter) -> list[Shelter]:
+    """Return the other open shelters, those with room first."""
+    others = select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk)
+    return sorted(others, key=lambda each: each.is_full)
+
+
+def build_name_key(name: str) -> str:
+    """Ignore case, accents and word order, so that “Léa MARTIN” equals “martin, lea”."""
+    return " ".join(sorted(re.findall(r"\w+", text.fold(name)))) or name
+
+
+def find_similar_stay(household: Household) -> Household | None:
+    """Return the latest other stay with the same name or phone number, in any shelter of the room."""
+    is_same = Q(name_key=household.name_key)
+    if household.phone:
+        is_same |= Q(phone=household.phone)
+    stays = Household.objects.filter(is_same, shelter__in=select_shelters(household.shelter.room), is_superseded=False)
+    return stays.order_by(F("left_at").desc(nulls_first=True), "-id").first()
+
+
+def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
+    """Select the stays whose name has every word of the query, or whose phone number has its digits."""
+    matches = Q(*(Q(name_key__contains=word) for word in build_name_key(query).split()))
+    digits = "".join(filter(str.isdecimal, query)).lstrip("0")[-9:]
+    if len(digits) >= MIN_PHONE_DIGITS:
+        matches |= Q(digits__contains=digits)
+    stays = Household.objects.alias(digits=Replace("phone", Value(" ")))
+    found = stays.filter(matches, shelter__in=shelters, is_superseded=False).exclude(name="")
+    return found.select_related("shelter").order_by(F("left_at").desc(nulls_first=True), "name_key", "id")
+
+
+def count_received(room: Room) -> int | None:
+    """Return how many people the room's shelters have received; None if no register has an entry."""
+    total: int | None = Household.objects.filter(shelter__room=room, is_superseded=False).aggregate(n=Sum("size"))["n"]
+    return total
+
+
+def format_occupancy(shelter: Shelter) -> str:
+    return ngettext("%(count)d person present", "%(count)d people present", shelter.occupancy) % {
+        "count": shelter.occupancy
+    }
+
+
+def list_item_sources() -> list[ItemSource]:
+    return [
+        ItemSource(
+            kind="shelter",
+            label=_("Shelters in use"),
+            rows=Shelter.objects.filter(Q(closed_at=None) | Q(occupancy__gt=0)).select_related("room__situation"),
+            build=_build_item,
+            territory_field="room__situation__territory",
+            situation_field="room__situation",
+        )
+    ]
+
+
+def _build_item(shelter: Shelter) -> OpenItem:
+    state = _("Shelter closed") if shelter.closed_at else _("Shelter full") if shelter.is_full else ""
+    return OpenItem(
+        key=f"shelter:{shelter.pk}",
+        title=shelter.name,
+        status=", ".join(filter(None, [state, format_occupancy(shelter)])),
+        url=reverse("watch:shelter", args=[shelter.room_id, shelter.pk]),
+        territory_id=shelter.room.situation.territory_id,
+        situation_id=shelter.room_id,
+        since=shelter.opened_at,
+    )

@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 
 from boucle.during.exchange import queries as exchange_queries
 from boucle.during.watch.models import Signal
+from boucle.during.watch.resources import queries as resources_queries
 from boucle.during.watch.signals import queue
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
@@ -95,6 +96,11 @@ SECTIONS = (
         pgettext_lazy("workspace", "People"),
         (
             Page(
+                _("Emergency shelters"),
+                "watch:shelters",
+                (f"{WATCH}.shelters.views.shelters", f"{WATCH}.shelters.views.register.shelter_register"),
+            ),
+            Page(
                 _("Requests for help"),
                 "exchange:board",
                 (f"{EXCHANGE}.board", f"{EXCHANGE}.volunteers"),
@@ -109,6 +115,10 @@ SECTIONS = (
                 is_real_only=True,
             ),
         ),
+    ),
+    Section(
+        pgettext_lazy("workspace", "Resources"),
+        (Page(pgettext_lazy("workspace", "Resources"), "watch:resources", (f"{WATCH}.resources",)),),
     ),
     Section(
         _("Communication"),
@@ -192,6 +202,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
         {
             "watch:signals": signals,
             "watch:tasks": Task.objects.open().filter(situation=situation),
+            "watch:resources": resources_queries.select_idle(situation.pk),
             "exchange:board": needs,
             "exchange:campaigns": callees,
         }

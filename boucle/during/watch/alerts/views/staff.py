@@ -159,13 +159,16 @@ def _get_followed_alert(request: HttpRequest, ctx: RoomContext) -> PublicAlert |
 def _build_initial(
     request: HttpRequest, ctx: RoomContext, follows: PublicAlert | None, *, is_end: bool
 ) -> dict[str, Any]:
+    if follows is not None and is_end:
+        return initial_data.build_cancel_initial(follows)
     if follows is not None:
-        return initial_data.build_cancel_initial(follows) if is_end else initial_data.build_update_initial(follows)
+        return initial_data.with_open_shelters(ctx.room, initial_data.build_update_initial(follows))
     messages = dict(initial_data.list_preset_messages(ctx.room)) if request.GET.get("ready") else {}
     message = messages.get(request.GET.get("ready", ""))
-    return (
+    initial = (
         initial_data.build_preset_initial(ctx.room, message) if message else initial_data.build_blank_initial(ctx.room)
     )
+    return initial_data.with_open_shelters(ctx.room, initial)
 
 
 def _build_form(request: HttpRequest, ctx: RoomContext, initial: dict[str, Any]) -> AlertForm:

@@ -37,6 +37,7 @@ class ReportDraft:
     severity: CapSeverity = CapSeverity.UNKNOWN
     confidence: CapCertainty = CapCertainty.UNKNOWN
     next_at: datetime | None = None
+    evacuated: int | None = None
     lines: Collection[int] = ()  # numbers of log entries to quote
     is_ready: bool = False  # submit for signature
 
@@ -51,11 +52,13 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
         return current
     last, now = queries.find_last_signed(locked), clock.now()
     since = queries.get_period_start(locked, last)
+    evacuated = last.evacuated if last else None
     report = SituationReport.objects.create(
         room=locked,
         from_at=since,
         to_at=now,
-        figures=figures.serialize_figures(figures.compute_figures(locked, user, since, now)),
+        figures=figures.serialize_figures(figures.compute_figures(locked, user, since, now, evacuated)),
+        evacuated=evacuated,
         sentences=sections.serialize_texts(sections.carry_over_texts(last)) if last else {},
         severity=last.severity if last else CapSeverity.UNKNOWN,
         confidence=last.confidence if last else CapCertainty.UNKNOWN,
@@ -97,12 +100,20 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
     now = clock.now()
     locked.sentences = sections.serialize_texts(section_texts)
     locked.severity, locked.confidence, locked.next_at = draft.severity, draft.confidence, draft.next_at
+    _set_evacuated(locked, draft.evacuated)
     locked.written_by_id = sections.find_main_writer(section_texts, user.pk)
     locked.written_at, locked.ready_at = now, now if draft.is_ready else None
     save_draft(locked)
     if draft.is_ready:
         _request_signature(locked)
     return conflicts
+
+
+def _set_evacuated(report: SituationReport, count: int | None) -> None:
+    if count != report.evacuated:
+        figure = figures.build_evacuated_figure(report.room, count)
+        others = [each for each in figures.load_figures(report) if each.name != figure.name]
+        report.evacuated, report.figures = count, figures.serialize_figures([figure, *others])
 
 
 def _request_signature(report: SituationReport) -> None:
@@ -120,7 +131,8 @@ def refresh_figures(*, report: SituationReport, user: User) -> SituationReport:
     """Recompute the figures up to now; the texts are unchanged."""
     locked = lock_draft(report, user)
     locked.to_at = clock.now()
-    locked.figures = figures.serialize_figures(figures.compute_figures(locked.room, user, locked.from_at, locked.to_at))
+    computed = figures.compute_figures(locked.room, user, locked.from_at, locked.to_at, locked.evacuated)
+    locked.figures = figures.serialize_figures(computed)
     save_draft(locked)
     return locked
 

@@ -87,7 +87,7 @@ def send_report(*, report: SituationReport, user: User) -> int:
 def _build_email_context(report: SituationReport) -> dict[str, object]:
     situation = report.room.situation
     last = reports_queries.find_last_signed(report.room, report)
-    highlights = figures.list_highlights(figures.compare_figures(report, last))
+    rows = figures.compare_figures(report, last)
     section_texts = sections.load_texts(report)
     return {
         "number": report.number,
@@ -101,9 +101,14 @@ def _build_email_context(report: SituationReport) -> dict[str, object]:
             for section in sections.SECTIONS
             if section_texts[section.name].text
         ],
-        "figures": [{"label": row.full_label, "value": row.value, "change": row.change} for row in highlights],
+        "people": _serialize_rows(figures.list_people_figures(rows)),
+        "figures": _serialize_rows(figures.list_highlights(rows)),
         "compared_with": last.number if last else 0,
     }
+
+
+def _serialize_rows(rows: list[figures.ComparedFigure]) -> list[dict[str, str]]:
+    return [{"label": row.full_label, "value": row.value, "change": row.change} for row in rows]
 
 
 def markdown_to_text(text: str) -> str:

@@ -13,7 +13,7 @@ from xml.etree.ElementTree import Element, SubElement
 
 import orjson
 from django.conf import settings
-from django.utils.translation import get_language
+from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import queries
@@ -193,7 +193,10 @@ def _add_sitrep_elements(sitrep: Element, data: SitRep) -> None:
             _add_text_element(sitrep, SITREP, name, str(value)[:MAX_STRING_LENGTH])
     report = SubElement(sitrep, f"{{{SITREP}}}report", {f"{{{XSI}}}type": "sitrep:FieldObservationType"})
     _add_location_element(report, "observationLocation", data.fields["reportingLocation"])
-    missing = next((each["text"] for each in data.sections if each["name"] == "missing"), _("Nothing is missing."))
+    # A report without figures about people was signed with the former default, and must not change.
+    has_people = any(each["name"].startswith(f"{figures.PEOPLE}.") for each in data.figures)
+    default = pgettext("figure", "not known") if has_people else _("Nothing is missing.")
+    missing = next((each["text"] for each in data.sections if each["name"] == "missing"), default)
     _add_text_element(report, SITREP, "immediateNeeds", missing[:MAX_STRING_LENGTH])
     _add_text_element(report, SITREP, "immediateNeedsCategory", "IncidentManagement")
     _add_text_element(report, SITREP, "observationText", _format_plain_text(data))
@@ -212,5 +215,13 @@ def _add_location_element(parent: Element, name: str, place: dict[str, str]) -> 
 
 def _format_plain_text(data: SitRep) -> str:
     section_texts = [f"{each['title']}\n{emails.markdown_to_text(each['text'])}" for each in data.sections]
-    figure_texts = [f"{each['label']} : {figures.format_number(each['value'])} {each['unit']}" for each in data.figures]
-    return "\n\n".join([_format_exercise_warning(data.status), *section_texts, "\n".join(figure_texts)]).strip()
+    people = [_format_figure(each) for each in data.figures if each["name"].startswith(f"{figures.PEOPLE}.")]
+    others = [_format_figure(each) for each in data.figures[len(people) :]]
+    parts = [_format_exercise_warning(data.status), "\n".join(people), *section_texts, "\n".join(others)]
+    return "\n\n".join(filter(None, parts)).strip()
+
+
+def _format_figure(figure: dict[str, Any]) -> str:
+    if figure["value"] is None:
+        return f"{figure['label']} : {pgettext('figure', 'not known')}"
+    return f"{figure['label']} : {figures.format_number(figure['value'])} {figure['unit']}"

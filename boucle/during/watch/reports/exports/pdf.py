@@ -1,4 +1,4 @@
-"""Export a report as PDF: texts first, then figures. Exercises are marked on every page."""
+"""Export a report as PDF: people first, then texts, then the other figures. Exercises are marked on every page."""
 
 from pathlib import Path
 from typing import Any
@@ -38,11 +38,13 @@ def export_pdf(report: SituationReport) -> bytes:
             for section in sections.SECTIONS
             if section_texts[section.name].text
         ],
+        "people": [[row.label, row.value, row.change] for row in figures.list_people_figures(rows)],
         "groups": [
             {"title": str(group.title), "rows": [[row.label, row.value, row.change] for row in group.rows]}
             for group in figures.group_figures(rows)
         ],
         "words": {
+            "people": _("Human impact"),
             "figures": _("Figures"),
             "compared": _("Beside each figure: what changed since report %(number)d.") % {"number": last.number or 0}
             if last

@@ -115,6 +115,7 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
         "report": report,
         "last": last,
         "shown": shown,
+        "people": figures.list_people_figures(rows),
         "moved": figures.list_highlights(rows),
         "groups": figures.group_figures(rows),
         "writer": queries.format_member(report.room, report.written_by, report.written_at),
@@ -160,11 +161,13 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
         page = reverse("watch:report" if is_submitted else "watch:write_report", args=[number, uid])
         # Tells the browser to drop its local copy.
         return redirect(f"{page}?kept" if request.POST.get("kept") else page)
+    rows = figures.compare_figures(report, form.last_report)
     context = {
         "report": report,
         "form": form,
         "parts": list(form.list_editors(queries.list_suggested_entries(report))),
-        "groups": figures.group_figures(figures.compare_figures(report, form.last_report)),
+        "people": figures.list_people_figures(rows),
+        "groups": figures.group_figures(rows),
         "has_taken": any(each.is_taken for each in form.current.values()),
     }
     return render_room(request, inside, "watch/reports/write.html", context, status=form_actions.get_form_status(form))

@@ -1,4 +1,4 @@
-// A situation report: what was written, then what was counted. What people typed is data here, never markup.
+// A situation report: people, what was written, then the other figures. What people typed is data here, never markup.
 #import "base.typ": *
 #set document(title: content.title)
 #show: base.with(language: content.language)
@@ -15,6 +15,16 @@
 #block(above: 2mm, below: 3mm, text(size: 19pt, weight: "bold", content.title))
 #text(size: 9.5pt, content.lines.join(linebreak()))
 #line(length: 100%, stroke: 0.9pt)
+#if content.people.len() > 0 [
+  == #content.words.people
+  #table(
+    columns: (1fr, auto, auto),
+    align: (left, right, right),
+    stroke: (x, y) => (bottom: hair),
+    inset: (x: 2pt, y: 4pt),
+    ..content.people.map(((label, value, change)) => (label, strong(value), change)).flatten(),
+  )
+]
 #for section in content.sections [
   == #section.title #if section.since != "" [ #text(size: 9pt, weight: "regular", fill: grey)[(#section.since)] ]
   #markdown(section.text)

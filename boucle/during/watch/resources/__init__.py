@@ -1,0 +1,1 @@
+"""Equipment and teams: available, committed or out of service."""

@@ -1,0 +1,117 @@
+"""Add, commit and release resources."""
+
+from dataclasses import dataclass
+from uuid import UUID, uuid5
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.models import Reserve
+from boucle.during.watch import actions, rules
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Commitment, Resource, Room
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.resources import queries
+from boucle.during.watch.resources.queries import Stock
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.tasks.models import Task
+
+
+@dataclass(frozen=True)
+class CommitmentDraft:
+    quantity: int
+    form_key: UUID
+    task: Task | None = None
+    place: str = ""
+    is_out_of_service: bool = False
+
+
+@transaction.atomic
+def add_resource(*, room: Room, user: User, name: str, quantity: int | None, is_team: bool, form_key: UUID) -> None:
+    """Add a resource that no plan lists."""
+    rules.check_enter(room, user)
+    room, key = actions.lock_room(room), uuid5(form_key, f"{room.pk} {name} {quantity}")
+    if Resource.objects.filter(form_key=key).exists():
+        return
+    same = next((each for each in queries.list_stocks(room) if text.fold(each.source.name) == text.fold(name)), None)
+    if same is not None:
+        raise NotAllowedError(
+            _("“%(name)s” is already listed. If this is another one, name it differently.") % {"name": name}
+        )
+    Resource.objects.create(room=room, name=name, quantity=quantity, is_team=is_team, form_key=key)
+    line = _("Resource added: %(name)s") % {"name": f"{name} ({quantity})" if quantity else name}
+    entries.create_entry(room=room, draft=entries.EntryDraft(line), user=user)
+
+
+def _lock_stock(room: Room, stock: Stock) -> Stock:
+    """Reload the stock under a lock that every crisis takes, creating the row of a plan's entry on first use."""
+    source = type(stock.source).objects.select_for_update().filter(pk=stock.source.pk).first()
+    if source is None:
+        raise NotAllowedError(_("This resource is no longer listed."))
+    if isinstance(source, Resource):
+        return Stock(None, source, list(queries.select_current().filter(resource=source)))
+    is_team = isinstance(source, Reserve)
+    resource = Resource.objects.update_or_create(
+        room=room if is_exercise(room) else None,
+        defaults={"name": source.name, "quantity": Stock(source, None, []).quantity, "is_team": is_team},
+        means=None if is_team else source,
+        reserve=source if is_team else None,
+    )[0]
+    return Stock(source, resource, list(queries.select_current().filter(resource=resource)))
+
+
+@transaction.atomic
+def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> list[Commitment]:
+    """Commit units or mark them out of service. Raise NotAllowedError, saying who has them, if too few are available.
+
+    Return the commitments that it may repeat: those for the same task and place, or all if the quantity is unknown.
+    """
+    rules.check_enter(room, user)
+    room = actions.lock_room(room)
+    stock = _lock_stock(room, stock)
+    assert stock.resource is not None
+    fields = {"quantity": draft.quantity, "task": draft.task, "is_out_of_service": draft.is_out_of_service}
+    key = uuid5(draft.form_key, f"{stock.key} {draft.place} {fields}")
+    if Commitment.objects.filter(form_key=key).exists():
+        return []
+    if stock.available is not None and draft.quantity > stock.available:
+        shortage = _("Requested: %(count)d. Available: %(left)d.") % {"count": draft.quantity, "left": stock.available}
+        holders = [f"{queries.describe(each, room)}." for each in stock.commitments]
+        raise NotAllowedError(" ".join([shortage, *holders, _("Ask for fewer, or have some released first.")]))
+    place = draft.place or (draft.task.place if draft.task else "")
+    made = Commitment.objects.create(
+        resource=stock.resource, room=room, place=place, since=clock.now(), form_key=key, **fields
+    )
+    line = f"{stock.source.name} – {queries.describe(made, room)}"
+    entries.create_entry(room=room, draft=entries.EntryDraft(line), user=user)
+    return [
+        each for each in stock.commitments if stock.quantity is None or (each.task, each.place) == (made.task, place)
+    ]
+
+
+def can_release(commitment: Commitment, room: Room, user: User) -> bool:
+    """Another crisis keeps what it has committed, until it closes. Anybody may put a resource back in service."""
+    is_free = commitment.room_id == room.pk or commitment.is_out_of_service or commitment.room.situation.is_closed
+    return is_free or rules.can_enter(commitment.room, user)
+
+
+@transaction.atomic
+def release(*, room: Room, user: User, commitment: Commitment, is_broken: bool = False) -> None:
+    """Make the units available again, or out of service if `is_broken`. Both crises' logs record it."""
+    rules.check_enter(room, user)
+    if not can_release(commitment, room, user):
+        raise NotAllowedError(_("Another crisis has committed this resource: ask its crisis cell."))
+    rooms = [actions.lock_room(each) for each in sorted({room, commitment.room}, key=lambda each: each.pk)]
+    current = Commitment.objects.filter(pk=commitment.pk, released_at=None)
+    if is_broken:
+        changed, state = (
+            current.filter(is_out_of_service=False).update(is_out_of_service=True),
+            _("Out of service: %(count)d"),
+        )
+    else:
+        changed, state = current.update(released_at=clock.now()), _("Available again: %(count)d")
+    line = f"{commitment.resource.name} – {state % {'count': commitment.quantity}}"
+    for each in rooms if changed else ():
+        entries.create_entry(room=each, draft=entries.EntryDraft(line, sender=str(user), is_follow_up=True))

@@ -1,0 +1,117 @@
+"""The resources that a room may use, with their commitments in every overlapping crisis."""
+
+from dataclasses import dataclass
+
+from django.db.models import Prefetch, Q, QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.entries import presets
+from boucle.before.plans.models import Means, Reserve
+from boucle.during.watch.models import Commitment, Resource, Room
+from boucle.during.watch.queries import is_exercise
+from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.tasks.enums import OPEN_STATUSES
+from boucle.foundation.territories.queries import match_containing, match_within
+
+
+@dataclass(frozen=True)
+class Stock:
+    """A resource and its current commitments. `entry` is in a plan; `resource` is None until its first use."""
+
+    entry: Means | Reserve | None
+    resource: Resource | None
+    commitments: list[Commitment]
+
+    @property
+    def source(self) -> Means | Reserve | Resource:
+        source = self.entry or self.resource
+        assert source is not None
+        return source
+
+    @property
+    def key(self) -> str:
+        return f"{self.source._meta.model_name}-{self.source.pk}"
+
+    @property
+    def is_team(self) -> bool:
+        return self.source.is_team if isinstance(self.source, Resource) else isinstance(self.source, Reserve)
+
+    @property
+    def quantity(self) -> int | None:
+        return self.source.people if isinstance(self.source, Reserve) else self.source.quantity
+
+    @property
+    def available(self) -> int | None:
+        return (
+            None if self.quantity is None else max(0, self.quantity - sum(each.quantity for each in self.commitments))
+        )
+
+
+def select_current() -> QuerySet[Commitment]:
+    return Commitment.objects.filter(released_at=None).select_related("resource", "task", "room__situation")
+
+
+def _match_typed_nearby(room: Room) -> Q:
+    """Match the resources typed in an overlapping real crisis that is still open."""
+    path, territory_id = "room__situation__territory", room.situation.territory_id
+    is_running = Q(room__situation__nature__in=PUBLIC_NATURES, room__situation__closed_at=None)
+    return is_running & Q(match_containing(territory_id, path) | match_within([territory_id], path))
+
+
+def list_stocks(room: Room) -> list[Stock]:
+    territory = room.situation.territory
+    means, teams = presets.select_usable_entries(Means, territory), presets.select_usable_entries(Reserve, territory)
+    is_listed = Q(room=room) | Q(pk__in=room.commitments.filter(released_at=None).values("resource"))
+    if not is_exercise(room):
+        is_listed |= _match_typed_nearby(room) | (Q(room=None) & (Q(means__in=means) | Q(reserve__in=teams)))
+    rows = list(Resource.objects.filter(is_listed).prefetch_related(Prefetch("commitments", select_current())))
+    by_means, by_reserve = {row.means_id: row for row in rows}, {row.reserve_id: row for row in rows}
+    pairs: list[tuple[Means | Reserve | None, Resource | None]] = [
+        *((entry, by_means.get(entry.pk)) for entry in means),
+        *((entry, by_reserve.get(entry.pk)) for entry in teams),
+    ]
+    planned = {row for _entry, row in pairs}
+    pairs += [(None, row) for row in rows if row not in planned]
+    return [Stock(entry, row, list(row.commitments.all()) if row else []) for entry, row in pairs]
+
+
+def select_idle(room_id: int) -> QuerySet[Commitment]:
+    """Select what the room has committed to a task that has ended."""
+    committed = select_current().filter(room=room_id, is_out_of_service=False, task__isnull=False)
+    return committed.exclude(task__standing__in=OPEN_STATUSES)
+
+
+def describe(commitment: Commitment, room: Room) -> str:
+    """Say how many units are where. Another crisis is only named, since its tasks are not the reader's."""
+    count = {"count": commitment.quantity}
+    state = (_("Out of service: %(count)d") if commitment.is_out_of_service else _("Committed: %(count)d")) % count
+    if commitment.room_id != room.pk:
+        return f"{state} · {commitment.room.situation.name}"
+    return " · ".join(filter(None, [state, commitment.task.title if commitment.task else "", commitment.place]))
+
+
+def list_item_sources() -> list[ItemSource]:
+    return [
+        ItemSource(
+            kind="commitment",
+            label=_("Committed resources"),
+            rows=select_current().filter(is_out_of_service=False),
+            build=_build_item,
+            territory_field="room__situation__territory",
+            situation_field="room__situation",
+        )
+    ]
+
+
+def _build_item(commitment: Commitment) -> OpenItem:
+    return OpenItem(
+        key=f"commitment:{commitment.pk}",
+        title=commitment.resource.name,
+        status=_("Committed: %(count)d") % {"count": commitment.quantity},
+        url=reverse("watch:resources", args=[commitment.room_id]),
+        territory_id=commitment.room.situation.territory_id,
+        situation_id=commitment.room_id,
+        since=commitment.since,
+    )

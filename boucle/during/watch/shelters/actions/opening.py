@@ -1,0 +1,165 @@
+"""Open, edit and close shelters, and manage the link of their staff."""
+
+from dataclasses import dataclass
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.models import Refuge
+from boucle.during.exchange.policy.queries import find_help_phone
+from boucle.during.watch import actions, rules
+from boucle.during.watch.models import Room, Shelter
+from boucle.during.watch.shelters import queries
+from boucle.during.watch.shelters.actions import publication, register
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import geocoder
+
+
+@dataclass(frozen=True)
+class ShelterDraft:
+    name: str
+    address: str = ""
+    phone: str = ""
+    access: str = ""
+    capacity: int | None = None
+    is_declared_full: bool = False
+
+
+@transaction.atomic
+def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, bool]:
+    """Open a plan's shelter. Return it, and False if this crisis or an overlapping one already has it open."""
+    rules.check_publish(room, user)
+    room = actions.lock_room(room)
+    refuge = Refuge.objects.select_for_update().get(pk=refuge.pk)  # two crises may open it at once
+    existing = queries.select_shelters(room).filter(refuge=refuge)
+    if shelter := existing.filter(closed_at=None).first():
+        return shelter, False
+    if shelter := existing.first():
+        return reopen_shelter(shelter=shelter, user=user), True
+    owner, territory = refuge.section.plan.territory, room.situation.territory
+    shelter = Shelter(
+        room=room,
+        territory=owner if territories_queries.is_within(owner.pk, territory.pk) else territory,
+        refuge=refuge,
+        name=refuge.name,
+        address=refuge.address,
+        lat=refuge.lat,
+        lon=refuge.lon,
+        access=refuge.access,
+        capacity=max(refuge.seats or 0, refuge.beds or 0) or None,
+    )
+    return _create(shelter, user), True
+
+
+@transaction.atomic
+def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID) -> tuple[Shelter, bool]:
+    """Open a shelter that no plan lists. Return it, and False if one is already open with this name and address."""
+    rules.check_publish(room, user)
+    room = actions.lock_room(room)
+    if replay := room.shelters.filter(form_key=form_key).first():
+        return replay, False
+    wanted = queries.build_name_key(f"{draft.name} {draft.address}")
+    for shelter in queries.select_shelters(room).filter(closed_at=None):
+        if queries.build_name_key(f"{shelter.name} {shelter.address}") == wanted:
+            return shelter, False
+    return _create(Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user), True
+
+
+def _create(shelter: Shelter, user: User) -> Shelter:
+    if shelter.room.situation.is_closed:
+        raise NotAllowedError(_("This situation is closed."))
+    if shelter.lat is None:
+        _locate(shelter)
+    shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
+    shelter.opened_at = clock.now()
+    shelter.save()
+    _publish_and_log(shelter, _("Shelter opened."), user)
+    return shelter
+
+
+def _locate(shelter: Shelter) -> None:
+    point = geocoder.find_point(shelter.address, inside=shelter.territory) if shelter.address else None
+    shelter.lat, shelter.lon = point or (None, None)
+
+
+def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
+    publication.sync_fiche(shelter)
+    register.log(shelter, text, user)
+
+
+@transaction.atomic
+def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: tuple[float, float] | None) -> None:
+    """Save the shelter's details. Without `point`, the address gives the location."""
+    rules.check_publish(shelter.room, user)
+    locked = register.lock_shelter(shelter)
+    before = dict(vars(locked))
+    for name, value in vars(draft).items():
+        setattr(locked, name, value)
+    has_moved = locked.address != before["address"] and point == (locked.lat, locked.lon)
+    if point is None or has_moved:
+        _locate(locked)
+    else:
+        locked.lat, locked.lon = point
+    if any(getattr(locked, name) != before[name] for name in (*vars(draft), "lat", "lon")):
+        locked.save()
+        _publish_and_log(locked, _("Details updated.") + (f" {_('Shelter full')}." if locked.is_full else ""), user)
+
+
+@transaction.atomic
+def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destination: Shelter | None = None) -> None:
+    """Close the shelter. Its people move to `destination`, or have left if the user counted them all in `departing`."""
+    rules.check_publish(shelter.room, user)
+    for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):
+        actions.lock_room(each.room)  # in a fixed order, against deadlocks
+    locked = register.lock_shelter(shelter)
+    if locked.closed_at is not None and not locked.occupancy:
+        return
+    present, sentences = locked.households.filter(left_at=None), [_("Shelter closed") + "."]
+    if locked.occupancy and destination is not None:
+        target = register.lock_shelter(destination)
+        if target.closed_at is not None:
+            raise NotAllowedError(_("The other shelter has just closed: choose again."))
+        present.update(shelter=target)
+        values = {"count": locked.occupancy, "from": locked.name, "to": target.name}
+        sentences.append(_("People transferred from %(from)s to %(to)s: %(count)d.") % values)
+        register.recount(target, sentences[-1], user)
+    elif locked.occupancy:
+        if departing != locked.occupancy:
+            raise NotAllowedError(_("The register still lists people here: say where they went."))
+        present.update(left_at=clock.now())
+        sentences.append(_("People who left: %(count)d.") % {"count": departing})
+    locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
+    locked.save()
+    _publish_and_log(locked, " ".join(sentences), user)
+
+
+@transaction.atomic
+def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
+    rules.check_publish(shelter.room, user)
+    locked = register.lock_shelter(shelter)
+    if locked.closed_at is None:
+        return locked
+    refuge = Refuge.objects.select_for_update().filter(pk=locked.refuge_id or 0).first()
+    if refuge and queries.select_shelters(locked.room).filter(refuge=refuge, closed_at=None).exists():
+        raise NotAllowedError(_("This shelter is already open."))
+    if not register.has_valid_link(locked):
+        locked.link_key = ""
+    locked.closed_at, locked.is_declared_full = None, False
+    locked.save()
+    _publish_and_log(locked, _("Shelter opened."), user)
+    return locked
+
+
+@transaction.atomic
+def set_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None:
+    """Create or revoke the link of staff without an account. A revoked link never works again."""
+    rules.check_publish(shelter.room, user)
+    locked = register.lock_shelter(shelter)
+    if bool(locked.link_key) != is_enabled:
+        locked.link_key = ids.generate_secret() if is_enabled else ""
+        locked.save(update_fields=["link_key"])
+        register.log(locked, _("Check-in link created.") if is_enabled else _("Check-in link disabled."), user)

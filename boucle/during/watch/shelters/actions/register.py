@@ -1,0 +1,224 @@
+"""Check households in and out. `user` is None for staff who use the shelter's link. Nobody is ever refused."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from uuid import UUID, uuid5
+
+from django.db import transaction
+from django.db.models import Sum
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import actions
+from boucle.during.watch.enums import Origin
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Household, RegisterAccess, Shelter
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.shelters import queries
+from boucle.during.watch.shelters.actions import publication
+from boucle.during.watch.signals.actions import ingest
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.actions.situation import invalidate_pages
+
+RETENTION = timedelta(days=30)  # of names, after a household leaves
+ACCESS_LOG_RETENTION = timedelta(days=365)
+LINK_GRACE = timedelta(days=1)  # after closing, for the last arrivals and the paper register
+
+
+@dataclass(frozen=True)
+class HouseholdDraft:
+    name: str
+    size: int
+    phone: str = ""
+    address: str = ""
+    needs: str = ""
+    is_urgent: bool = False  # declared by staff, whatever the detector finds
+
+    @property
+    def may_be_in_danger(self) -> bool:
+        return self.is_urgent or bool(self.needs and detector.may_be_in_danger(self.needs))
+
+
+def lock_shelter(shelter: Shelter) -> Shelter:
+    """Reload the shelter under its room's lock, which guards every shelter and register of the room."""
+    room = actions.lock_room(shelter.room)
+    locked = Shelter.objects.get(pk=shelter.pk)
+    locked.room = room
+    return locked
+
+
+def has_valid_link(shelter: Shelter) -> bool:
+    return bool(shelter.link_key) and (shelter.closed_at is None or clock.now() < shelter.closed_at + LINK_GRACE)
+
+
+def log(shelter: Shelter, text: str, user: User | None) -> None:
+    """Write to the room's log. The user is only named, since they may belong to an overlapping crisis."""
+    draft = entries.EntryDraft(f"{shelter.name} – {text}", sender=str(user or ""), is_follow_up=True)
+    entries.create_entry(room=shelter.room, draft=draft)
+
+
+def recount(shelter: Shelter, text: str, user: User | None) -> None:
+    """Update a locked shelter's occupancy and public pages, and log `text` with the new occupancy."""
+    was_full = shelter.is_full
+    shelter.occupancy = shelter.households.filter(left_at=None).aggregate(n=Sum("size"))["n"] or 0
+    shelter.peak = max(shelter.peak, shelter.occupancy)
+    shelter.save(update_fields=["occupancy", "peak"])
+    full = f" {_('Shelter full')}." if shelter.is_full else ""
+    log(shelter, f"{text} {queries.format_occupancy(shelter)}.{full}", user)
+    if shelter.is_full != was_full:
+        publication.sync_fiche(shelter)
+    elif not is_exercise(shelter.room):
+        invalidate_pages(shelter.room.situation)
+
+
+@transaction.atomic
+def check_in(
+    *, shelter: Shelter, user: User | None, drafts: Sequence[HouseholdDraft], form_key: UUID, has_left: bool = False
+) -> Shelter:
+    """Save the households, even if the shelter is full or closed, and mark those that may be registered twice."""
+    locked, now, count = lock_shelter(shelter), clock.now(), 0
+    for number, draft in enumerate(drafts):
+        # The content is part of the key, so that a form reused through the Back button saves the next household.
+        key = uuid5(form_key, f"{shelter.pk} {number} {draft}")
+        if Household.objects.filter(form_key=key).exists():
+            continue
+        household = Household(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
+        _apply(household, draft)
+        household.similar_to = queries.find_similar_stay(household)
+        household.save()
+        _report_danger(household, draft)
+        count += draft.size
+    if count:
+        recount(locked, _("People checked in: %(count)d.") % {"count": count}, user)
+    return locked
+
+
+def _apply(household: Household, draft: HouseholdDraft) -> None:
+    if draft.needs != household.needs:
+        household.needs_met_at = None
+    household.name, household.name_key, household.size = draft.name, queries.build_name_key(draft.name), draft.size
+    household.phone, household.address, household.needs = draft.phone, draft.address, draft.needs
+
+
+def _report_danger(household: Household, draft: HouseholdDraft) -> None:
+    """Send the note to the room as an urgent signal, with the household's details in a private contact."""
+    if not draft.may_be_in_danger:
+        return
+    shelter = household.shelter
+    details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone, street=draft.address)
+    contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
+    assert contact is not None, "a household has a name"
+    contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + RETENTION
+    contact.save(update_fields=["keep_until"])
+    message = ingest.MessageDraft(
+        text=f"{draft.needs or _('Somebody may be in danger.')}\n({shelter.name})",
+        origin=Origin.FIELD,
+        external_id=f"shelter:{uuid5(household.form_key, draft.needs)}",
+        place=draft.address,
+        contact=contact,
+        is_urgent=True,
+    )
+    ingest.ingest_messages(room=shelter.room, drafts=[message])
+
+
+def _lock_household(household: Household) -> Household:
+    shelter = lock_shelter(household.shelter)
+    locked = shelter.households.filter(pk=household.pk, is_superseded=False).exclude(name="").first()
+    if locked is None:
+        raise NotAllowedError(_("This household is no longer in this register."))
+    return locked
+
+
+@transaction.atomic
+def update_household(*, household: Household, user: User | None, draft: HouseholdDraft) -> None:
+    locked = _lock_household(household)
+    if draft.is_urgent or draft.needs != locked.needs:
+        _report_danger(locked, draft)
+    _apply(locked, draft)
+    locked.save()
+    recount(locked.shelter, _("Register corrected."), user)
+
+
+@transaction.atomic
+def set_presence(*, household: Household, user: User | None, is_present: bool) -> None:
+    """Check a household out, or back in."""
+    locked = _lock_household(household)
+    if (locked.left_at is None) != is_present:
+        locked.left_at = None if is_present else clock.now()
+        locked.save(update_fields=["left_at"])
+        text = _("People checked in: %(count)d.") if is_present else _("People who left: %(count)d.")
+        recount(locked.shelter, text % {"count": locked.size}, user)
+
+
+@transaction.atomic
+def mark_needs_met(*, household: Household, user: User | None) -> None:
+    locked = _lock_household(household)
+    if locked.needs_met_at is None:
+        locked.needs_met_at = clock.now()
+        locked.save(update_fields=["needs_met_at"])
+        log(locked.shelter, _("The needs of a household are met."), user)
+
+
+@transaction.atomic
+def resolve_duplicate(*, household: Household, user: User | None, is_same: bool) -> None:
+    """Answer whether the similar stay is of the same household. If so, this stay replaces it and keeps its details."""
+    stays = filter(None, [household, household.similar_to])
+    for each in sorted(stays, key=lambda each: each.shelter.room_id):
+        actions.lock_room(each.shelter.room)  # in a fixed order, against deadlocks
+    locked = _lock_household(household)
+    earlier, locked.similar_to = locked.similar_to, None
+    if earlier is None:
+        return
+    if not is_same:
+        locked.save()
+        log(locked.shelter, _("Two similar entries are different households."), user)
+        return
+    text = _("A household registered twice now counts once.")
+    if locked.left_at is not None and earlier.left_at is None:  # a past stay, typed from paper after the current one
+        locked, earlier = earlier, locked
+    _merge(locked, earlier)
+    for shelter_id in dict.fromkeys([earlier.shelter_id, locked.shelter_id]):
+        recount(lock_shelter(Shelter.objects.get(pk=shelter_id)), text, user)
+
+
+def _merge(kept: Household, other: Household) -> None:
+    kept.phone, kept.address = kept.phone or other.phone, kept.address or other.address
+    if other.needs and other.needs_met_at is None and other.needs not in kept.needs:
+        kept.needs, kept.needs_met_at = f"{kept.needs}\n{other.needs}".strip(), None
+    kept.save()
+    other.is_superseded, other.similar_to, other.left_at = True, None, other.left_at or clock.now()
+    other.save()
+    Household.objects.filter(similar_to=other).update(similar_to=kept)
+
+
+def log_access(*, households: Sequence[Household], user: User | None, is_search: bool = False) -> None:
+    shelter_ids = [household.shelter_id for household in households]
+    RegisterAccess.objects.bulk_create(
+        RegisterAccess(
+            shelter_id=pk,
+            user=user,
+            is_by_link=user is None,
+            is_search=is_search,
+            count=shelter_ids.count(pk),
+            at=clock.now(),
+        )
+        for pk in set(shelter_ids)
+    )
+
+
+@transaction.atomic
+def purge_registers() -> int:
+    """Erase who the households were, a month after they left or their exercise ended. The figures stay."""
+    limit = clock.now() - RETENTION
+    RegisterAccess.objects.filter(at__lt=clock.now() - ACCESS_LOG_RETENTION).delete()
+    ended = Shelter.objects.filter(fiche=None, room__situation__closed_at__lt=limit)  # only exercises have no fiche
+    expired = (Household.objects.filter(left_at__lt=limit) | Household.objects.filter(shelter__in=ended)).exclude(
+        name=""
+    )
+    Household.objects.filter(similar_to__in=expired).update(similar_to=None)
+    return expired.update(name="", name_key="", phone="", address="", needs="", similar_to=None)

@@ -1,0 +1,145 @@
+"""A shelter's register, for members and for staff who hold its link."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.db.models import F
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.crypto import constant_time_compare
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.watch.models import Household, Shelter
+from boucle.during.watch.shelters import exports, queries
+from boucle.during.watch.shelters.actions import register
+from boucle.during.watch.shelters.forms import HouseholdForm, PaperForm, SearchForm
+from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import page_cache
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+
+PAGE_SIZE = 30
+
+Renderer = Callable[[dict[str, Any], int], HttpResponse]
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Check households in and out. `?paper` returns the blank register as PDF. Reading names is logged."""
+    ctx = get_room_context(request, number)
+
+    def render_page(context: dict[str, Any], status: int) -> HttpResponse:
+        return render_room(request, ctx, "watch/shelters/register.html", context, status=status)
+
+    return _handle(request, get_object_or_404(ctx.room.shelters, pk=pk), ctx.user, render_page)
+
+
+@csrf_exempt  # the secret URL authenticates, and a QR reader's browser may keep no cookies
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
+    """Keep one shelter's register without an account, until the link is revoked or a day after closing."""
+    shelter = Shelter.objects.select_related("room__situation__territory").filter(pk=pk).first()
+    if shelter is None or not register.has_valid_link(shelter) or not constant_time_compare(shelter.link_key, key):
+        unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]
+        context = {"unsaved": [value for value in unsaved if value]}
+        return page_cache.mark_private(render(request, "watch/shelters/link_closed.html", context, status=404))
+    layout.set_page_context(request, shelter.room.situation.territory, shelter.room.situation)
+
+    def render_page(context: dict[str, Any], status: int) -> HttpResponse:
+        return page_cache.mark_private(render(request, "watch/shelters/link.html", context, status=status))
+
+    return _handle(request, shelter, None, render_page)
+
+
+def _handle(request: HttpRequest, shelter: Shelter, user: User | None, render_page: Renderer) -> HttpResponseBase:
+    if "paper" in request.GET:
+        return HttpResponse(exports.render_register_pdf(shelter), content_type="application/pdf")
+    post, country = request.POST, shelter.territory.country
+    stays = shelter.households.filter(is_superseded=False).exclude(name="")
+    household = stays.filter(pk=get_post_int(request, "household")).first()
+    if post.get("do") not in (None, "edit"):
+        _run_command(request, household, user)
+        return redirect(request.path)
+    form = HouseholdForm(post if "name" in post else None, country=country, initial=household and vars(household))
+    paper = PaperForm(post if "lines" in post else None, country=country, auto_id="paper_%s")
+    if form_actions.run_form_action(form, lambda: _save_household(request, shelter, household, user, form)):
+        return redirect(request.path)
+    if form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
+        return redirect(request.path)
+    context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
+    status = form_actions.get_form_status(paper if paper.is_bound else form)
+    return render_page(context | _build_listing(request, shelter, user), status)
+
+
+def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) -> dict[str, Any]:
+    stays = shelter.households.filter(is_superseded=False).exclude(name="")
+    search = SearchForm(request.POST if "query" in request.POST else None)
+    if search.is_valid():
+        listed = queries.search_households([shelter], search.cleaned_data["query"])
+    else:
+        listed = stays.order_by(F("left_at").desc(nulls_first=True), "-id")
+    page = Paginator(listed, PAGE_SIZE).get_page(request.POST.get("page"))
+    doubts = list(stays.exclude(similar_to=None).select_related("similar_to__shelter")[:PAGE_SIZE])
+    register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
+    return {
+        "search": search,
+        "page": page,
+        "doubts": doubts,
+        "alternatives": queries.list_alternatives(shelter) if shelter.is_full or shelter.closed_at else [],
+    }
+
+
+def _save_household(
+    request: HttpRequest, shelter: Shelter, edited: Household | None, user: User | None, form: HouseholdForm
+) -> None:
+    draft = form.build_draft()
+    if edited is None:
+        register.check_in(shelter=shelter, user=user, drafts=[draft], form_key=form.cleaned_data["form_key"])
+        _flash_check_in(request, [draft])
+        return
+    register.update_household(household=edited, user=user, draft=draft)
+    messages.success(request, _("Register corrected."))
+    if draft.may_be_in_danger:
+        _flash_danger(request)
+
+
+def _save_paper(request: HttpRequest, shelter: Shelter, user: User | None, form: PaperForm) -> None:
+    data = form.cleaned_data
+    register.check_in(
+        shelter=shelter, user=user, drafts=data["lines"], form_key=data["form_key"], has_left=data["has_left"]
+    )
+    _flash_check_in(request, data["lines"])
+
+
+def _flash_check_in(request: HttpRequest, drafts: list[register.HouseholdDraft]) -> None:
+    messages.success(request, _("People checked in: %(count)d.") % {"count": sum(draft.size for draft in drafts)})
+    if any(draft.may_be_in_danger for draft in drafts):
+        _flash_danger(request)
+
+
+def _flash_danger(request: HttpRequest) -> None:
+    messages.warning(request, _("The note went to the crisis cell as urgent. If a life is in danger, call 112 now."))
+
+
+def _run_command(request: HttpRequest, household: Household | None, user: User | None) -> None:
+    target: dict[str, Any] = {"household": household, "user": user}
+    commands: dict[str, Callable[[], object]] = {
+        "leave": lambda: register.set_presence(**target, is_present=False),
+        "return": lambda: register.set_presence(**target, is_present=True),
+        "met": lambda: register.mark_needs_met(**target),
+        "same": lambda: register.resolve_duplicate(**target, is_same=True),
+        "different": lambda: register.resolve_duplicate(**target, is_same=False),
+    }
+    if household is None or request.POST["do"] not in commands:
+        messages.error(request, _("This household is no longer in this register."))
+    else:
+        form_actions.run_with_message(request, _("Register updated."), commands[request.POST["do"]])

@@ -1,0 +1,217 @@
+"""Shelters, resources, and the people that lead a situation report."""
+
+from datetime import timedelta
+from uuid import uuid4
+
+import pytest
+from django.core.management import call_command
+from django.test import Client
+
+from boucle.before.plans.enums import Content
+from boucle.commons.moderation.actions import close, review
+from boucle.during.watch import actions
+from boucle.during.watch.board import debrief
+from boucle.during.watch.closure.actions import situation as closure
+from boucle.during.watch.enums import Urgency
+from boucle.during.watch.models import Commitment, Household, RegisterAccess, Shelter
+from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.reports import figures
+from boucle.during.watch.reports.actions import drafts, emails
+from boucle.during.watch.reports.exports import edxl, pdf
+from boucle.during.watch.shelters.actions import register
+from boucle.during.watch.shelters.queries import count_received, list_public_shelters
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import jobs, rules
+from boucle.foundation.tasks.models import Task
+from tests import scenes
+from tests.factories import contributions, plan_entries, plans, situations, watch
+from tests.factories.lesson_pages import client_for
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    contributions.theme("hebergement")
+    return watch.crew()
+
+
+@pytest.fixture
+def mayor(crew):
+    return client_for(crew.mayor)
+
+
+def add_entry(crew, content, contact=None, **fields):
+    plan = plans.plan(crew.room.situation.territory)
+    return plan_entries.entry(plan_entries.section(content, plan), contact, **fields)
+
+
+def another_room(crew, make=situations.situation):
+    return actions.get_or_create_room(make(crew.room.situation.territory, by=crew.mayor, name="Tempête"))
+
+
+def open_typed(client, room, name="Gymnase", **data):
+    client.post(f"/room/{room.pk}/shelters/", {"name": name, **data})
+    return f"/room/{room.pk}/shelters/{Shelter.objects.get(name=name).pk}/"
+
+
+def arrive(client, url, name="Martin Léa", size=3, **data):
+    return client.post(url, {"name": name, "size": size, **data}, follow=True)
+
+
+def occupancies():
+    return list(Shelter.objects.values_list("occupancy", flat=True))
+
+
+def test_a_private_refuge_opens_once_and_is_public_without_its_keyholder(crew, mayor):
+    keyholder = lifecycle_actions.ContactDetails(name="Gardien", phone="06 39 98 11 22")
+    refuge = add_entry(crew, Content.REFUGES, keyholder, name="Salle Brel", is_open=False, lat=45.73, lon=4.91)
+    territory, room = crew.room.situation.territory, f"/room/{crew.room.pk}/"
+    assert "rendre son adresse publique" in mayor.get(room).text
+    assert client_for(crew.phone).post(f"{room}shelters/", {"refuge": refuge.pk}).status_code == 403
+    for each in (crew.room, crew.room, another_room(crew)):
+        page = mayor.post(f"/room/{each.pk}/shelters/", {"refuge": refuge.pk}, follow=True)
+    (public,) = list_public_shelters(territory)
+    assert "déjà ouvert" in page.text and public.point == (45.73, 4.91)
+    jobs.process_outbox()
+    for url in (public.url, f"/t/{territory.slug}/list/?theme=hebergement", f"/t/{territory.slug}/list/?q=Brel"):
+        page = Client().get(url).text
+        assert "Salle Brel" in page and "98 11 22" not in page and "Gardien" not in page
+    assert "Salle Brel" in mayor.get(f"{room}alerts/new/").context["form"].initial["steps"]
+    with clock.freeze(clock.now() + timedelta(days=400)):
+        review.archive_unconfirmed()
+    fiche = Shelter.objects.get().fiche
+    assert fiche.is_public and fiche.asked_territory is None
+    with pytest.raises(rules.NotAllowedError):
+        lifecycle_actions.archive(contribution=fiche, by=rules.Principal(user=crew.mayor))
+
+
+def test_an_exercise_publishes_nothing(crew, mayor):
+    room = another_room(crew, situations.exercise)
+    arrive(mayor, open_typed(mayor, room))
+    assert Shelter.objects.get().fiche is None and not list_public_shelters(room.situation.territory)
+    assert not mayor.get(f"/room/{crew.room.pk}/shelters/").context["shelters"]
+
+
+def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):
+    url, territory, key = open_typed(mayor, crew.room, capacity=4), crew.room.situation.territory, uuid4()
+    territory.refresh_from_db()
+    revision = territory.revision
+    for _retry in range(2):
+        arrive(mayor, url, form_key=key)
+    territory.refresh_from_db()
+    assert territory.revision > revision and list_public_shelters(territory)[0].free_places == 1
+    assert "Ne refusez personne" in arrive(mayor, url, "Diallo", form_key=key).text
+    assert occupancies() == [6] and "complet" in Shelter.objects.get().fiche.title
+    assert "6 / 4" in mayor.get(f"/room/{crew.room.pk}/").text
+    mayor.post(url, {"do": "leave", "household": Household.objects.first().pk})
+    assert "ouvert" in Shelter.objects.get().fiche.title
+    assert not crew.room.entries.filter(text__regex="Martin|Diallo").exists()
+    call_command("history")
+
+
+@pytest.mark.parametrize(("answer", "expected"), [("same", [0, 4]), ("different", [3, 4])])
+def test_a_household_checked_in_twice_counts_until_somebody_answers(crew, mayor, answer, expected):
+    first, second = open_typed(mayor, crew.room), open_typed(mayor, crew.room, "École")
+    arrive(mayor, first, needs="lait pour bébé")
+    assert "Même foyer" in arrive(mayor, second, "lea, MARTIN", 4).text and occupancies() == [3, 4]
+    page = mayor.post(second, {"do": answer, "household": Household.objects.first().pk}, follow=True).text
+    assert occupancies() == expected and count_received(crew.room) == sum(expected)
+    assert "Même foyer" not in page and ("lait pour" in page) == (answer == "same")
+
+
+def test_the_link_keeps_one_register_until_it_is_revoked(crew, mayor):
+    url = open_typed(mayor, crew.room)
+    arrive(mayor, open_typed(mayor, crew.room, "École"), "Ailleurs")
+    link = mayor.post(f"{url}settings/", {"link": 1}, follow=True).context["link"]
+    guest = Client(enforce_csrf_checks=True)
+    guest.post(link, {"do": "leave", "household": Household.objects.get().pk})
+    page = arrive(guest, link, needs="Mon mari est bloqué dans la cave, l'eau monte", address="3 rue Basse").text
+    assert "Ailleurs" not in page and "112 maintenant" in page and occupancies() == [3, 3]
+    assert crew.room.signals.get().urgency == Urgency.HIGH and RegisterAccess.objects.filter(is_by_link=True).exists()
+    assert guest.get(f"{link}?paper").content.startswith(b"%PDF")
+    mayor.post(f"{url}settings/", {"unlink": 1})
+    refused = arrive(guest, link, "Tardif")
+    assert refused.status_code == 404 and "Tardif" in refused.text and "Martin" not in refused.text
+
+
+def test_the_paper_register_is_entered_whole_then_searched_and_purged(crew, mayor):
+    url, search = open_typed(mayor, crew.room), f"/room/{crew.room.pk}/shelters/"
+    lines = "Martin Léa 3\n\nDiallo; 2; 0639981234; 3 rue Basse; lait; couches\nRoux 1; fauteuil roulant"
+    page = mayor.post(url, {"lines": f"{lines}\nSans nombre"})
+    assert page.status_code == 422 and "« Sans nombre »" in page.text and not Household.objects.exists()
+    mayor.post(url, {"lines": lines, "has_left": "on"})
+    assert [each.needs for each in Household.objects.all()] == ["fauteuil roulant", "lait; couches", ""]
+    assert "Diallo" in mayor.post(search, {"query": "+33 6 39 98 12 34"}).text
+    assert "Martin Léa" in mayor.post(search, {"query": "lea"}).text
+    assert RegisterAccess.objects.filter(is_search=True, user=crew.mayor).count() == 2
+    assert client_for(crew.outsider).post(search, {"query": "lea"}).status_code == 403
+    arrive(mayor, url, "Encore là")
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        assert register.purge_registers() == 3
+    assert set(Household.objects.values_list("name", "phone", "needs")) == {("", "", ""), ("Encore là", "", "")}
+    assert count_received(crew.room) == 9
+
+
+def test_a_shelter_outlives_its_crisis_and_closes_only_when_its_people_are_accounted_for(crew, mayor):
+    first, second = open_typed(mayor, crew.room), open_typed(mayor, crew.room, "École")
+    situation = crew.room.situation
+    close.process_closing(situation=closure.close_situation(situation=situation, user=crew.mayor))
+    arrive(mayor, first)
+    assert list_open_items(situation=situation, kind="shelter")[0].count == 2
+    assert all(each.fiche.is_public for each in Shelter.objects.all())
+    mayor.post(f"{first}settings/", {"departing": 0})  # the page was opened before the arrival
+    assert len(list_public_shelters(situation.territory)) == 2
+    mayor.post(f"{first}settings/", {"to": Shelter.objects.last().pk})
+    assert occupancies() == [0, 3]
+    mayor.post(f"{second}settings/", {"departing": 3})
+    assert not list_public_shelters(situation.territory) and not Shelter.objects.last().fiche.is_public
+    mayor.post(f"{second}settings/", {"reopen": 1})
+    mayor.post(f"{second}settings/", {"name": "École Curie", "point": "45.7, 4.9", "phone": "04 65 71 00 00"})
+    fiche = Shelter.objects.last().fiche
+    assert fiche.is_public and "Curie" in fiche.title and fiche.lat == 45.7 and fiche.initiative.public_phone
+    assert 3 in [fact.figure for fact in debrief.list_facts(situation) if "reçues" in fact.what]
+
+
+def test_a_resource_is_committed_once_across_real_crises_and_released_after_its_task(crew, mayor):
+    pumps, page = add_entry(crew, Content.MEANS, name="Motopompe", quantity=3), f"/room/{crew.room.pk}/resources/"
+    mayor.post(f"/room/{crew.room.pk}/tasks/", {"title": "Pomper", "role": "Voirie", "place": "École", "minutes": 60})
+    task, chosen, key = Task.objects.get(), f"resources/?resource=means-{pumps.pk}", uuid4()
+    for _retry in range(2):
+        mayor.post(f"/room/{crew.room.pk}/{chosen}", {"quantity": 2, "task": task.pk, "form_key": key})
+    assert Commitment.objects.get().place == "École"
+    refused = mayor.post(f"/room/{another_room(crew).pk}/{chosen}", {"quantity": 2, "place": "Cave"})
+    assert refused.status_code == 422 and 'value="Cave"' in refused.text
+    assert crew.room.situation.name in refused.context["form"].non_field_errors()[0]
+    drill = actions.get_or_create_room(situations.exercise(task.territory, by=crew.mayor))
+    assert mayor.post(f"/room/{drill.pk}/{chosen}", {"quantity": 3}).status_code == 302
+    mayor.post(f"/room/{crew.room.pk}/{chosen}", {"quantity": 1, "out_of_service": 1})
+    mayor.post(f"/tasks/{task.uid}/move/", {"do": "finish"})
+    (idle,) = mayor.get(page).context["idle"]
+    assert "2 sur 3" in mayor.post(page, {"release": idle.pk}, follow=True).text
+
+
+def test_a_resource_is_added_without_a_plan(crew, mayor):
+    page, team = f"/room/{crew.room.pk}/resources/", {"name": "Voisins", "is_team": "on"}
+    assert "Quantité inconnue" in mayor.post(page, team, follow=True).text
+    assert mayor.post(page, team).status_code == 422
+    url = f"{page}?resource=resource-{crew.room.resources.get().pk}"
+    mayor.post(url, {"quantity": 4})
+    assert "compté deux fois" in mayor.post(url, {"quantity": 4, "place": "Digue"}, follow=True).text
+
+
+def test_a_report_leads_with_people_and_says_what_it_does_not_know(crew, mayor):
+    def read(report):
+        return [row.value for row in figures.list_people_figures(figures.compare_figures(report, None))]
+
+    report = drafts.get_or_create_draft(room=crew.room, user=crew.mayor)
+    unknown = read(report)[0]
+    assert read(report) == [unknown] * 5 and report.figures[0]["value"] is None
+    arrive(mayor, open_typed(mayor, crew.room), needs="couches")
+    assert read(drafts.refresh_figures(report=report, user=crew.mayor)) == ["3 ou plus", "3", unknown, unknown, "1"]
+    drafts.update_draft(report=report, user=crew.mayor, draft=drafts.ReportDraft(evacuated=40))
+    report = drafts.refresh_figures(report=report, user=crew.mayor)
+    report.number, report.signed_by, report.signed_at = 1, crew.press, clock.now()
+    assert emails._build_email_context(report)["people"][0]["value"] == "40" and pdf.export_pdf(report)
+    assert "observationText>Personnes évacuées : 40" in edxl.export_xml(report).decode()
+    report.figures = report.figures[5:]  # as signed before these figures existed
+    assert not read(report) and "Personnes évacuées" not in edxl.export_xml(report).decode() and pdf.export_pdf(report)
