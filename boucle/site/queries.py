@@ -3,10 +3,15 @@
 from collections import defaultdict
 from dataclasses import dataclass
 
+from django.db.models import Q
+
+from boucle.before.plans.models import Risk
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory, Within
 
 MAX_POSTAL_CODES = 3
+MAX_RISKS, MAX_RISK_ROWS = 8, 200
 
 
 @dataclass(frozen=True)
@@ -46,3 +51,13 @@ def list_open_countries() -> list[str]:
     return list(
         territories_queries.list_open_territories().order_by("country").values_list("country", flat=True).distinct()
     )
+
+
+def list_risks(territory: Territory) -> list[Risk]:
+    """Return the public risks that the plans list for the territory, one for each label."""
+    is_here = Q(territory__outward__outside=territory) | Q(
+        territories_queries.match_containing(territory.pk, "section__plan__territory"), territory=None
+    )
+    risks = Risk.objects.filter(is_here, is_open=True, section__contribution__state=State.PUBLISHED)
+    public = risks.exclude(section__plan__opened_at=None).select_related("section__contribution")
+    return list({risk.label: risk for risk in public.order_by("position", "id")[:MAX_RISK_ROWS]}.values())[:MAX_RISKS]

@@ -34,7 +34,7 @@ def lyon() -> Territory:
 def fill(page: Page) -> None:
     page.goto(PROPOSE)
     page.get_by_label("Un titre court").fill("Recharge de téléphones au garage")
-    page.get_by_label("Recharger un appareil").check()
+    page.locator("select[name=theme]").select_option(label="Recharger un appareil")
     page.get_by_label("Ce que les gens trouveront").fill("Quatre prises sur batterie solaire, café offert.")
     page.get_by_label("Adresse").fill("4 impasse des Lampistes")
     page.get_by_label("Commune").fill("Bron")

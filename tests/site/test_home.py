@@ -156,7 +156,7 @@ def test_the_home_takes_a_fixed_number_of_queries(
     for number in range(6):
         places.published(contributions.commune("Bron"), situation, title=f"Soupe {number}")
     body(client, "/")
-    with django_assert_max_num_queries(14):
+    with django_assert_max_num_queries(17):
         body(client, "/")
 
 

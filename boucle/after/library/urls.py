@@ -24,6 +24,7 @@ urlpatterns = [
     path("t/<slug:slug>/library/notebooks/", notebooks_views.notebook_list, name="notebooks"),
     path("t/<slug:slug>/library/notebooks/new/", notebooks_views.create_notebook, name="new_notebook"),
     path("notebooks/<slug:slug>/", notebooks_views.notebook_detail, name="notebook"),
+    path("notebooks/<slug:slug>/leaflet.pdf", notebooks_views.download_leaflet, name="notebook_leaflet"),
     path("notebooks/<slug:slug>/propose/", submit.propose_for_notebook, name="propose_for_notebook"),
     path("notebooks/<slug:slug>/edit/", notebooks_views.edit_notebook, name="edit_notebook"),
     path("notebooks/<slug:slug>/add/", notebooks_views.add_entry, name="add_to_notebook"),

@@ -91,6 +91,7 @@ class Report(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="reports")
     text = models.CharField(max_length=2000)
     is_urgent = models.BooleanField(default=False)  # somebody may be in danger
+    is_closed_today = models.BooleanField(default=False)  # shown on the fiche, as unverified, on the day of `at`
     sender = models.ForeignKey("lifecycle.Contact", models.SET_NULL, null=True, blank=True, related_name="+")
     at = models.DateTimeField()
     form_key = models.UUIDField(unique=True)

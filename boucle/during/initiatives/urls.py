@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from boucle.during.initiatives.views import fiche, listing, propose, requests, visitors
+from boucle.during.initiatives.views import fiche, leaflet, listing, propose, requests, visitors
 from boucle.during.initiatives.views.propose import PAGES
 
 app_name = "initiatives"
@@ -10,6 +10,7 @@ app_name = "initiatives"
 urlpatterns = [
     path("t/<slug:slug>/list/", listing.fiche_list, name="list"),
     path("t/<slug:slug>/clusters/", listing.map_clusters, name="clusters"),
+    path("t/<slug:slug>/list/leaflet.pdf", leaflet.download_leaflet, name="leaflet"),
     path("t/<slug:slug>/propose/", propose.propose_fiche, name="propose"),
     path("t/<slug:slug>/similar/", propose.similar_fiches, name="similar"),
     path("f/<str:reference>/", fiche.fiche_detail, name="fiche"),

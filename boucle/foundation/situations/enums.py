@@ -41,3 +41,15 @@ class Hazard(models.TextChoices):
     HEALTH = "health", _("health crisis")
     CYBER = "cyber", _("cyberattack")
     OTHER = "other", _("other")
+
+
+INSTRUCTION_LANGUAGES = {
+    "en": "English",
+    "nl": "Nederlands",
+    "de": "Deutsch",
+    "es": "Español",
+    "it": "Italiano",
+    "pt": "Português",
+    "ar": "العربية",
+    "uk": "Українська",
+}

@@ -7,7 +7,7 @@ from django.db import models
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature, Phase
+from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, PUBLIC_NATURES, Nature, Phase
 from boucle.foundation.territories.models import Territory
 
 
@@ -69,6 +69,8 @@ class Situation(models.Model):
     introduction = models.TextField(blank=True)  # Markdown, on the home of the territory
     banner = models.CharField(max_length=200, blank=True)
     instructions = models.JSONField(default=list)  # "what to do now", short sentences of Markdown
+    # Language code → {"lines": the translation, "of": the instructions that it translates}
+    translations = models.JSONField(default=dict, blank=True)
     revised_at = models.DateTimeField(null=True, blank=True)  # when these texts were last reviewed
     common_searches = models.JSONField(default=list)
     asked_fields = models.JSONField(default=list)  # optional fields that the form asks for
@@ -135,6 +137,11 @@ class Situation(models.Model):
     @property
     def is_closed(self) -> bool:
         return self.closed_at is not None
+
+    def list_translations(self) -> list[tuple[str, str, list[str]]]:
+        """Return each translation's code, language name and lines. One of former instructions is left out."""
+        current = {code: each for code, each in self.translations.items() if each["of"] == self.instructions}
+        return [(code, name, current[code]["lines"]) for code, name in INSTRUCTION_LANGUAGES.items() if code in current]
 
 
 class ArchiveRow(models.Model):

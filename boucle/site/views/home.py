@@ -1,22 +1,31 @@
 """The site's and the territories' home pages."""
 
+from typing import Any
+
 from django.http import HttpRequest, HttpResponse
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
+from boucle.after.library.notebooks.queries import list_notebooks
 from boucle.commons.search.counts import queries as counts_queries
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.initiatives.queries import listing
+from boucle.during.watch.shelters.queries import list_public_shelters
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
 
 LATEST_COUNT = 3  # fiches, and verified notices
+MAX_COMMUNE_CHOICES = 80
+MAX_NOTEBOOKS = 6
 MAX_SEARCH_LENGTH = 200
 
 
@@ -35,6 +44,8 @@ def site_home(request: HttpRequest) -> HttpResponse:
 def territory_home(request: HttpRequest, slug: str) -> HttpResponse:
     """Show a territory's home page."""
     place = or_404(layout.find_covered_territory(slug))
+    if commune := layout.find_covered_territory(request.GET.get("commune", "")):
+        return redirect("site:territory", commune.slug)
     return _render_home(request, place)
 
 
@@ -63,12 +74,33 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
         "shows_alerts": True,  # shown in full on this page, so the layout omits its banner
         "menu_folder": "boucle.during",
         "figures": counts_queries.count_totals(place, situation),
-        "themes": counts_queries.list_theme_counts(place, situation),
+        "themes": [each for each in counts_queries.list_theme_counts(place, situation) if each.count or situation],
         "latest": listing.number_rows(counts_queries.list_latest(place, situation, limit=LATEST_COUNT)),
         "checked": [] if is_exercise else notices_queries.list_latest(place, LATEST_COUNT),
         "situation_slug": situation.slug if situation and slug else "",
         "others": [] if is_exercise else [each for each in ongoing if each != situation],
         "accepts_reports": bool(ongoing),
         "coverage": coverage.get_coverage(place),
+        **_build_resident_context(visited, place, situation, is_exercise=is_exercise),
     }
     return page_cache.mark_public(render(request, "site/home.html", context), place)
+
+
+def _build_resident_context(
+    visited: Territory, place: Territory, situation: Situation | None, *, is_exercise: bool
+) -> dict[str, Any]:
+    """Return what a resident needs first: help during a crisis, preparation outside one."""
+    if is_exercise:
+        return {}
+    is_crisis = situation is not None and situation.nature == Nature.REAL and not situation.is_closed
+    communes = list(territories_queries.list_communes(place).order_by("name")[: MAX_COMMUNE_CHOICES + 1])
+    return {
+        "is_crisis": is_crisis,
+        "visited": visited,
+        "communes": communes if 1 < len(communes) <= MAX_COMMUNE_CHOICES else [],
+        "affected": list(situation.communes.all()) if situation and communes[1:] else [],
+        "town_phone": find_help_phone(visited),
+        "shelters": list_public_shelters(visited),
+        "notebooks": list(list_notebooks(place, is_editor=False)[:MAX_NOTEBOOKS]),
+        "risks": [] if is_crisis else queries.list_risks(visited),
+    }

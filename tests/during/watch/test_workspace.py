@@ -46,7 +46,8 @@ def an_hour_later():
 
 def test_a_crisis_starts_without_a_plan_and_calls_the_members(crew):
     with an_hour_later():
-        page = start(crew.mayor, crew.room.situation.territory)
+        page = start(crew.mayor, crew.room.situation.territory, phone="04 65 71 00 00")
+    assert "tel:0465710000" in Client().get("/").text
     situation = Activation.objects.get(scenario=None).situation
     assert page.url == f"/room/{situation.pk}/" and "Cellule de crise activée" in read_log(situation.pk)
     called = OutgoingEmail.objects.filter(template="plan_activated").values_list("user", flat=True)

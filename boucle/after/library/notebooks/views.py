@@ -5,6 +5,7 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
@@ -13,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.after.library.models import Entry, Notebook
 from boucle.after.library.notebooks import actions, queries
 from boucle.after.library.publications import documents
+from boucle.during.initiatives.views.leaflet import build_leaflet_response
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.fields import LineField, textarea
@@ -93,6 +95,17 @@ def download_notebook(request: HttpRequest, slug: str, name: str) -> HttpRespons
     notebook = _get_readable_notebook(request, slug)
     response = documents.build_document_response(queries.build_notebook_booklet(notebook), name, notebook.slug)
     return layout.cache_if_anonymous(request, response)
+
+
+@require_safe
+def download_leaflet(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Download a notebook as a PDF leaflet, with addresses and phone numbers."""
+    notebook = _get_readable_notebook(request, slug)
+    chapters = [
+        (part.name, [each.entry.contribution for each in part.entries]) for part in queries.list_chapters(notebook)
+    ]
+    path = reverse("library:notebook", args=[slug])
+    return layout.cache_if_anonymous(request, build_leaflet_response(notebook.title, chapters, path))
 
 
 @never_cache

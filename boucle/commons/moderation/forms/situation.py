@@ -13,7 +13,7 @@ from boucle.commons.moderation.actions.situation import Invitee
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.situations import queries
-from boucle.foundation.situations.enums import Nature, Phase
+from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, Nature, Phase
 from boucle.foundation.situations.models import Situation, Theme
 
 MAX_DELAY_HOURS, MAX_REVIEW_DAYS, MAX_LINES, MAX_LINE_LENGTH = 720, 730, 12, 300
@@ -121,6 +121,38 @@ class TextsForm(forms.Form):
             name: value for name, value in self.cleaned_data.items() if name in queries.SituationFields.__annotations__
         }
         return cast(queries.SituationFields, values)
+
+
+class TranslatedTextsForm(TextsForm):
+    def __init__(self, *args: Any, situation: Situation, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.saved = situation.translations
+        for code, name in INSTRUCTION_LANGUAGES.items():
+            saved = self.saved.get(code)
+            is_outdated = saved is not None and saved["of"] != situation.instructions
+            self.fields[f"instructions_{code}"] = LinesField(
+                label=name,
+                help_text=_("Hidden from the public: the instructions have changed since. Edit it.")
+                if is_outdated
+                else "",
+                initial=saved["lines"] if saved else [],
+                required=False,
+                widget=forms.Textarea(attrs={"rows": 3, "lang": code, "dir": "auto"}),
+            )
+
+    def list_translation_fields(self) -> list[forms.BoundField]:
+        return [self[f"instructions_{code}"] for code in INSTRUCTION_LANGUAGES]
+
+    def get_situation_fields(self) -> queries.SituationFields:
+        """A translation that was not edited stays tied to the instructions that it was written for."""
+        translations = {}
+        for code in INSTRUCTION_LANGUAGES:
+            if lines := self.cleaned_data[f"instructions_{code}"]:
+                is_unchanged = lines == self.saved.get(code, {}).get("lines")
+                translations[code] = (
+                    self.saved[code] if is_unchanged else {"lines": lines, "of": self.cleaned_data["instructions"]}
+                )
+        return {**super().get_situation_fields(), "translations": translations}
 
 
 class ActivateForm(TextsForm):

@@ -17,6 +17,7 @@ from boucle.commons.moderation.forms.situation import (
     EndReviewForm,
     PhaseForm,
     TextsForm,
+    TranslatedTextsForm,
     build_initial_texts,
 )
 from boucle.commons.moderation.views import situation_context
@@ -77,8 +78,10 @@ def edit_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse:
     situation = situation_context.get_own_situation_or_404(territory, name)
     if situation.is_closed:
         return redirect("moderation:situation_public", territory.slug, situation.slug)
-    form = TextsForm(
-        request.POST or None, initial=build_initial_texts(situation) | {"seen": rules.get_version(situation)}
+    form = TranslatedTextsForm(
+        request.POST or None,
+        situation=situation,
+        initial=build_initial_texts(situation) | {"seen": rules.get_version(situation)},
     )
     if form.is_valid() and _save_texts(request, form, situation, user):
         messages.success(request, _("The texts are written. The public pages show them now."))

@@ -75,7 +75,6 @@ def render_workspace(
     item = moderation_item.build_item(contribution, user) if contribution is not None else None
     set_page_context(request, user)
     entries = moderation_queue.list_queue_entries(references, user)
-    is_exercise = contribution is not None and contribution.nature in EXERCISE_NATURES
     context = {
         "queue": queue,
         "tabs": [(each, queue.counts[each.value], reverse("moderation:queue") + build_tab_query(each)) for each in Tab],
@@ -92,12 +91,16 @@ def render_workspace(
         "contacts": contacts,
         "is_side_by_side": "cote" in request.GET,
         "is_whole": "entiere" in request.GET,
-        # The staff home lists real crises, so the ribbon ("nothing below is real") would be false there.
-        "exercise": is_exercise and not is_start,
-        "is_exercise_item": is_exercise,
+        **_build_exercise_context(contribution, is_start=is_start),
         **(_build_item_context(item, queue) if item else {}),
     }
     return render(request, "moderation/workspace.html", context, status=status)
+
+
+def _build_exercise_context(contribution: Contribution | None, *, is_start: bool) -> dict[str, bool]:
+    """The staff home lists real crises, so the ribbon ("nothing below is real") would be false there."""
+    is_exercise = contribution is not None and contribution.nature in EXERCISE_NATURES
+    return {"exercise": is_exercise and not is_start, "is_exercise_item": is_exercise}
 
 
 def _get_queue_entry(

@@ -9,11 +9,12 @@ from typing import NamedTuple
 
 from boucle.commons.search import engine
 from boucle.commons.search.enums import Sort
-from boucle.commons.search.fulltext import vocabulary
+from boucle.commons.search.fulltext import excerpts, vocabulary
 from boucle.commons.search.fulltext.vocabulary import get_backend
 from boucle.commons.search.lists import conditions
 from boucle.commons.search.lists.conditions import COUNT_LIMIT, FoundRow, fetch_rows
 from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.enums import Level
 
 MAX_PARTIAL_SCORED = 120  # scoring more would cost more than it helps
@@ -58,6 +59,14 @@ def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matc
     )
 
 
+def _keep_phrases(matches: Matches, phrases: list[str]) -> Matches:
+    """Keep the rows whose title or text has every phrase. The index holds stems without positions, so it cannot."""
+    texts = Contribution.objects.filter(pk__in=[row.id for row in matches.rows]).values_list("pk", "title", "text")
+    ids = {pk for pk, title, text in texts.order_by() if excerpts.has_phrases(f"{title} {text}", phrases)}
+    rows = [row for row in matches.rows if row.id in ids]
+    return matches._replace(rows=rows, total=len(rows), is_close=False)
+
+
 def get_query_groups(search_filter: BaseFilter, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
     return after.groups if after and after.groups else vocabulary.expand_query(search_filter.q)
 
@@ -66,7 +75,8 @@ def match_groups(
     search_filter: BaseFilter, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
 ) -> Matches:
     """Return up to `limit` + 1 of the newest rows that match the stem groups. `below` is an upper bound on ids."""
-    words = [group for group in groups if group]
+    words, phrases = [group for group in groups if group], excerpts.list_phrases(search_filter.q)
+    limit = COUNT_LIMIT if phrases else limit
     full, rest = (
         _fetch_matches(search_filter, words, limit + 1, below)
         if words and len(words) == len(groups)
@@ -75,7 +85,8 @@ def match_groups(
     is_few = len(full) < MIN_FULL_MATCHES and not rest and not below
     partial = find_partial_matches(search_filter, words, full) if is_few and len(groups) > 1 else []
     rows = _add_sort_keys(search_filter, groups, full, partial, max_scored=0 if below else MAX_FULL_SCORED)
-    return Matches(rows, COUNT_LIMIT + 1 if below else len(rows), len(rows) > len(full), groups, rest)
+    matches = Matches(rows, COUNT_LIMIT + 1 if below else len(rows), len(rows) > len(full), groups, rest)
+    return _keep_phrases(matches, phrases) if phrases else matches
 
 
 def locate_matches(search_filter: Filter) -> tuple[list[Match], bool]:

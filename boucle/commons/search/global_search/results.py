@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import Any
 
 from boucle.commons.search import engine
-from boucle.commons.search.fulltext import matching
+from boucle.commons.search.fulltext import excerpts, matching
 from boucle.commons.search.global_search.filters import GlobalFilter, list_searchable_kinds
 from boucle.commons.search.lists import conditions, pagination, sorting
 from boucle.commons.search.lists.conditions import COUNT_LIMIT, fetch_rows
@@ -59,6 +59,7 @@ class SearchResult:
     published_at: datetime
     verified_at: datetime
     is_trial: bool  # of an exercise or a test
+    excerpt: Sequence[tuple[str, bool]]  # see `excerpts.build_excerpt`
 
 
 @dataclass(frozen=True)
@@ -73,7 +74,7 @@ class GlobalPage:
 
     @cached_property
     def rows(self) -> list[SearchResult]:
-        return list_results(self.ids)
+        return list_results(self.ids, self.filter.q)
 
     @cached_property
     def raw_count(self) -> int:
@@ -106,7 +107,7 @@ def get_global_page(search_filter: GlobalFilter, text_matches: TextMatches | Non
     )
 
 
-def list_results(ids: Sequence[int]) -> list[SearchResult]:
+def list_results(ids: Sequence[int], query: str = "") -> list[SearchResult]:
     public = Contribution.objects.filter(pk__in=ids, state=State.PUBLISHED, erased_at__isnull=True)
     related = (
         public.exclude(registry.match_hidden())
@@ -116,13 +117,13 @@ def list_results(ids: Sequence[int]) -> list[SearchResult]:
     )
     contributions = {contribution.pk: contribution for contribution in related} if ids else {}
     return [
-        _build_result(contributions[id_])
+        _build_result(contributions[id_], query)
         for id_ in ids
         if id_ in contributions and registry.get_kind(contributions[id_].kind).url_name
     ]
 
 
-def _build_result(contribution: Contribution) -> SearchResult:
+def _build_result(contribution: Contribution, query: str) -> SearchResult:
     assert contribution.published_at is not None, "the database refuses a published row without a date"
     assert contribution.verified_at is not None, "the database refuses a published row without a check"
     kind = registry.get_kind(contribution.kind)
@@ -140,6 +141,7 @@ def _build_result(contribution: Contribution) -> SearchResult:
         published_at=contribution.published_at,
         verified_at=contribution.verified_at,
         is_trial=contribution.nature not in PUBLIC_NATURES,
+        excerpt=excerpts.build_excerpt(engine.strip_markdown(contribution.text), query) if query else (),
     )
 
 

@@ -105,7 +105,11 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     if draft is None:
         form = RequestHelpForm(form_actions.get_post_data(request), territory=territory, visitor=visitor)
     else:
-        form = RequestHelpForm(territory=territory, visitor=visitor, initial={"text": draft})
+        form = RequestHelpForm(
+            territory=territory,
+            visitor=visitor,
+            initial={"text": draft, "commune": request.GET.get("commune", "")[:120]},
+        )
 
     def save() -> ProposalResult:
         return actions.submit_need(

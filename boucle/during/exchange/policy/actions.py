@@ -6,6 +6,7 @@ from django.db import transaction
 
 from boucle.during.exchange.enums import Sensitivity
 from boucle.during.exchange.models import HelpRules
+from boucle.during.exchange.policy.queries import find_rules
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.actions.administration import bump_revisions
 from boucle.foundation.territories.models import Territory
@@ -19,3 +20,11 @@ def save_rules(*, territory: Territory, form_data: dict[str, Any]) -> None:
     # The cached public pages of every commune inside show the number.
     inside = Territory.objects.filter(outward__outside=territory)
     bump_revisions(territory_ids=list(inside.values_list("pk", flat=True)))
+
+
+def set_help_phone(*, territory: Territory, phone: str) -> None:
+    """Set the number that residents can call, keeping the rules that apply to the territory."""
+    inherited = find_rules(territory)
+    levels = {name: getattr(inherited or HelpRules(), name) for name in Sensitivity.values}
+    themes = list(inherited.themes.values_list("slug", flat=True)) if inherited else []
+    save_rules(territory=territory, form_data={**levels, "phone": phone, "themes": themes})

@@ -16,17 +16,32 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.territories import actions as territories_actions
 
 SENDER_RETENTION = timedelta(days=7)
 
 
 @transaction.atomic
 def create_report(
-    *, contribution: Contribution, text: str, form_key: UUID, is_urgent: bool = False, email: str = ""
+    *,
+    contribution: Contribution,
+    text: str,
+    form_key: UUID,
+    is_urgent: bool = False,
+    email: str = "",
+    is_closed_today: bool = False,
 ) -> Report:
     """Record a problem or a possible danger for the referents. Idempotent on `form_key`."""
-    fields = {"contribution": contribution, "text": text, "at": clock.now(), "is_urgent": is_urgent}
+    fields = {
+        "contribution": contribution,
+        "text": text,
+        "at": clock.now(),
+        "is_urgent": is_urgent,
+        "is_closed_today": is_closed_today,
+    }
     report, is_new = Report.objects.get_or_create(form_key=form_key, defaults=fields)
+    if is_new and is_closed_today:
+        _invalidate_pages(contribution)
     if is_new and email:
         report.sender = save_sender(contribution, email)
         report.save(update_fields=["sender"])
@@ -40,7 +55,13 @@ def mark_report_handled(*, report: Report, user: User) -> Report:
     if report.handled_at is None:
         report.handled_at, report.handled_by = clock.now(), user
         report.save(update_fields=["handled_at", "handled_by"])
+        if report.is_closed_today:
+            _invalidate_pages(report.contribution)
     return report
+
+
+def _invalidate_pages(contribution: Contribution) -> None:
+    territories_actions.bump_revisions(territory_ids=[contribution.territory_id])
 
 
 @transaction.atomic

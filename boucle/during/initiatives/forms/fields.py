@@ -8,7 +8,6 @@ from django import forms
 class ThemeField(forms.ChoiceField):
     """Shows only the broadest themes, but accepts any slug in `known`, since imports may use narrower ones."""
 
-    widget = forms.RadioSelect
     known: frozenset[str] = frozenset()
 
     def valid_value(self, value: Any) -> bool:

@@ -99,9 +99,10 @@ class InitiativeForm(PlaceForm, HoursForm):
         self.situation = situation
         theme = self.fields["theme"]
         assert isinstance(theme, ThemeField)
-        theme.choices, theme.known = _build_theme_choices(
+        choices, theme.known = _build_theme_choices(
             situation, current=str(self.initial.get("theme") or ""), submitted=str(self["theme"].value() or "")
         )
+        theme.choices = [("", "—"), *choices]
         theme.error_messages.update(
             invalid_choice=_("This theme is unknown here: choose one of the list."),
             required=_("Choose the theme under which people will look for it."),
@@ -116,6 +117,14 @@ class InitiativeForm(PlaceForm, HoursForm):
     @property
     def is_details_expanded(self) -> bool:
         return self.should_expand("starts_on", "ends_on", "point", "access")
+
+    @property
+    def is_hours_expanded(self) -> bool:
+        return self.should_expand("opens", "closes", "always", "hours")
+
+    @property
+    def is_public_contact_expanded(self) -> bool:
+        return self.should_expand("organisation", "public_email", "public_url")
 
     def should_expand(self, *names: str) -> bool:
         asked_fields = set(self.situation.asked_fields) if self.situation else set()

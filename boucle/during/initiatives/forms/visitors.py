@@ -32,6 +32,7 @@ class ReportForm(FreeTextForm):
         max_length=1000,
         error_messages={"required": gettext_lazy("Say in a few words what is wrong.")},
     )
+    is_closed_today = forms.BooleanField(label=gettext_lazy("It is closed today"), required=False)
 
 
 class MessageForm(FreeTextForm):

@@ -138,3 +138,9 @@ def _build_author_history_line(contribution: Contribution, transition: Transitio
     }
     what, how = labels[verb]
     return HistoryEntry(what, how, transition.at, _format_actor(contribution, transition.role))
+
+
+def find_closure_report_time(contribution: Contribution) -> datetime | None:
+    """Return when a visitor last reported the place closed today, unless a referent has dealt with it."""
+    reports = contribution.reports.filter(is_closed_today=True, handled_at=None, at__date=clock.today())
+    return reports.values_list("at", flat=True).first()

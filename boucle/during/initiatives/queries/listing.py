@@ -23,6 +23,10 @@ class NumberedRow:
     open: hours.OpenBadge | None
     is_stale: bool
 
+    @property
+    def phone(self) -> str:
+        return str(self.row.value("k.public_phone"))
+
 
 @dataclass(frozen=True)
 class Suggestion:

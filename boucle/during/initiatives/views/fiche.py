@@ -42,7 +42,11 @@ def fiche_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     if not is_public and not _can_see(request, contribution):
         raise Http404
     set_page_context(request, contribution)
-    response = render(request, "initiatives/fiche.html", _build_context(contribution))
+    response = render(
+        request,
+        "initiatives/fiche.html",
+        _build_context(contribution) | {"closed_at": fiche.find_closure_report_time(contribution)},
+    )
     return (
         page_cache.mark_public(response, layout.get_request_territory(request))
         if is_public

@@ -91,6 +91,7 @@ def _build_context(search_filter: filters.Filter, warnings: list[str], params: Q
             (candidate, search_filter.to_query(ou=candidate.territory.code)) for candidate in search_filter.candidates
         ],
         "map": maps_views.build_map_config(search_filter, MAP_ROUTES) if page.rows else None,
+        "leaflet_query": search_filter.to_query(vue="", apres=""),
         "missing": _build_prefill_query(search_filter),
         "propose": reverse("initiatives:propose", args=[search_filter.territory.slug]),
     }

@@ -32,6 +32,7 @@ def _process_visitor_form(
     form_class: type[GuardedForm],
     send: Sender,
     labels: dict[str, str],
+    initial: dict[str, Any] | None = None,
 ) -> HttpResponse:
     set_page_context(request, contribution)
     visitor = guard_rules.get_visitor(request)
@@ -43,7 +44,9 @@ def _process_visitor_form(
         "must_prove": visitor.is_busy and form_class.needs_proof,
     }
     if request.method != "POST":
-        return render(request, "initiatives/visitor.html", {**context, "form": form_class(visitor=visitor)})
+        return render(
+            request, "initiatives/visitor.html", {**context, "form": form_class(visitor=visitor, initial=initial or {})}
+        )
     guard_actions.record_submission(network=visitor.network)
     form = form_class(request.POST, visitor=visitor)
     if isinstance(form, visitors.ClaimForm):
@@ -72,13 +75,20 @@ def report_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
 
     def send(contribution: Contribution, data: dict[str, Any]) -> dict[str, Any]:
         initiatives_visitors.create_report(
-            contribution=contribution, text=data["text"], form_key=data["key"], is_urgent=data["form"].is_urgent
+            contribution=contribution,
+            text=data["text"],
+            form_key=data["key"],
+            is_urgent=data["form"].is_urgent,
+            is_closed_today=data["is_closed_today"],
         )
         return {"message": _("Thank you. The referents read your report and correct the fiche, or take it away.")}
 
     labels = {"heading": _("Report a problem"), "button": _("Send to the referents")}
     labels["lede"] = _("A wrong time, a closed door, a danger: say it, nobody needs to know who you are.")
-    return _process_visitor_form(request, _get_published_fiche_or_404(reference), visitors.ReportForm, send, labels)
+    initial = {"text": _("It is closed today"), "is_closed_today": True} if "closed" in request.GET else {}
+    return _process_visitor_form(
+        request, _get_published_fiche_or_404(reference), visitors.ReportForm, send, labels, initial
+    )
 
 
 @never_cache

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation.forms import NATURE_HELP_TEXTS
 from boucle.before.plans.models import Scenario
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch.workspace.actions.start import CrisisDraft
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
@@ -70,6 +71,7 @@ class StartForm(KeyedForm):
         help_text=gettext_lazy("Empty: now. What is due so many minutes after counts from here."),
         required=False,
     )
+    phone = PhoneField(label=gettext_lazy("Town hall’s number, shown to residents"), required=False, allows_short=True)
     distinct_from = forms.IntegerField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, territory: Territory, scenarios: list[Scenario], **options: Any) -> None:
@@ -93,6 +95,9 @@ class StartForm(KeyedForm):
         field.queryset = communes.order_by("name")
         if not 1 < communes.count() <= MAX_COMMUNE_CHECKBOXES:
             del self.fields["communes"]
+        self.phone_country = territory.country
+        if find_help_phone(territory):
+            del self.fields["phone"]
 
     def set_choices(self, name: str, choices: list[Any]) -> None:
         field = self.fields[name]
@@ -116,6 +121,7 @@ class StartForm(KeyedForm):
             template=event if isinstance(event, Template) else None,
             communes=list(data.get("communes", ())),
             starts_at=data["starts_at"],
+            phone=data.get("phone", ""),
             distinct_from=data["distinct_from"],
         )
 

@@ -17,6 +17,7 @@ class SituationFields(TypedDict, total=False):
     introduction: str  # Markdown
     banner: str
     instructions: list[str]  # one sentence of Markdown each
+    translations: dict[str, dict[str, list[str]]]  # see `Situation.translations`
     common_searches: list[str]
     asked_fields: list[str]
     decision_hours: int

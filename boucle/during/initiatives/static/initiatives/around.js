@@ -15,4 +15,9 @@
       location.search = query.toString();
     }, function () { said.textContent = button.dataset.refused; }, { timeout: 15000, maximumAge: 60000 });
   });
+  // The home page's "Open near me" is that click. The fragment is dropped, so that going back does not ask again.
+  if (location.hash === '#near') {
+    history.replaceState(null, '', location.pathname + location.search);
+    button.click();
+  }
 })();

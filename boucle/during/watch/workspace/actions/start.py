@@ -10,6 +10,7 @@ from django.db import transaction
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.models import Scenario
 from boucle.commons.moderation.actions import situation as moderation_situation
+from boucle.during.exchange.policy.actions import set_help_phone
 from boucle.during.watch.workspace import queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -36,6 +37,7 @@ class CrisisDraft:
     template: Template | None = None  # of the public texts, if the scenario has none
     communes: Sequence[Territory] = ()  # empty: the whole territory
     starts_at: datetime | None = None
+    phone: str = ""  # to publish as the town's number
     distinct_from: int | None = None  # id of a similar situation that the user has declared to be another crisis
 
 
@@ -60,6 +62,8 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
         nature=draft.nature,
         end_review_on=clock.today() + END_REVIEW_DELAY,
     )
+    if draft.phone:
+        set_help_phone(territory=place, phone=draft.phone)
     situation.communes.set(each for each in draft.communes if territories_queries.is_within(each.pk, place.pk))
     activations.activate_cell(
         situation=situation, scenario=draft.scenario, user=user, start=draft.starts_at or clock.now(), plays_alone=True
