@@ -14,11 +14,13 @@ from boucle.before.plans.activation.actions import activations, scenarios
 from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
 from boucle.demo.plans import context
+from boucle.during.watch import actions as watch_actions
 from boucle.during.watch.enums import AlertChannel
+from boucle.during.watch.shelters.actions import opening, register
 from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.models import Territory
@@ -62,7 +64,7 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentenc
     )
     for inject in content["injects"]:
         activations.add_inject(scenario=scenario, user=coordinator, **inject)
-    return activations.activate_scenario(
+    activation = activations.activate_scenario(
         scenario=scenario,
         user=coordinator,
         nature=Nature.EXERCISE,
@@ -70,6 +72,16 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentenc
         end_review_on=clock.today() + timedelta(days=7),
         plays_alone=True,
     )
+    _seed_shelter(activation, coordinator)
+    return activation
+
+
+def _seed_shelter(activation: Activation, coordinator: User) -> None:
+    room = watch_actions.get_or_create_room(activation.situation)
+    draft = opening.ShelterDraft("Salle des fêtes (fictive)", capacity=60)
+    shelter = opening.open_shelter(room=room, user=coordinator, draft=draft, form_key=ids.uuid7())[0]
+    households = [register.HouseholdDraft("Famille Exemple", 4), register.HouseholdDraft("Jeanne Fictive", 1)]
+    register.check_in(shelter=shelter, user=coordinator, drafts=households, form_key=ids.uuid7())
 
 
 def _seed_subscribers(territory: Territory, user: User) -> None:

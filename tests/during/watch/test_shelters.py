@@ -25,7 +25,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.tasks.models import Task
 from tests import scenes
-from tests.factories import contributions, plan_entries, plans, situations, watch
+from tests.factories import accounts, contributions, plan_entries, plans, situations, territories, watch
 from tests.factories.lesson_pages import client_for
 
 
@@ -75,7 +75,7 @@ def test_a_private_refuge_opens_once_and_is_public_without_its_keyholder(crew, m
     jobs.process_outbox()
     for url in (public.url, f"/t/{territory.slug}/list/?theme=hebergement", f"/t/{territory.slug}/list/?q=Brel"):
         page = Client().get(url).text
-        assert "Salle Brel" in page and "98 11 22" not in page and "Gardien" not in page
+        assert "Salle Brel" in page and "98 11 22" not in page and "Gardien" not in page and "/claim/" not in page
     assert "Salle Brel" in mayor.get(f"{room}alerts/new/").context["form"].initial["steps"]
     with clock.freeze(clock.now() + timedelta(days=400)):
         review.archive_unconfirmed()
@@ -90,6 +90,14 @@ def test_an_exercise_publishes_nothing(crew, mayor):
     arrive(mayor, open_typed(mayor, room))
     assert Shelter.objects.get().fiche is None and not list_public_shelters(room.situation.territory)
     assert not mayor.get(f"/room/{crew.room.pk}/shelters/").context["shelters"]
+
+
+def test_a_shelter_of_a_wider_crisis_is_listed_in_its_commune(db):
+    metropole = territories.metropole()
+    chief = accounts.coordinator(metropole)
+    room = actions.get_or_create_room(situations.situation(metropole, by=chief))
+    open_typed(client_for(chief), room, address="3 rue des Sports, 69500 Bron")
+    assert Shelter.objects.get().fiche.territory.name == "Bron"
 
 
 def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):

@@ -126,6 +126,8 @@ def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 def claim_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Claim a fiche on behalf of the organisation it describes."""
+    if _get_published_fiche_or_404(reference).is_managed:
+        raise Http404
 
     def send(contribution: Contribution, data: dict[str, Any]) -> dict[str, Any]:
         initiatives_visitors.create_claim(

@@ -2,8 +2,9 @@
 
 import re
 from dataclasses import dataclass
+from typing import Any
 
-from django.db.models import BooleanField, ExpressionWrapper, F, Q, QuerySet, Sum, Value
+from django.db.models import BooleanField, Exists, ExpressionWrapper, F, OuterRef, Q, QuerySet, Sum, Value
 from django.db.models.functions import Replace
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -119,11 +120,13 @@ def format_occupancy(shelter: Shelter) -> str:
 
 
 def list_item_sources() -> list[ItemSource]:
+    shelters = Shelter.objects.filter(Q(closed_at=None) | Q(occupancy__gt=0))
+    needy = Household.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
     return [
         ItemSource(
             kind="shelter",
             label=_("Shelters in use"),
-            rows=Shelter.objects.filter(Q(closed_at=None) | Q(occupancy__gt=0)).select_related("room__situation"),
+            rows=shelters.annotate(has_needs=Exists(needy)).select_related("room__situation"),
             build=_build_item,
             territory_field="room__situation__territory",
             situation_field="room__situation",
@@ -131,12 +134,14 @@ def list_item_sources() -> list[ItemSource]:
     ]
 
 
-def _build_item(shelter: Shelter) -> OpenItem:
+def _build_item(shelter: Any) -> OpenItem:
     state = _("Shelter closed") if shelter.closed_at else _("Shelter full") if shelter.is_full else ""
     return OpenItem(
         key=f"shelter:{shelter.pk}",
         title=shelter.name,
-        status=", ".join(filter(None, [state, format_occupancy(shelter)])),
+        status=", ".join(
+            filter(None, [state, format_occupancy(shelter), _("unmet needs") if shelter.has_needs else ""])
+        ),
         url=reverse("watch:shelter", args=[shelter.room_id, shelter.pk]),
         territory_id=shelter.room.situation.territory_id,
         situation_id=shelter.room_id,

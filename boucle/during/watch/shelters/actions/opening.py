@@ -14,9 +14,11 @@ from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import publication, register
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.enums import Level
 
 
 @dataclass(frozen=True)
@@ -74,6 +76,7 @@ def _create(shelter: Shelter, user: User) -> Shelter:
         raise NotAllowedError(_("This situation is closed."))
     if shelter.lat is None:
         _locate(shelter)
+    _assign_commune(shelter)
     shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
     shelter.opened_at = clock.now()
     shelter.save()
@@ -84,6 +87,20 @@ def _create(shelter: Shelter, user: User) -> Shelter:
 def _locate(shelter: Shelter) -> None:
     point = geocoder.find_point(shelter.address, inside=shelter.territory) if shelter.address else None
     shelter.lat, shelter.lon = point or (None, None)
+
+
+def _assign_commune(shelter: Shelter) -> None:
+    """In a crisis of several communes, find the shelter's, since a commune's list shows only its own fiches."""
+    if shelter.territory.level == Level.COMMUNE:
+        return
+    if shelter.lat is not None and shelter.lon is not None:
+        found = territories_queries.find_commune_at(shelter.lat, shelter.lon, inside=shelter.territory)
+    else:
+        address = ["", *tokenize(shelter.address)]
+        communes = territories_queries.list_communes(shelter.territory)
+        named = [each for each in communes if " ".join(address).endswith(" ".join(["", *tokenize(each.name)]))]
+        found = max(named, key=lambda each: len(each.name), default=None)
+    shelter.territory = found or shelter.territory
 
 
 def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
@@ -105,6 +122,7 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
     else:
         locked.lat, locked.lon = point
     if any(getattr(locked, name) != before[name] for name in (*vars(draft), "lat", "lon")):
+        _assign_commune(locked)
         locked.save()
         _publish_and_log(locked, _("Details updated.") + (f" {_('Shelter full')}." if locked.is_full else ""), user)
 

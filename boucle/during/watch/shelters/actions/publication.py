@@ -49,6 +49,7 @@ def _build_content(shelter: Shelter) -> dict[str, Any]:
         "text": " ".join(filter(None, sentences)),
         "language": settings.LANGUAGE_CODE[:2],
         "theme": next((slug for slug in THEMES if slug in known), ""),
+        "territory": shelter.territory.code,
         "address": shelter.address,
         "lat": shelter.lat,
         "lon": shelter.lon,

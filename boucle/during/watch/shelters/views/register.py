@@ -5,7 +5,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.core.paginator import Paginator
-from django.db.models import F
+from django.db.models import Case, F, When
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.crypto import constant_time_compare
@@ -86,7 +86,8 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
     if search.is_valid():
         listed = queries.search_households([shelter], search.cleaned_data["query"])
     else:
-        listed = stays.order_by(F("left_at").desc(nulls_first=True), "-id")
+        needs_first = Case(When(queries.HAS_UNMET_NEEDS, then=0), default=1)
+        listed = stays.order_by(F("left_at").desc(nulls_first=True), needs_first, "-id")
     page = Paginator(listed, PAGE_SIZE).get_page(request.POST.get("page"))
     doubts = list(stays.exclude(similar_to=None).select_related("similar_to__shelter")[:PAGE_SIZE])
     register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
