@@ -6,7 +6,7 @@ from uuid import UUID, uuid5
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.models import Reserve
+from boucle.before.plans.models import Means, Reserve
 from boucle.during.watch import actions, rules
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Commitment, Resource, Room
@@ -56,8 +56,8 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
     resource = Resource.objects.update_or_create(
         room=room if is_exercise(room) else None,
         defaults={"name": source.name, "quantity": Stock(source, None, []).quantity, "is_team": is_team},
-        means=None if is_team else source,
-        reserve=source if is_team else None,
+        means=source if isinstance(source, Means) else None,
+        reserve=source if isinstance(source, Reserve) else None,
     )[0]
     return Stock(source, resource, list(queries.select_current().filter(resource=resource)))
 
