@@ -47,6 +47,7 @@ def ask_for_help(page: Page, place: Territory) -> str:
     page.get_by_role("link", name="Demander un coup de main").click()
     page.get_by_label("De quoi avez-vous besoin ?").fill("Monter mes courses au troisième")
     page.locator("[name=theme]").select_option("manger")
+    page.locator("main form summary").click()
     page.get_by_label("aucun de ces cas").check()
     return send(page, "Demander un coup de main")
 

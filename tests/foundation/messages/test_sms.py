@@ -4,11 +4,13 @@ import pytest
 from django.conf import settings
 
 from boucle.during.exchange.matching.actions import workflow
+from boucle.during.exchange.models import Match, SmsReply
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Receipt
 from tests.factories import exchange
+from tests.foundation.sms.helpers import reply
 
 pytestmark = pytest.mark.django_db
 
@@ -58,3 +60,10 @@ def test_a_landline_gets_no_text_message(gateway):
 def test_without_a_gateway_no_sms_is_queued():
     ask_somebody_without_mail()
     assert not OutgoingEmail.objects.filter(contact__email="").exists()
+
+
+@pytest.mark.parametrize(("text", "agrees"), [("Oui, merci !", True), ("NON", False), ("Oui mais demain", None)])
+def test_only_a_plain_yes_or_no_by_sms_answers_a_proposal(gateway, text, agrees):
+    ask_somebody_without_mail()
+    reply(text, "+33639980899")
+    assert Match.objects.get().needy_agrees is agrees and SmsReply.objects.exists() == (agrees is None)

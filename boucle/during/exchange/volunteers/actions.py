@@ -109,7 +109,7 @@ def resume_match(match: Match) -> None:
         Match.objects.filter(pk=match.pk).update(checked_at=None)
         notifications.supersede_pause_warnings(match)
         for to_helper in workflow.BOTH_SIDES:
-            notifications.notify_match(match, Event.AGREED, to_helper=to_helper, mark=clock.now().isoformat())
+            notifications.notify_resumed(match, to_helper=to_helper)
 
 
 def select_offers_by_same_author(offer: Offer) -> QuerySet[Offer]:

@@ -58,6 +58,14 @@ def request_new_consent(match: Match) -> None:
         notify_match(match, Event.CHANGED, to_helper=False, mark=mark)
 
 
+def notify_resumed(match: Match, *, to_helper: bool) -> None:
+    with translation.override((match.offer if to_helper else match.need).contribution.language):
+        text = _("A dispatcher has checked: the match is no longer on hold, and any warning about it is lifted.")
+        if match.need.next_due_at > clock.now():
+            text = f"{text} {(_format_for_helper if to_helper else _format_for_requester)(match, Event.AGREED)}"
+    notify_match(match, Event.AGREED, to_helper=to_helper, mark=clock.now().isoformat(), text=text)
+
+
 def remind_weekly_visit(match: Match) -> None:
     visit = match.need.next_weekly_visit
     with translation.override(match.offer.contribution.language):
@@ -170,7 +178,8 @@ def _format_datetime(value: datetime) -> str:
 
 def _format_deadline(need: Need) -> str:
     due, default = _format_datetime(need.next_due_at), _("approximate date")
-    return f"{due} ({default})" if need.has_default_deadline else due
+    due = f"{due} ({default})" if need.has_default_deadline else due
+    return f"{due}, {_('every week')}" if need.is_weekly else due
 
 
 def _create_and_send_notification(
@@ -249,6 +258,6 @@ def _format_for_requester(match: Match, event: Event) -> str:
     }[event]
     if event == Event.ENDED and match.is_helper_unsafe:
         template = f"{template} {_('Do not let this volunteer in.')}"
-    if event in (Event.PAUSED, Event.ENDED) and match.is_helper_unsafe:
+    if (match.is_helper_unsafe and event == Event.ENDED) or (event == Event.PAUSED and match.agreed_at):
         template = f"{template} {_('If you gave them a door code, change it.')}"
     return template % {"trust": match.offer.get_trust_display(), "due": _format_deadline(match.need)}

@@ -5,18 +5,28 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
+from django.db.models import Q
+
 from boucle.during.exchange import queries
 from boucle.during.exchange.actions import flag_need_as_urgent, lock_need, save_need_fields
-from boucle.during.exchange.models import Match, Need, SmsReply
-from boucle.foundation.core import clock, phones
+from boucle.during.exchange.enums import Event, MatchStatus
+from boucle.during.exchange.matching.actions import workflow
+from boucle.during.exchange.models import Match, Need, Notification, SmsReply
+from boucle.foundation.core import clock, phones, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages.actions.sms import BATCH_PREFIX
+from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+
+ANSWERS = {"oui": True, "yes": True, "ok": True, "d accord": True, "non": False, "no": False}
 
 
 def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Return whether the sender has an open request or match. A "yes" is not applied: a dispatcher records it."""
+    """Return whether the sender has an open request or match. Only a plain yes or no to a proposal is applied."""
     involved = list(_iter_involvements(message.number))
+    if involved and _answer_proposal(message, [contact for _need, contact, _is_helper in involved]):
+        return True
     for need, contact, is_helper in involved:
         SmsReply.objects.create(
             need=need, sender=contact, is_of_helper=is_helper, text=message.text, at=message.received_at
@@ -25,6 +35,30 @@ def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     if involved and detector.may_be_in_danger(message.text):
         flag_need_as_urgent(need=involved[0][0], text=message.text)
     return bool(involved)
+
+
+def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
+    """Apply a plain yes or no, if the sender has exactly one open proposal and our last SMS to them was about it."""
+    answer = ANSWERS.get(" ".join(word for word in text.tokenize(message.text) if word != "merci"))
+    last = OutgoingSms.objects.filter(number=message.number, sent_at__isnull=False).order_by("sent_at", "pk").last()
+    if answer is None or last is None:
+        return False
+    is_unanswered = Q(is_for_helper=True, match__helper_agrees=None) | Q(is_for_helper=False, match__needy_agrees=None)
+    questions = Notification.objects.filter(
+        is_unanswered,
+        contact__in=contacts,
+        event__in=(Event.ASKED, Event.UNANSWERED),
+        match__standing=MatchStatus.ASKED,
+    )
+    batch = last.batch.partition("/")[0]
+    asked = next((each for each in questions if batch == f"{BATCH_PREFIX}{each.letter_id}"), None)
+    if asked is None or asked.match is None or len({each.match_id for each in questions}) > 1:
+        return False
+    try:
+        workflow.answer_match(match=asked.match, is_helper=asked.is_for_helper, agrees=answer)
+    except NotAllowedError:  # the match is on hold, so a dispatcher reads the SMS
+        return False
+    return True
 
 
 def _iter_involvements(number: str) -> Iterator[tuple[Need, Contact, bool]]:
