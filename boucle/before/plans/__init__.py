@@ -1,12 +1,15 @@
-"""Emergency plans: written section by section with residents, activated in a crisis, revised from lessons.
+"""Emergency plans, which are written with residents, activated in a crisis and revised afterwards.
 
-A *plan* is a tree of *sections*. A section is a contribution with a holder, a review date, evidence, and the *points*
-that it covers in a *regime* (a legal checklist, versioned by date). Beside its public text it has a *staff text* and
-*entries* (risks, stakes, directory, means, refuges, action cards, messages, reserve, return to normal); legally
-restricted classes are never public. Dated *milestones* (notice, adoption, exercise…) drive the legal *clocks*. A *note*
-is a remark or proposed change on a section, with its outcome.
+A *plan* is a tree of *sections*. Each section is a contribution with a public text, a staff-only text and a review
+date. It may also hold *entries*, the rows of a structured list such as risks, shelters or the phone directory. A *note*
+is a public comment or a proposed change on a section.
 
-A *measure* is what a role does when the plan is activated. A *scenario* groups measures and *injects*; its *activation*
-opens a situation with one task per measure, and ends in a *debrief*. A *model* is one of four planning approaches; a
-*placement* is where someone puts it on two axes.
+A *regime* is a legal checklist, and its *points* are the requirements that sections cover. A *milestone* is a dated
+event, such as the plan's adoption. A *clock* is a legal deadline counted from milestones.
+
+A *measure* is what a role must do in a crisis. A *scenario* groups measures and *injects*, the fictional events of an
+exercise. Its *activation* opens a situation with one task per measure, and ends with a *debrief*.
+
+An *approach* (stored as `model`) is one of four ways to plan. A *placement* is where a person puts an approach on a
+two-axis chart.
 """

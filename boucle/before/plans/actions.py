@@ -87,7 +87,7 @@ def open_to_public(*, plan: Plan, user: User) -> Plan:
 
 @transaction.atomic
 def close_to_public(*, plan: Plan, user: User) -> Plan:
-    """Restrict the plan to its staff again; reopening restores the same public sections."""
+    """Hide the plan from the public. Its sections keep their state, so reopening it shows the same ones."""
     rules.check_manage(plan, user)
     if plan.opened_at is not None:
         plan.opened_at = None
@@ -104,7 +104,7 @@ def _reindex_plan(plan: Plan) -> None:
 
 @transaction.atomic
 def set_regime(*, plan: Plan, user: User, code: str, version: date) -> Regime:
-    """Subject the plan to a version of a legal checklist, replacing any other version.
+    """Record that the plan follows this version of a legal checklist, replacing any other version.
 
     The caller validates `code` and `version`.
     """

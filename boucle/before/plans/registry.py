@@ -1,4 +1,4 @@
-"""What plans show from the packages above: panels on a section's page, and past lessons."""
+"""Registries through which other apps supply section panels and past lessons to the plan pages."""
 
 from collections.abc import Callable, Collection
 from dataclasses import dataclass

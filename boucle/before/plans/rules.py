@@ -36,9 +36,9 @@ def is_section_owner(section: Section, user: accounts_queries.AnyUser) -> bool:
 
 
 def is_staff(plan: Plan, user: accounts_queries.AnyUser) -> bool:
-    """Crisis staff are section owners, and members who see all themes in one of the plan's territories.
+    """Return whether the user is on the plan's crisis staff, who may read its private parts.
 
-    They read staff texts, the directory and legally restricted entries.
+    The crisis staff are the section owners and the members who see all themes in one of the plan's territories.
     """
     if not (user.is_authenticated and user.is_active):
         return False
@@ -58,7 +58,7 @@ def can_read(plan: Plan, user: accounts_queries.AnyUser) -> bool:
 
 
 def can_see(section: Section, user: accounts_queries.AnyUser) -> bool:
-    """Published sections of an open plan are public; the rest is for crisis staff."""
+    """Return whether the user may see the section. Non-staff see only published sections of a public plan."""
     return (section.plan.is_public and section.contribution.is_public) or is_staff(section.plan, user)
 
 
@@ -70,7 +70,7 @@ def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:
 
 
 def check_verb(contribution: Contribution, verb: str) -> None:
-    """Forbid a section's first publication while its plan is closed, whatever the entry point."""
+    """Raise if a section is being published for the first time while its plan is not public."""
     is_first = verb == Verb.PUBLISH and contribution.published_at is None
     if is_first and Plan.objects.filter(sections=contribution.pk, opened_at=None).exists():
         raise NotAllowedError(_("Open the plan to the public first: then its sections can be published one by one."))

@@ -42,7 +42,10 @@ def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
 
 
 def get_readable_section(request: HttpRequest, reference: str) -> Section:
-    """Return a section that the user may see, or an archived one so that its page can answer 410."""
+    """Return a section that the user may see, or raise Http404.
+
+    An archived section is also returned, so that its page can respond with 410.
+    """
     section = queries.find_section(reference)
     if section is None or not (rules.can_see(section, request.user) or _is_gone(section)):
         raise Http404
@@ -93,14 +96,14 @@ def get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
 
 
 def get_managed_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    """Return (section, user); the user must manage its plan."""
+    """Return the section and the signed-in user. Raises unless the user manages the plan."""
     section, user = _get_section_and_user(request, reference)
     rules.check_manage(section.plan, user)
     return section, user
 
 
 def get_writable_section(request: HttpRequest, reference: str) -> tuple[Section, User]:
-    """Return (section, user); the user must manage its plan or own the section."""
+    """Return the section and the signed-in user. Raises unless the user manages the plan or owns the section."""
     section, user = _get_section_and_user(request, reference)
     rules.check_write(section, user)
     return section, user

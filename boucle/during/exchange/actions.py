@@ -1,4 +1,7 @@
-"""Urgency and ownership, for needs and welfare calls. Anything may raise urgency; only a person lowers it."""
+"""Flag needs and welfare calls as urgent, and assign their owner.
+
+Automatic checks may raise urgency, but only a person can lower it.
+"""
 
 from typing import Any
 
@@ -38,7 +41,7 @@ def flag_danger_by_key(key: str) -> None:
 
 @transaction.atomic
 def flag_need_as_urgent(*, need: Need, text: str) -> None:
-    """Make a need an emergency because of `text`, reopening it if it was closed. A withdrawn one returns to staff."""
+    """Mark a need as urgent and append `text` to its `danger_text`. A closed need is reopened."""
     locked = lock_need(need)
     row, was_urgent = locked.contribution, locked.is_urgent
     if locked.stage not in OPEN_STAGES:
@@ -137,7 +140,7 @@ def reset_unanswered(need: Need) -> None:
 
 
 def select_requester_calls(need: Need) -> QuerySet[Notification]:
-    """Return the notifications not yet delivered by phone, across all of this person's requests."""
+    """Return the notifications still to be phoned to the requester, across all of their needs."""
     needs = identity.list_ids_by_same_author(need.contribution)
     return Notification.objects.filter(need__in=needs, is_for_helper=False, called_at=None)
 
@@ -152,7 +155,7 @@ def lock_need(need: Need) -> Need:
 
 
 def save_need_fields(need: Need, **fields: Any) -> None:
-    """Save these fields only, so that a stale instance never overwrites an alarm."""
+    """Set and save only these fields, so that a stale instance cannot overwrite the need's urgency."""
     for name, value in fields.items():
         setattr(need, name, value)
     need.save(update_fields=list(fields))

@@ -6,7 +6,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class Stage(models.TextChoices):
-    """Stage of a need. It never disappears: it ends as met, referred or unmet, or its author withdraws it."""
+    """The stage of a need. Unless its author withdraws it, a need ends as met, referred or unmet."""
 
     WAITING = "waiting", pgettext_lazy("need", "waits for somebody")
     PROPOSED = "proposed", pgettext_lazy("need", "somebody was asked")

@@ -1,4 +1,4 @@
-"""What staff must still act on: open needs, reports, callbacks and welfare calls."""
+"""Query the needs, reports, callbacks and welfare calls that staff must still act on."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -58,7 +58,7 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def select_open_needs() -> QuerySet[Need]:
-    """List open needs: emergencies first, even withdrawn ones, then the rest by deadline, then possible spam."""
+    """Return the open needs: emergencies first (even withdrawn ones), then by deadline, with possible spam last."""
     needs = Need.objects.filter(UNRESOLVED_NEED)
     is_not_urgent = Case(When(urgent_since=None, then=1), default=0)
     return needs.select_related("contribution", "owner").order_by(is_not_urgent, "needs_review", "due_at", "pk")
@@ -85,7 +85,7 @@ def _select_reports() -> QuerySet[Match]:
 
 
 def select_callbacks() -> QuerySet[Notification]:
-    """Notifications that no email, SMS or call has delivered."""
+    """Return the notifications that staff must phone, because no email, SMS or call has delivered them."""
     has_failed = Q(letter__trouble__gt="") | Q(letter__next_at=None) | Q(created_at__lt=clock.now() - MAX_PENDING)
     pending = Notification.objects.filter(has_failed, letter__sent_at=None, called_at=None, is_obsolete=False)
     return pending.select_related("need__contribution", "need__owner", "contact").order_by("due_at", "pk")
@@ -241,7 +241,7 @@ def _build_report_item(match: Match) -> OpenItem:
 
 
 def _note_source() -> ItemSource:
-    """One item per match: its unread message that is due first."""
+    """Build the open-item source for unread messages. It lists each match once, by its message that is due first."""
     unread = Note.objects.filter(review_by__isnull=False).order_by("review_by", "pk")
     first = unread.filter(match=OuterRef("match")).values("pk")[:1]
     return ItemSource(
@@ -321,7 +321,7 @@ def _build_welfare_call_source() -> ItemSource:
 
 
 def _build_idle_campaign_source() -> ItemSource:
-    """List a stalled campaign as one open item, rather than one per person not yet called."""
+    """Build the open-item source for stalled call campaigns, with one item per campaign."""
     cutoff = clock.now() - MAX_CAMPAIGN_IDLE
     due = Callee.objects.filter(campaign=OuterRef("pk"), outcome__in=OUTCOMES_TO_CALL).order_by("due_at")
     attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk")).order_by("-at")

@@ -1,4 +1,4 @@
-"""Create and lock rooms; take and leave seats."""
+"""Create and lock rooms, and record which role each member holds (their seat)."""
 
 from django.db import transaction
 from django.utils.translation import gettext as _

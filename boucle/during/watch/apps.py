@@ -117,7 +117,7 @@ def _register_alert_sending() -> None:
 
 
 def _build_notice_kind() -> "registry.Kind":
-    """Build the kind of notices, the verified information that staff draft and publish."""
+    """Build the contribution kind for notices, the verified information that staff publish."""
     from django.utils.translation import gettext_lazy as _
 
     from boucle.during.watch.models import Notice
@@ -148,7 +148,7 @@ def _build_notice_kind() -> "registry.Kind":
 
 
 def _build_observation_kind() -> "registry.Kind":
-    """Build the kind of residents' reports. They are always private: only the staff who verify them read them."""
+    """Build the contribution kind for residents' reports, which only staff can read."""
     from django.db.models import Q
     from django.utils.translation import gettext_lazy as _
 

@@ -8,7 +8,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class EntryKind(models.TextChoices):
-    """The kind of a log entry. All but a note stay open until another entry settles them."""
+    """The kind of a log entry. Every kind except a note stays open until another entry settles (resolves) it."""
 
     NOTE = "note", _("information")
     DECISION = "decision", _("decision")

@@ -33,7 +33,7 @@ def list_seats(room: Room) -> list[Seat]:
 
 
 def is_exercise(room: Room) -> bool:
-    """Return whether the room belongs to an exercise or a test, whose data never goes out."""
+    """Return whether the room belongs to an exercise or a test rather than a real crisis."""
     return room.situation.nature not in PUBLIC_NATURES
 
 

@@ -19,7 +19,7 @@ def can_enter(room: Room, user: accounts_queries.AnyUser) -> bool:
 
 
 def can_publish(room: Room, user: accounts_queries.AnyUser) -> bool:
-    """Return whether the user may publish, sign and approve: they decide on every theme of the territory."""
+    """Return whether the user may publish, sign and approve, which needs the right to decide on all themes."""
     return accounts_rules.can(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)
 
 

@@ -50,7 +50,7 @@ class HtmlGZipMiddleware(GZipMiddleware):
 
 
 def room_view(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    """Require login, disable caching and gzip the page: a room may have only a mobile connection."""
+    """Decorate a room view to require login, disable caching and gzip the page for slow connections."""
     return never_cache(login_required(decorator_from_middleware(HtmlGZipMiddleware)(view)))
 
 
@@ -70,7 +70,10 @@ def get_room_context(request: HttpRequest, number: int) -> RoomContext:
 
 
 def get_watched_territory(slug: str) -> Territory:
-    """Return a territory that lies in an open one or has had a situation, for a public page. Raise Http404."""
+    """Return the territory for a public page.
+
+    Raises Http404 unless it lies in a territory that is open to the public or has had a situation.
+    """
     place = territories_queries.find_by_slug(slug)
     if place is None or not (
         territories_queries.find_nearest_open(place).is_open or Situation.objects.filter(territory=place).exists()
@@ -80,7 +83,7 @@ def get_watched_territory(slug: str) -> Territory:
 
 
 def get_public_home(slug: str) -> Territory:
-    """Return the territory that hosts this one's public pages, so that an alert's URL always works."""
+    """Return the territory whose public pages serve this slug, which may be an enclosing one."""
     return territories_queries.find_nearest_open(get_watched_territory(slug))
 
 

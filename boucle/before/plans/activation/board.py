@@ -87,7 +87,7 @@ def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, OutgoingEmail]:
 
 
 def find_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
-    """Return the roles with an unowned, unstarted task and nobody known to be notified."""
+    """Return the roles that have an unassigned task still to start and no available person who was notified."""
     rows = (line.task for lane in board.lanes for line in lane.lines)
     waiting = {task.role for task in rows if task.standing == TaskStatus.TO_DO and task.owner_id is None}
     return waiting - {
@@ -149,7 +149,7 @@ def list_cues(activation: Activation, now: datetime) -> list[InjectCue]:
 
 @dataclass(frozen=True)
 class ActivationStats:
-    """`first_minutes` is the time from the start to the first completed task."""
+    """Statistics of an activation. `first_minutes` is the time from its start to the first completed task."""
 
     tally: engine.TaskCounts
     first_minutes: int | None

@@ -24,7 +24,7 @@ TIME_KEYWORDS = (
     ("night", time(2)),
 )
 TIME_PATTERN = re.compile(r"\b([01]?\d|2[0-4])\s*(?:h(?:eures?)?|:|\.)\s*([0-5]\d)?\b")
-MAX_WINDOW = timedelta(hours=48)  # default part to play of a chronology that spans months
+MAX_WINDOW = timedelta(hours=48)  # of a long chronology, only this much is played by default
 
 
 @dataclass(frozen=True)

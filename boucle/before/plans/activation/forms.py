@@ -75,7 +75,7 @@ class ActivateForm(forms.Form):
 
 
 class TaskIdsField(forms.TypedMultipleChoiceField):
-    """Accept any task id: a task that has been completed meanwhile is not an error, and stays done."""
+    """Multiple-choice field that accepts any task id, because a listed task may be completed before submission."""
 
     def valid_value(self, value: Any) -> bool:
         return str(value).isdecimal()

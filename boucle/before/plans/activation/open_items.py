@@ -1,4 +1,4 @@
-"""People of a running activation whom no message has reached, or who have not answered its call-out."""
+"""Open items for the people whom a running activation has not reached, or who have not answered its call-out."""
 
 from datetime import timedelta
 

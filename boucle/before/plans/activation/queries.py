@@ -45,7 +45,10 @@ class ScenarioHistory:
 
 @dataclass(frozen=True)
 class ChangedSection:
-    """A section changed since the last activation. `old_revision` is None if new, `section` if removed."""
+    """A section that changed since the last activation.
+
+    `old_revision` is None if the section was added, and `section` is None if it was removed.
+    """
 
     reference: str
     section: Section | None
@@ -155,7 +158,7 @@ def list_upcoming_exercises(plan: Plan, *, is_staff: bool) -> list[Exercise]:
 
 
 def list_overdue_exercises(plan: Plan) -> list[Exercise]:
-    """Return past exercises with no exercise milestone since: either unrecorded or postponed."""
+    """Return the past scheduled exercises that have not been recorded as held by a milestone."""
     held = plan.milestones.filter(type=MilestoneType.EXERCISED).values_list("on", flat=True)
     last = max(held, default=date.min)
     return list(plan.exercises.filter(on__lt=clock.today(), on__gt=last).select_related("scenario"))

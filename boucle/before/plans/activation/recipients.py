@@ -20,7 +20,7 @@ from boucle.foundation.territories.models import Territory
 
 @dataclass(frozen=True)
 class ListedPerson:
-    """A directory or reserve entry, with the names by which measures can designate it."""
+    """A person or reserve group from the plan's entries, with the role names that match it."""
 
     contact: Contact | None
     function: str
@@ -52,15 +52,16 @@ def count_emails(plan: Plan, by: User) -> int:
 
 
 def find_own_plan(territory: Territory) -> Plan | None:
-    """Return the territory's plan with the largest directory, which gives the cell of a crisis without a scenario."""
+    """Return the territory's plan with the largest directory. A crisis without a scenario alerts its contacts."""
     plans = Plan.objects.filter(territory=territory).annotate(size=Count("sections__persons"))
     return plans.order_by("-size", "pk").first()
 
 
 def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
-    """Return the plan's section owners, and the members who see all themes in its territories, or else in `territory`.
+    """Return the users on a plan's crisis staff: its section owners and the members who see all themes.
 
-    Members of enclosing territories are excluded.
+    Members are those of the plan's territories, or of `territory` if there is no plan. Members of enclosing territories
+    are excluded.
     """
     places = plan.place_ids if plan else [territory.pk]
     scopes = Scope.objects.filter(accounts_queries.match_right(Right.SEE), territory__in=places, theme__isnull=True)
@@ -72,7 +73,7 @@ def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
 
 
 def list_people(plan: Plan) -> list[ListedPerson]:
-    """Merge entries by email address, in alert order; two queries."""
+    """Return the plan's directory and reserve contacts in alert order, merging those with the same email address."""
     people: dict[str | int, ListedPerson] = {}
     for index, person in enumerate([*_iter_directory_people(plan), *_iter_reserve_people(plan)]):
         first = people.get(person.email, person)
@@ -108,7 +109,7 @@ def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
 
 
 def _iter_reserve_people(plan: Plan) -> Iterator[ListedPerson]:
-    """A reserve matches any word prefix of its name: “Réserve citoyenne”, “Réserve citoyenne de Trooz”."""
+    """Yield the plan's reserve groups. A role matches a group if it equals the first words of the group's name."""
     reserves = Reserve.objects.filter(section__plan=plan).exclude(section__contribution__state__in=INACTIVE_STATES)
     for reserve in reserves.select_related("contact"):
         words = fold(reserve.name).split(" ")

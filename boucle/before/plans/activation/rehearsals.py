@@ -1,4 +1,4 @@
-"""The exercises that test a lesson."""
+"""Find the scheduled exercises that test given lessons."""
 
 from collections.abc import Collection
 from dataclasses import dataclass

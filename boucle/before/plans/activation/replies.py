@@ -1,4 +1,4 @@
-"""Read an SMS reply to a call-out. Only a plain yes or no is understood: anything more is for a person to read."""
+"""Parse an SMS reply to a call-out. Only a plain yes or no is recognised, and staff read any other reply."""
 
 import re
 from typing import NamedTuple

@@ -50,7 +50,7 @@ def _check_running(activation: Activation) -> None:
 
 
 def check_playable(activation: Activation) -> None:
-    """Injects are fictional, so they may only be played in a running exercise."""
+    """Raise NotAllowedError unless the activation is a running exercise, since injects are fictional."""
     if activation.situation.nature != Nature.EXERCISE:
         raise NotAllowedError(_("Injects are invented: they are played in an exercise only."))
     _check_running(activation)
@@ -71,7 +71,7 @@ def check_read_debrief(activation: Activation, user: accounts_queries.AnyUser) -
 
 
 def can_act_for_role(task: Task, user: accounts_queries.AnyUser) -> bool:
-    """Task hook: crisis staff may fill any role of their plan, whatever their territory."""
+    """Return whether the user is on the crisis staff of the task's activation, and so may act for any role."""
     if task.situation_id is None:
         return False
     activations = Activation.objects.select_related("scenario__plan", "situation")

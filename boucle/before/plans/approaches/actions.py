@@ -38,7 +38,7 @@ def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = Fal
 
 @transaction.atomic
 def save_placements(*, plan: Plan, token: str, points: Mapping[str, tuple[int, int] | None]) -> None:
-    """Save one person's placements by approach code ("" is the current plan); None deletes one.
+    """Save one person's placements, keyed by approach code ("" is the current plan). A None value deletes one.
 
     Raises for an unknown code or a point outside the axes.
     """

@@ -33,7 +33,10 @@ class Summary:
 
 
 def summarise_points(points: Sequence[Point], min_people: int) -> Summary | None:
-    """Return None for fewer than `min_people` points, which could identify their authors."""
+    """Return the medians and quartiles of the points on both axes.
+
+    Returns None for fewer than `min_people` points, since so few could identify their authors.
+    """
     if len(points) < min_people:
         return None
     across, up = zip(*points, strict=True)

@@ -76,7 +76,10 @@ def get_own_placements(plan: Plan, token: str) -> dict[str, tuple[int, int]]:
 
 @dataclass(frozen=True)
 class PlacedSubject:
-    """A subject and its placements; with too few, `summary` is None and `points` is empty."""
+    """An approach (or the current plan) with its placements.
+
+    If there are too few placements to be anonymous, `summary` is None and `points` is empty.
+    """
 
     code: str
     name: str

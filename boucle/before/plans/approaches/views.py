@@ -59,7 +59,10 @@ def _build_axis_field(label: Any) -> forms.IntegerField:
 
 
 class PlacementForm(forms.Form):
-    """Ticking a box or moving a slider saves a placement. Unticking without moving deletes it."""
+    """Form with a checkbox and two sliders per approach, to place it on the two axes.
+
+    A placement is saved if its box is ticked or a slider was moved. Unticking the box alone deletes it.
+    """
 
     def __init__(
         self,

@@ -50,7 +50,7 @@ def check_section_content(section: Section, model: type[Entry]) -> None:
 
 
 def check_version(entry: Entry, seen: int | None) -> None:
-    """Raise StaleEntryError unless `seen`, the version shown in the form, is current or None."""
+    """Raise StaleEntryError if the entry has changed since version `seen`. Passing None skips the check."""
     if seen is not None and entry.version != seen:
         raise StaleEntryError(
             _("Somebody wrote this line since you opened it. What you wrote is still here: look at theirs, then save.")

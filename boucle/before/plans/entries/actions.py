@@ -72,7 +72,7 @@ def _get_next_position(section: Section, model: type[Entry]) -> int:
 
 
 def _renumber_ranks(entry: Entry) -> None:
-    """Renumber a directory's call order; the person who held the entry's rank moves to the next one."""
+    """Renumber the call order of a directory. If two people have the same rank, `entry` comes first."""
     if not isinstance(entry, Person):
         return
     ranked = list(Person.objects.filter(section=entry.section_id).filter(rank__isnull=False))
@@ -167,7 +167,10 @@ def add_entries(
 
 
 def link_deputies(section: Section, titles: Mapping[int, str]) -> None:
-    """Set `stands_in_for` from a mapping of person id to job title, skipping direct cycles."""
+    """Link each deputy to the person they stand in for, unless two people would stand in for each other.
+
+    `titles` maps a deputy's id to the job title of that person.
+    """
     people = {person.pk: person for person in Person.objects.filter(section=section).order_by("-position")}
     functions = {" ".join(text.tokenize(person.function)): person for person in people.values()}
     linked = []
@@ -188,7 +191,7 @@ def update_entry(
     contact: ContactDetails | None = None,
     seen: int | None = None,
 ) -> Entry:
-    """Update an entry; a no-op if nothing changed. The contact is kept if `contact` is None, deleted if empty.
+    """Update an entry, if anything changed. Its contact is kept if `contact` is None, and deleted if it is empty.
 
     Raises StaleEntryError if the entry changed since the form was opened.
     """

@@ -22,7 +22,10 @@ CONTACT_FIELDS = ("contact_name", "contact_phone", "contact_email")
 
 
 class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
-    """Labels come from the entry type; `required_errors` overrides the message for empty fields."""
+    """Base form for an entry. Its labels come from the entry type.
+
+    `required_errors` overrides the error message of empty required fields.
+    """
 
     required_errors: ClassVar[Mapping[str, Any]] = {}
     help_texts: ClassVar[Mapping[str, Any]] = {}
@@ -78,7 +81,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
             self.fields["is_open"].label = _("The public may read this line")
 
     def customize_fields(self) -> None:
-        """Hook for subclasses."""
+        """Adjust the form's fields. Subclasses override this."""
 
     def mark_conflict(self, version: int) -> None:
         """Flag a concurrent edit and adopt its version, so that resubmitting overwrites it."""
@@ -93,7 +96,10 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         return point
 
     def clean(self) -> dict[str, Any]:
-        """Geocode the address if the point is missing or stale. Ask the user to choose only if it contains a digit."""
+        """Geocode the address if the point is missing or the address has changed.
+
+        The user is asked to choose between matches only if the address contains a digit.
+        """
         data: dict[str, Any] = super().clean() or self.cleaned_data
         name = next((name for name in ADDRESS_FIELDS if data.get(name)), "")
         is_point_old = bool(data.get("point")) and name in self.changed_data and "point" not in self.changed_data

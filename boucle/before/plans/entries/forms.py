@@ -215,7 +215,7 @@ class CardForm(EntryForm):
 
 
 class MessageForm(EntryForm):
-    """The five parts only help to compose the message; only the text is saved."""
+    """Form for a preset public message. Its five helper fields guide the writing, and only the text is saved."""
 
     required_errors = {
         "title": gettext_lazy("Give the message a title."),

@@ -156,7 +156,10 @@ class RowImporter:
         return actions.EntryDraft(form.get_entry_values(), form.get_contact_details())
 
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
-        """Bind the entry's form. A doubtful phone number is kept and noted: it never costs the row."""
+        """Return the entry form bound to a row.
+
+        An invalid phone number is accepted, with a warning added to `notes`.
+        """
         form = self.form_class(data, section=self.section)
         kept = {}
         for name in sorted(PHONE_FIELDS & set(form.errors)):

@@ -1,4 +1,7 @@
-"""Parse on-call periods, in local time: "du 04/01/2027 18h au 11/01/2027 8h". A day without a time counts whole."""
+"""Parse on-call periods in local time, such as "du 04/01/2027 18h au 11/01/2027 8h".
+
+A date without a time covers the whole day.
+"""
 
 import re
 from datetime import datetime, timedelta
@@ -10,7 +13,7 @@ MOMENT = re.compile(
 
 
 def parse_periods(text: str) -> list[tuple[datetime, datetime]]:
-    """Return naive starts and ends. Raise ValueError with the first line that is not a period."""
+    """Return the periods as naive (start, end) pairs. Raises ValueError with the first invalid line."""
     periods = []
     for line in filter(None, map(str.strip, re.split(r"[\n;]", text))):
         moments = MOMENT.findall(line)

@@ -25,8 +25,10 @@ class PresetMessage:
 
 
 def list_preset_messages(territory: Territory) -> list[PresetMessage]:
-    """Return the messages of the territory's own and shared plans, drafts included, then public ones of its
-    ancestors."""
+    """Return the preset messages that a territory can use.
+
+    Those of its own and shared plans come first, drafts included, then the public ones of enclosing territories.
+    """
     own = Q(section__plan__territory=territory) | Q(section__plan__in=territory.shared_plans.values("pk"))
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")
     messages = Message.objects.filter(section__contribution__state__in=ACTIVE_STATES).order_by(

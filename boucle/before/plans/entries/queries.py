@@ -239,7 +239,10 @@ def _list_neighbours(plan: Plan) -> list[Plan]:
 
 
 def find_verification_date(plan: Plan) -> date | None:
-    """Return the latest verification date if every directory entry was verified within the last month."""
+    """Return the date on which the plan's directory was last verified.
+
+    Returns None unless every directory entry was verified within the last month.
+    """
     days = Person.objects.filter(section__plan=plan).aggregate(
         first=Min("checked_on"), last=Max("checked_on"), lines=Count("pk"), checked=Count("checked_on")
     )
@@ -259,7 +262,7 @@ def find_unrecorded_verification(plan: Plan) -> date | None:
 
 @dataclass(frozen=True)
 class ChangedValue:
-    """One changed field. For personal data `has_values` is False: only the fact of the change is stored."""
+    """One changed field of an entry. `has_values` is False for personal data, whose values are not stored."""
 
     label: Any
     before: str

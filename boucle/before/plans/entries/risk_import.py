@@ -37,7 +37,10 @@ INSEE_CODE_LENGTH = 5
 
 @dataclass(frozen=True)
 class RiskRow:
-    """A row of a national file. `problem` is "quote", "cells", "empty", "commune" (missing) or "code" (unknown)."""
+    """A row of the national risk file. `problem` is a code for why the row cannot be imported, if any.
+
+    The codes are "quote", "cells", "empty", "commune" (missing commune) and "code" (unknown risk code).
+    """
 
     line: int
     commune: str  # INSEE code
@@ -83,7 +86,10 @@ def _parse_insee_code(text: str) -> str:
 
 
 def resolve_risk_code(code: str, label: str) -> tuple[str, str]:
-    """Return (label, hazard) from the code, or else from keywords in the label; hazard is "" if unknown."""
+    """Return a risk's (label, hazard) from its GASPAR code, or else from keywords in its label.
+
+    The hazard is "" if it is unknown.
+    """
     known = GASPAR_CODES["codes"].get(code)
     if known:
         return str(known["label"]), str(known["hazard"])

@@ -22,7 +22,7 @@ TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKE
 
 @dataclass
 class ParsedRow:
-    """Form data for one row; `deputy_of` is the job title this person stands in for, as written in the file."""
+    """Form data for one imported row. `deputy_of` is the job title that this person stands in for."""
 
     data: dict[str, str]
     notes: list[str] = field(default_factory=list)
@@ -30,7 +30,10 @@ class ParsedRow:
 
 
 class RowParser:
-    """Parse rows. `choices` maps field → value → labels; `variety` is the type of rows that give none."""
+    """Convert imported rows into form data.
+
+    `choices` gives the accepted labels of each value of each field. `variety` is the default type of a row.
+    """
 
     def __init__(
         self,

@@ -22,7 +22,7 @@ MAX_ECHO_LENGTH = 30  # of user input quoted in an error message
 
 @lru_cache
 def load_regimes() -> Mapping[str, LegalRegime]:
-    """Return regimes by code, France first. Raises InvalidRegimeError, which locates the mistake."""
+    """Return the legal regimes by code, France first. Raises InvalidRegimeError if a file is invalid."""
     legal_lists = [
         regimes.load_regime(orjson.loads(path.read_bytes()), VOCABULARY) for path in sorted(REGIMES_DIR.glob("*.json"))
     ]

@@ -25,7 +25,7 @@ PRODID = "-//Boucle//Boucle//FR"
 
 @dataclass(frozen=True)
 class Deadline:
-    """A legal clock prepared for display; `missing_milestones` names those that would start it."""
+    """A legal deadline prepared for display. `needs` names the milestones that would start it."""
 
     regime: str
     code: str
@@ -58,7 +58,7 @@ class Deadline:
 
 
 def list_legal_deadlines(plan: Plan, *, is_staff: bool = False) -> list[Deadline]:
-    """Return deadlines by urgency, then by date. Only staff see surprise exercises."""
+    """Return the plan's legal deadlines by urgency, then by date. Surprise exercises are shown only to staff."""
     chosen = list(plan.regimes.all())
     if not chosen:
         return []
@@ -110,7 +110,10 @@ def _get_sort_key(deadline: Deadline) -> tuple[int, date]:
 
 
 def render_calendar(plan: Plan, *, is_staff: bool = False) -> bytes:
-    """Render all-day events with two-week alarms, in the active language. Only staff get surprise exercises."""
+    """Render the plan's deadlines and exercises as an iCalendar file, with alarms two weeks ahead.
+
+    Surprise exercises are included only for staff.
+    """
     component = Calendar()
     component.add("prodid", PRODID)
     component.add("version", "2.0")
@@ -155,7 +158,7 @@ def _list_review_events(plan: Plan) -> Iterator[Event]:
 
 
 def _list_exercise_events(plan: Plan, *, is_staff: bool) -> Iterator[Event]:
-    """Yield upcoming exercises; titles start with "EXERCISE" so that nobody takes one for a real event."""
+    """Yield a calendar event for each upcoming exercise, titled "EXERCISE" so that nobody takes it for a real one."""
     for exercise in activation_queries.list_upcoming_exercises(plan, is_staff=is_staff):
         yield _build_event(
             uid=f"exercise-{plan.pk}-{exercise.pk}",

@@ -35,10 +35,10 @@ class DatedMilestone:
 
 @dataclass(frozen=True)
 class ClockState:
-    """A clock's state on a given day.
+    """The state of a legal deadline on a given day.
 
-    `due_on` is the next deadline and `days` the days until it, negative when late. `from_on` is the starting
-    milestone's date, `done_on` the date it was last satisfied.
+    `due_on` is the next deadline, and `days` is the number of days left (negative if late). `from_on` is the date of
+    the milestone that started the clock, and `done_on` is when it was last satisfied.
     """
 
     clock: Clock
@@ -50,7 +50,7 @@ class ClockState:
 
 
 def evaluate_clock(clock: Clock, facts: Iterable[DatedMilestone], today: date) -> ClockState:
-    """Evaluate a clock from milestones in any order. Adding months clamps to the last day of the month."""
+    """Return the state of a legal deadline on `today`, given the plan's milestones (`facts`) in any order."""
     milestones = list(facts)
     start_dates, done = (
         _list_milestone_dates(milestones, clock.counts_from),
@@ -102,7 +102,7 @@ class Verdict(StrEnum):
 
 @dataclass(frozen=True)
 class Answer:
-    """A section's claim to cover a point. `section` is opaque, and returned with the point."""
+    """A section's claim to cover a checklist point. The engine passes `section` through without reading it."""
 
     code: str
     section: Any
@@ -149,9 +149,9 @@ class Coverage:
 def evaluate_checklist(
     checklist: Checklist, answers: Iterable[Answer], today: date, facts: Iterable[DatedMilestone] = ()
 ) -> Coverage:
-    """Return a verdict per point, ignoring answers to unknown points.
+    """Return the coverage of each point of the checklist, given the sections' claims (`answers`).
 
-    `facts` are the milestones that prove some points.
+    `facts` are the plan's milestones, which some points require. Claims to unknown points are ignored.
     """
     milestones = list(facts)
     answers_by_code: defaultdict[str, list[Answer]] = defaultdict(list)
@@ -175,9 +175,9 @@ def evaluate_checklist(
 def _evaluate_point(
     checklist: Checklist, point: Point, answers: Sequence[Answer], today: date, facts: Sequence[DatedMilestone]
 ) -> EvaluatedPoint:
-    """Evaluate one point.
+    """Return the coverage of one point.
 
-    If it needs a milestone, it is partial without one, and late when its legal deadline has passed.
+    A point that requires a milestone is only partly covered without one, and late after its legal deadline.
     """
     verdict = compute_verdict(answers, today)
     if verdict != Verdict.COVERED or not point.proved_by:
@@ -190,9 +190,9 @@ def _evaluate_point(
 
 
 def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:
-    """Return the verdict of the best answer: complete before partial, then current before late.
+    """Return a point's verdict from its best answer, preferring complete answers, then up-to-date ones.
 
-    Two partial answers do not make a complete one: only a reader can judge that.
+    Two partial answers do not add up to a complete one.
     """
     non_empty = [answer for answer in answers if not answer.is_empty]
     if not non_empty:

@@ -55,7 +55,7 @@ class Point:
 
     @property
     def is_numbered(self) -> bool:
-        """True if `article` gives more than the name and date of a legal text."""
+        """Return whether `article` cites a specific article rather than a whole legal text."""
         return not UNNUMBERED_ARTICLE_PATTERN.fullmatch(self.article)
 
 
@@ -63,8 +63,9 @@ class Point:
 class Clock:
     """A legal or recommended deadline.
 
-    `kind` is "once" (months after the first milestone, until done), "again" (months after it was last done), "after"
-    (months after each milestone), "fixed" (a calendar date) or "stay" (a waiting period in months).
+    `kind` selects how it is computed. "once" is due `months` after the first milestone, "again" is due `months` after
+    it was last done, and "after" is due `months` after each milestone. "fixed" is due on a calendar date. "stay" is a
+    waiting period of `months`.
     """
 
     code: str

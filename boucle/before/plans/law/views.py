@@ -98,7 +98,7 @@ def _set_cache_headers(response: HttpResponse, plan: Plan, *, is_staff: bool) ->
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def choose_checklists(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """List a plan's checklists and adopt another. A new version of a current one is compared first."""
+    """List a plan's checklists and adopt another. Changing the version of a checklist shows the differences first."""
     plan, user = _get_managed_plan(request, slug)
     form = ChecklistForm(form_actions.get_post_data(request), plan=plan)
     if form.is_valid():
@@ -146,7 +146,7 @@ def compare_checklist_version(request: HttpRequest, slug: str, code: str, since:
 @require_POST
 @current_user.require_sign_in
 def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBase:
-    """Stop following a checklist; the sections' tags are retained."""
+    """Remove a checklist from a plan. Sections keep their points, in case it is adopted again."""
     plan, user = _get_managed_plan(request, slug)
     message = _("The plan no longer answers to this list. What its sections answered is kept.")
     form_actions.run_with_message(request, message, lambda: adoption.drop_checklist(plan=plan, user=user, code=code))
@@ -185,7 +185,7 @@ def delete_milestone(request: HttpRequest, slug: str, number: int) -> HttpRespon
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def edit_section_points(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Choose the checklist points that a section covers. Likely chapters are expanded."""
+    """Choose the checklist points that a section covers."""
     section, user = _get_editable_section(request, reference)
     form = PointsForm(form_actions.get_post_data(request), section=section)
     if form_actions.run_form_action(form, lambda: _save_points(section, user, form)):

@@ -10,7 +10,7 @@ from boucle.before.plans.models.section import Section
 
 
 class EntryChange(models.Model):
-    """`changed` maps each field to its old and new values as text.
+    """One change to an entry. `changed` maps each field to its old and new values as text.
 
     Personal data (contacts, entries about vulnerable people) is listed by field name only.
     """

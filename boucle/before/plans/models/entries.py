@@ -1,7 +1,7 @@
-"""Entries: the structured lists of a section. Personal names and private numbers live in `Contact` only.
+"""Entries, the rows of a section's structured list. Personal names and private numbers are only in `Contact`.
 
-`is_open` marks an entry as public. Check constraints keep legally confidential classes private, and public pages,
-exports and indexes may only read `PUBLIC_MODELS`.
+`is_open` marks an entry as public. Check constraints keep legally confidential entries private. Public pages, exports
+and indexes may only read `PUBLIC_MODELS`.
 """
 
 from django.db import models
@@ -29,7 +29,10 @@ class Entry(models.Model):
 
 
 def _build_point_constraint(name: str) -> models.CheckConstraint:
-    """Require both coordinates or neither. NULLs are tested explicitly, since a CHECK that yields NULL passes."""
+    """Build a check constraint that requires either two valid coordinates or none.
+
+    NULLs are tested explicitly, since a CHECK that yields NULL passes.
+    """
     both = Q(lat__isnull=False, lon__isnull=False, lat__range=(-90, 90), lon__range=(-180, 180))
     return models.CheckConstraint(
         condition=Q(lat__isnull=True, lon__isnull=True) | both,
@@ -193,7 +196,7 @@ class Card(Entry):
 
 
 class Message(Entry):
-    """A prepared public message: danger, authority, place, what to do, where to read more."""
+    """A public message written in advance, to be sent during a crisis."""
 
     title = models.CharField(max_length=160)
     channel = models.CharField(max_length=6, choices=Channel.choices)

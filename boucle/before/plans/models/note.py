@@ -13,7 +13,10 @@ UNANSWERED = (NoteFate.WAITING,)
 
 
 class Note(models.Model):
-    """The text lives in the moderated contribution; `fate` is the plan's response."""
+    """A public comment or proposed change on a section.
+
+    Its text is in its contribution. `fate` records whether it was answered, accepted or declined.
+    """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="note")
     section = models.ForeignKey(Section, models.PROTECT, related_name="notes")

@@ -10,10 +10,10 @@ AXIS_LIMIT = 100  # the axes go from -100 to 100
 
 
 class Placement(models.Model):
-    """x runs from top-down (-100) to bottom-up (100); y from linear (-100) to circular (100).
+    """One anonymous person's position for a planning approach on two axes.
 
-    `model` is one of the four approaches in data/models.json, or empty for the plan as it is made today. `voice_hash`
-    allows one anonymous placement per person.
+    `x` runs from top-down (-100) to bottom-up (100), and `y` from linear (-100) to circular (100). `model` is an
+    approach's code in data/models.json, or empty for the current plan. `voice_hash` identifies the participant.
     """
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="placements")

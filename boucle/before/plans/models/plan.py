@@ -35,7 +35,7 @@ class Plan(models.Model):
 
     @cached_property
     def place_ids(self) -> list[int]:
-        """Ids of the owning territory, then those sharing the plan. Cached: every permission check needs them."""
+        """Return the ids of the owning territory, then of those that share the plan. Cached for permission checks."""
         return [self.territory_id, *self.shared_with.order_by().values_list("pk", flat=True)]
 
 

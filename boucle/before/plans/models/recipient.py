@@ -48,7 +48,7 @@ class Recipient(models.Model):
 
     @property
     def phone(self) -> str:
-        """All their numbers, as they were written."""
+        """Return the recipient's phone numbers as entered, separated by commas."""
         numbers = [each.phone for each in (self.user, self.contact) if each] + [self.service_phone]
         return ", ".join(dict.fromkeys(filter(None, numbers)))
 

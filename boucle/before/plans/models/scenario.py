@@ -51,7 +51,7 @@ class Inject(models.Model):
 
 
 class Activation(models.Model):
-    """The activation of the crisis cell for a situation, with or without a scenario.
+    """The mobilisation of the crisis team for a situation, with or without a scenario.
 
     `revisions` maps each section's reference to its revision number at the start.
     """
@@ -101,7 +101,7 @@ class Played(models.Model):
 
 
 class Debrief(models.Model):
-    """What was expected, what happened, why, what next (WHO, after action review, 2019)."""
+    """The review held after an activation, following the WHO's after action review (2019)."""
 
     activation = models.OneToOneField(Activation, models.PROTECT, related_name="debrief")
     format = models.CharField(max_length=10, choices=DebriefFormat.choices, default=DebriefFormat.DEBRIEF)

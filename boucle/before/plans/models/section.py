@@ -14,7 +14,7 @@ USER = settings.AUTH_USER_MODEL
 
 
 class Section(models.Model):
-    """Title, public text, state and review date live in its contribution."""
+    """A section of a plan. Its title, public text, state and review date are in its contribution."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="section")
     plan = models.ForeignKey(Plan, models.PROTECT, related_name="sections")
@@ -91,7 +91,7 @@ class StaffText(models.Model):
 
 
 class Measure(models.Model):
-    """What a role does on activation; becomes a task when a scenario that includes it is activated."""
+    """An action that a role must take in a crisis. It becomes a task when its scenario is activated."""
 
     section = models.ForeignKey(Section, models.CASCADE, related_name="measures")
     position = models.PositiveSmallIntegerField(default=1)

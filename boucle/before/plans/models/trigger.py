@@ -11,7 +11,7 @@ from boucle.before.plans.models.scenario import Scenario
 
 
 class Trigger(models.Model):
-    """Either a warning's `level`, or a `height_mm` at a gauging station. The crisis room evaluates it."""
+    """A condition under which the crisis room proposes a scenario: a warning level or a water height at a gauge."""
 
     scenario = models.ForeignKey(Scenario, models.CASCADE, related_name="triggers")
     level = models.PositiveSmallIntegerField(choices=WarningLevel.choices, null=True, blank=True)  # or higher

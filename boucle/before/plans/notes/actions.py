@@ -1,4 +1,4 @@
-"""Submit, revise, answer and accept notes. Anyone submits; referents moderate; section editors answer."""
+"""Submit, revise, answer and accept notes, the public's comments on a section."""
 
 from typing import Any
 from uuid import UUID
@@ -84,7 +84,7 @@ def submit_note(
 def revise_note(
     *, note: Note, text: str, by: lifecycle_rules.Principal, seen: int | None = None, word: str = "", **fields: Any
 ) -> Contribution:
-    """Submit the author's revision; the published text stays until it is moderated. `word` is for the referents."""
+    """Submit the author's revision of a note for moderation. `word` is a message to the moderators."""
     if note.variety == NoteType.CHANGE:
         _validate_proposed_text(note.section, NoteType.CHANGE, fields.get("proposed", ""))
     content = _build_note_content(text, fields)
@@ -138,9 +138,10 @@ def accept_note(
     seen: int | None = None,
     into: Section | None = None,
 ) -> Note:
-    """Accept a note: revise a section with `content` (see revise_section) and link it to the note.
+    """Accept a note by revising its section with `content`, and link that revision to the note.
 
-    `into` targets another section of the same plan. Raises if the user cannot edit it or it belongs to another plan.
+    `into` selects another section of the same plan. Raises if the user cannot edit that section or if it belongs to
+    another plan.
     """
     locked = _lock_note(note, user)
     if locked.fate == NoteFate.TAKEN:  # duplicate submission

@@ -100,7 +100,7 @@ def render_note_markdown(contribution: Contribution) -> str:
 
 
 def _list_note_blocks(note: Note) -> Iterator[str]:
-    """Yield Markdown blocks; the diff is included only if the section is public."""
+    """Yield the note as Markdown blocks, with its diff only if the section is public."""
     pieces = _diff_note(note) if note.section.plan.is_public and note.section.contribution.is_public else []
     if pieces:
         yield f"#### {_('What it would change')}"

@@ -30,7 +30,7 @@ class Markdown:
 
 
 class BaseBlock:
-    """Exposes the lowercased class name as `kind`, on which Typst and templates dispatch."""
+    """Base class of document blocks. Typst and the templates dispatch on `kind`, the lowercased class name."""
 
     @property
     def kind(self) -> str:
@@ -45,7 +45,7 @@ class Prose(BaseBlock):
 
 @dataclass(frozen=True)
 class Table(BaseBlock):
-    """The first column is the row header; `numbers` flags right-aligned columns."""
+    """A table whose first column holds row headers. `numbers` flags the right-aligned columns."""
 
     caption: str
     head: Sequence[str]
@@ -86,7 +86,7 @@ class Person:
 
 @dataclass(frozen=True)
 class Directory(BaseBlock):
-    """`chain` lists the people to call first, in order."""
+    """A phone directory block. `chain` lists the people to call first, in order."""
 
     chain: Sequence[Person]
     others: Sequence[Person]
@@ -114,8 +114,10 @@ class Part:
 
 @dataclass(frozen=True)
 class Paper:
-    """A whole document. `layout` is "plan" (with cover and contents), "pages", "card" or "form"; `url` is the live
-    page."""
+    """A whole printable document. `url` is the address of its online version.
+
+    `layout` is "plan" (with a cover and a table of contents), "pages", "card" or "form".
+    """
 
     layout: str
     title: str

@@ -82,7 +82,7 @@ class PlanContent:
 
 
 def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
-    """Load in three queries plus one per entry type. The public gets published sections and public entries only."""
+    """Load the plan's sections and entries for printing. The public gets only published sections and public entries."""
     sections = _list_sections(plan)
     visible = [section for section in sections if is_staff or (plan.is_public and section.contribution.is_public)]
     lists = _load_entry_lists(plan, visible, is_staff=is_staff)

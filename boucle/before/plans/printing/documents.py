@@ -111,7 +111,7 @@ def _build_sources_table(pack: RolePack) -> blocks.Table:
 
 
 def build_directory_document(whole_plan: PlanContent) -> Paper:
-    """Build the call chain with deputies. For crisis staff only."""
+    """Build the staff-only document that lists whom to call, in order, with their deputies."""
     lists = [
         placed for placed in whole_plan.sections if placed.section.content == Content.DIRECTORY and placed.entry_list
     ]

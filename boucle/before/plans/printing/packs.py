@@ -46,7 +46,7 @@ class RolePack:
 
 
 def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
-    """Build the pack for a role name or a discipline code (`d4`); None if the plan has no such role."""
+    """Build the printable pack of a role name or discipline code (`d4`). Returns None if the plan has no such role."""
     wanted = fold(role.strip())
     name = next((each for each in whole_plan.roles if fold(each) == wanted), "")
     discipline = wanted if wanted in Discipline.values else ""
@@ -106,9 +106,10 @@ def _build_instruction_text(tasks: Iterable[PackTask], cards: Iterable[Card]) ->
 def _list_people_to_call(
     whole_plan: PlanContent, wanted: str, disciplines: set[str], text: str
 ) -> list[entries_queries.EntryRow]:
-    """Return the people named in the role's instructions, its holders, their deputies and its disciplines' members.
+    """Return the directory rows of the people whom a role may need to call.
 
-    The command discipline is left out, since it appears in the call chain.
+    They are the people named in its instructions, the role's holders and their deputies, and the members of its
+    disciplines. The command discipline is left out, since the call chain already lists it.
     """
     rows = [(row, row.entry) for row in _list_rows(whole_plan.sections, "person")]
     people = [(row, entry) for row, entry in rows if isinstance(entry, Person)]

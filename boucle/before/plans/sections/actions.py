@@ -71,7 +71,7 @@ def add_section(
 
 @transaction.atomic
 def publish_section(*, section: Section, user: User, note: str = "", seen: int | None = None) -> Section:
-    """Publish a draft or its pending revision. Raises while the plan is not public; staff can read drafts anyway."""
+    """Publish a section's draft or pending revision. Raises if the plan is not public."""
     lifecycle_actions.publish(
         contribution=section.contribution, by=lifecycle_rules.Principal(user=user), note=note, seen=seen
     )
@@ -148,7 +148,7 @@ def move_section(
     keeper: User | None = None,
     is_entrusted: bool = False,
 ) -> Section:
-    """Move a section and renumber its siblings. With `is_entrusted`, also set `keeper`, possibly to None.
+    """Move a section and renumber its siblings. If `is_entrusted`, also set its owner to `keeper` (possibly None).
 
     Raises if the new parent is the section itself, one of its descendants, or in another plan.
     """
@@ -178,7 +178,10 @@ def _validate_parent(section: Section, parent: Section | None) -> None:
 
 @transaction.atomic
 def set_points(*, section: Section, user: User, regime: str, codes: dict[str, bool]) -> None:
-    """Replace the section's points for a regime with {code: is partial}. The caller validates the codes."""
+    """Replace the checklist points that the section covers in a regime.
+
+    `codes` maps each point's code to whether coverage is partial. The caller validates the codes.
+    """
     rules.check_write(section, user)
     section.points.filter(regime=regime).delete()
     Point.objects.bulk_create(
@@ -189,9 +192,9 @@ def set_points(*, section: Section, user: User, regime: str, codes: dict[str, bo
 
 @transaction.atomic
 def save_staff_text(*, section: Section, user: User, text: str, seen: int | None = None) -> StaffText:
-    """Add a version of the staff text, unless it is unchanged.
+    """Save a new version of the section's staff-only text, unless it is unchanged.
 
-    `seen` is the version number that the form showed, or 0 for none; a stale number raises.
+    `seen` is the version number that the form showed, or 0 if there was none. Raises if it is stale.
     """
     rules.check_write(section, user)
     Section.objects.select_for_update().values_list("pk").get(pk=section.pk)

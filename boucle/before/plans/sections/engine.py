@@ -57,9 +57,9 @@ class PublishedVersion(NamedTuple):
 
 
 def list_published_versions(steps: Iterable[HistoryStep]) -> list[PublishedVersion]:
-    """Return published versions, oldest first. Each proposal or revision adds a version; publishing shows the latest.
+    """Return a section's published versions, oldest first, by replaying its history.
 
-    `why` is the publication note, or else the revision note.
+    Each version's `why` is its publication note, or else its revision note.
     """
     published_versions: list[PublishedVersion] = []
     last, note = 0, ""
@@ -73,7 +73,7 @@ def list_published_versions(steps: Iterable[HistoryStep]) -> list[PublishedVersi
 
 @dataclass(frozen=True)
 class SectionChanges:
-    """Section references in current plan order, except `gone`, which is sorted."""
+    """References of the sections that changed, in plan order. The removed ones (`gone`) are sorted by reference."""
 
     revised: tuple[str, ...] = ()
     new: tuple[str, ...] = ()

@@ -1,4 +1,4 @@
-"""Callbacks: whom staff must phone, and what to read out."""
+"""Build the list of phone calls that staff must make, with the text to read out."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

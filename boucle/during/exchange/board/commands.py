@@ -30,9 +30,10 @@ class DeadlineForm(forms.Form):
 
 
 def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str) -> None:
-    """Run a dispatcher's command, which also acknowledges the need and makes them its owner if it has none.
+    """Run a dispatcher's command. Most commands also acknowledge the need and claim it if it has no owner.
 
-    `seen` is the length of the alarm text that the page showed, so that nobody dismisses text that they have not read.
+    `seen` is the length of the `danger_text` that the page showed. If an urgent need's text has changed since,
+    NotAllowedError is raised so that the dispatcher reads it first.
     """
     if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:  # the callback list does not show the request
         COMMANDS[name](data, need, user)
@@ -115,7 +116,10 @@ def _check_revision(data: QueryDict, need: Need) -> None:
 
 
 def _propose_match(data: QueryDict, need: Need, user: User) -> None:
-    """Propose a volunteer. One who is not fully verified also requires the dispatcher to confirm the categories."""
+    """Propose the chosen volunteer for the need.
+
+    If the volunteer is not fully verified, the dispatcher must first confirm what the request involves.
+    """
     offer = _get_offer(data)
     if get_required_trust(need) <= offer.trust < get_safe_trust(need):
         if not data.get("confirms_categories"):
@@ -137,10 +141,7 @@ def _review_sensitivities(data: QueryDict, need: Need, user: User) -> None:
 
 
 def _set_volunteer_trust(data: QueryDict, need: Need, user: User) -> None:
-    """Set a volunteer's verification level.
-
-    Limited to those on this need's page, who may live outside the territory.
-    """
+    """Set the verification level of a volunteer listed on this need's page, who may live outside the territory."""
     offer = _get_offer(data)
     if offer not in [candidate.offer for candidate in candidates.list_unverified_candidates(need)]:
         raise NotAllowedError(_("This offer was taken back: choose another one."))

@@ -38,7 +38,10 @@ def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> Query
 
 
 def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
-    """List the board's needs: emergencies, reported ones (even if closed), the rest by deadline, then possible spam."""
+    """Return the needs for the dispatcher's board, in priority order.
+
+    Emergencies come first, then reported needs (even closed ones), then the rest by deadline, then possible spam.
+    """
     is_open = queries.UNRESOLVED_NEED
     needs = queries.annotate_warnings(_select_needs(territory, user))
     rank = Case(

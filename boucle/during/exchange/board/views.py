@@ -160,7 +160,10 @@ def need_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[str, object]:
-    """Build the page's context. Contacts are shown on request, or at once for an emergency or a report, and logged."""
+    """Build the context of a need's staff page.
+
+    Contact details are included on request, or always for an emergency or a report. That access is logged.
+    """
     cares, reference = list_sensitivities(need), need.contribution.reference
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)

@@ -1,4 +1,4 @@
-"""Run a call campaign over the register. Anybody not known to be safe stays listed by name."""
+"""Run a campaign of welfare calls to the people in the register of vulnerable people."""
 
 from collections.abc import Iterable
 from datetime import timedelta
@@ -32,7 +32,7 @@ MAX_NOTE_LENGTH = 2000
 def start_campaign(
     *, territory: Territory, user: User, name: str, script: str, people: Iterable[RegisteredPerson]
 ) -> Campaign:
-    """Start a campaign, or extend the running one of that name: a resubmitted form calls nobody twice."""
+    """Start a campaign, or add the people to the running campaign with that name. Nobody is added twice."""
     name, people = text.clean_line(name)[:120], list(people)
     if not people:
         raise NotAllowedError(_("The register is empty: choose a file, or add people to the register first."))
@@ -78,7 +78,10 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
 
 @transaction.atomic
 def claim_next_callee(*, campaign: Campaign, user: User) -> Callee | None:
-    """Return the callee this user already holds, else claim the longest waiting; None if nobody is due."""
+    """Reserve and return the callee who has waited longest, or None if nobody is due.
+
+    If the user has already reserved a callee, that one is returned.
+    """
     now = clock.now()
     Campaign.objects.select_for_update().get(pk=campaign.pk)  # so that two callers never claim the same person
     waiting = campaign.callees.filter(outcome__in=OUTCOMES_TO_CALL, campaign__ended_at=None)
@@ -102,10 +105,10 @@ def record_call(
     has_answered: bool = False,
     knows_emergency: bool = False,
 ) -> Callee:
-    """Record a call or a visit.
+    """Record the outcome of a call or a visit, and schedule the next call in `hours`.
 
-    `hours` is the delay until the next call; `has_answered` means that the person asked to be called again. An
-    emergency ends only with a safe outcome from a user whose page showed it (`knows_emergency`).
+    `has_answered` is True if the person answered and asked to be called again. `knows_emergency` is True if the user's
+    page showed the callee's emergency. Only then can a safe outcome end that emergency.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.now()
@@ -188,9 +191,9 @@ def count_outcomes(campaign: Campaign) -> dict[str, int]:
 
 
 def flag_sms_sender(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Make an alarming SMS from somebody in a campaign an emergency of that campaign.
+    """Flag a callee as an emergency if they sent an SMS that suggests danger.
 
-    Return False, so that the message also reaches the crisis room.
+    Always returns False, so that the SMS also reaches the crisis room.
     """
     if not detector.may_be_in_danger(message.text):
         return False

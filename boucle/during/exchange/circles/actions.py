@@ -19,7 +19,7 @@ MAX_MEMBERS, MAX_NOTE_LENGTH = 300, 1000
 
 @transaction.atomic
 def create_circle(*, territory: Territory, name: str, nickname: str) -> tuple[Circle, str]:
-    """Create a circle; return it with the secret of its creator, who moderates it."""
+    """Create a circle, and return it with the secret that identifies its creator as its moderator."""
     clean_name = core_text.clean_line(name)[:80]
     if not clean_name:
         raise NotAllowedError(_("Say which building, street or village it is for."))
@@ -83,7 +83,7 @@ def resolve_or_delete_note(*, note: CircleNote, member: Member) -> None:
 
 @transaction.atomic
 def leave_circle(*, member: Member) -> None:
-    """Delete the member and their notes. The longest-standing member succeeds a moderator."""
+    """Delete the member and their notes. If they moderated the circle, the longest-standing member takes over."""
     circle = member.circle
     member.delete()
     successor = circle.members.order_by("-keeps", "is_pending", "pk").first()

@@ -143,7 +143,7 @@ def circle_detail(request: HttpRequest, code: str) -> HttpResponseBase:
 
 
 def _select_threads(member: Member) -> QuerySet[CircleNote]:
-    """Return the threads started since the member joined; earlier authors did not expect this reader."""
+    """Return the threads started since the member joined. Older threads are hidden to protect their authors."""
     return member.circle.notes.filter(answers=None, at__gte=member.joined_at)
 
 

@@ -1,7 +1,7 @@
-"""Bertsekas auction algorithm for the assignment problem.
+"""Bertsekas's auction algorithm for the assignment problem.
 
-It ends within a given fraction of the minimum cost, and is many times faster than an exact method on large sparse
-problems.
+Its result is within a given fraction of the minimum cost. On large sparse problems it is many times faster than an
+exact method.
 """
 
 import numpy as np
@@ -10,10 +10,10 @@ import numpy as np
 def solve_assignment(
     slots: np.ndarray, costs: np.ndarray, unassigned_cost: np.ndarray, *, tolerance: float
 ) -> np.ndarray:
-    """Return the slot assigned to each row, or -1.
+    """Return the slot assigned to each row, or -1 if it gets none.
 
-    `slots` and `costs` list each row's candidates, padded with infinite costs; `unassigned_cost` is the cost of
-    assigning none.
+    `slots` and `costs` list each row's candidates, padded with infinite costs. `unassigned_cost` is the cost of leaving
+    a row without a slot.
     """
     prices = np.zeros(int(slots.max()) + 1 if slots.size else 0)
     holder = np.full(len(prices), -1, dtype=np.int64)

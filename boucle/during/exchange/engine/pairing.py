@@ -1,7 +1,7 @@
-"""Match needs with offers: pair costs, the best offers for one need, and the cheapest overall assignment.
+"""Match needs with offers, for one need or for all at once, by minimising a cost.
 
-Within a theme, a pair costs distance × availability penalty × the volunteer's load. Among equals, a volunteer who was
-never asked comes first. The cost of leaving a need unmet grows each day it waits.
+The cost of a pair is distance × availability penalty × the volunteer's load. Ties favour a volunteer who was never
+asked. The cost of leaving a need unmet grows each day.
 """
 
 from typing import NamedTuple
@@ -139,9 +139,9 @@ def match_all(needs: Needs, offers: Offers, nearest: int = NEAREST_OFFERS) -> Pa
 
 
 def expand_to_slots(pairs: Pairs, offers: Offers, count: int) -> tuple[np.ndarray, np.ndarray, np.ndarray]:
-    """Expand each offer into one slot per person it can help, the second at twice the cost.
+    """Split each offer into one slot per person it can help. The second slot costs twice as much as the first.
 
-    Return each need's slots and their costs, padded with infinite costs, and the offer of each slot.
+    Returns three arrays: each need's candidate slots, their costs (padded with infinity), and each slot's offer.
     """
     asked_by = np.bincount(pairs.offer, minlength=len(offers.lat))
     places = np.minimum(np.minimum(offers.free, MAX_SLOTS), asked_by).astype(np.int64)

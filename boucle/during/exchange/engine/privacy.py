@@ -1,4 +1,4 @@
-"""Details that a volunteer must not read before both sides have agreed."""
+"""Detect private details that a volunteer must not read before both sides have agreed."""
 
 import re
 
@@ -23,9 +23,9 @@ _COMMON = re.compile(
 
 
 def find_private_detail(text: str, *, identity: str, public: str) -> str:
-    """Return the first private detail, or "".
+    """Return the first private detail found in `text`, or "". All arguments are lower-case and unaccented.
 
-    All three texts are folded. `identity` holds the names and the street; `public` is shown anyway.
+    Words of `identity` (the requester's names and street) count as private unless they also occur in `public`.
     """
     if found := _PRIVATE.search(text):
         return found.group()

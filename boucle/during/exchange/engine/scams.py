@@ -45,7 +45,7 @@ _AMOUNT = re.compile(r"(\d+(?:[ .]\d{3})*)(?:[,.]\d\d?)? ?(?:€|eur(?:os?)?\b|b
 
 
 def is_suspicious(text: str) -> bool:
-    """Whether it threatens, insults, or asks for a bank card, a PIN, secrecy, or cash other than a refund."""
+    """Return whether the text threatens, insults, or asks for a bank card, a PIN, secrecy or cash (except a refund)."""
     has_card = any(not _HARMLESS.search(text[: found.start()]) for found in _CARD.finditer(text))
     return has_card or bool(_SECRECY.search(text) or _ABUSE.search(text)) or _asks_for_cash(text)
 

@@ -1,4 +1,4 @@
-"""Infer cares, deadline and payment from a request's or offer's folded text (lower case, no accents)."""
+"""Infer sensitivities, a deadline and payment demands from the lower-case, unaccented text of a need or offer."""
 
 import re
 
@@ -67,6 +67,8 @@ def is_for_today(text: str) -> bool:
 
 
 def asks_for_payment(text: str) -> bool:
-    """Return whether the text names a price that is neither denied ("sans rémunération") nor offered ("je peux
-    avancer 20 €")."""
+    """Return whether the text asks for money.
+
+    A refusal ("sans rémunération") or an offer to pay ("je peux avancer 20 €") does not count.
+    """
     return any(not _FREE.search(text[: found.start()]) for found in _PRICE.finditer(text))

@@ -1,4 +1,4 @@
-"""What each side may see of a match. Pages and callback scripts take the other side's details from here only."""
+"""Decide which details of a match each side may see. Pages and phone scripts must get them from this module."""
 
 from dataclasses import dataclass, field
 
@@ -10,7 +10,10 @@ from boucle.during.exchange.policy.queries import get_safe_trust
 
 @dataclass(frozen=True)
 class VisibleMatch:
-    """One side's view of a match. `name` is set once both have agreed; the later fields only while it is active."""
+    """The details of a match that one side may see.
+
+    `name` is set once both have agreed. The fields after it are set only while the match is active.
+    """
 
     match: Match
     is_helper: bool
@@ -22,15 +25,12 @@ class VisibleMatch:
 
     @property
     def ended_after_agreement(self) -> bool:
-        """The match ended after both agreed. It can still be reported: problems often show afterwards."""
+        """Return whether the match ended after both sides agreed. Such a match can still be reported."""
         return self.match.ended_at is not None and self.match.agreed_at is not None
 
     @property
     def has_warning(self) -> bool:
-        """Whether the requester was or should be warned about this volunteer.
-
-        Ending the match does not cancel a warning.
-        """
+        """Return whether the requester was or should be warned about this volunteer, even if the match has ended."""
         warnings = self.match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
         return not self.is_helper and (self.match.is_helper_unsafe or warnings.exists())
 

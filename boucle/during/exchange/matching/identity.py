@@ -19,7 +19,7 @@ def list_identifiers(contribution: Contribution) -> set[str]:
 
 
 def list_legacy_identifiers(contribution: Contribution) -> set[str]:
-    """Return the forms in which earlier versions, which misread some spellings, may have hashed the author's phone."""
+    """Return the incorrect forms of the author's phone number that earlier versions may have hashed."""
     contact, country = find_author_contact(contribution), contribution.territory.country
     if contact is None:
         return set()
@@ -34,7 +34,7 @@ def list_legacy_identifiers(contribution: Contribution) -> set[str]:
 
 
 def list_ids_by_same_author(contribution: Contribution) -> set[int]:
-    """Ids of this need or offer and of the others of its kind that share an email or a phone with it."""
+    """Return the ids of this contribution and of the others of its kind with the same email or phone number."""
     identifiers = list_identifiers(contribution)
     contacts = Contact.objects.authors().filter(contribution__kind=contribution.kind)
     rows = contacts.values_list("contribution", "email", "phone", "contribution__territory__country")
@@ -51,7 +51,7 @@ def list_blocked_offer_ids(need: Need) -> set[int]:
 
 
 def is_involved_in_report(need: Need) -> bool:
-    """Whether the requester awaits the review of a report, or was the subject of an upheld one."""
+    """Return whether the requester is in a report that awaits review, or was the subject of an upheld one."""
     matches = Match.objects.filter(Q(is_reported=True) | Q(keeps_apart=True, reported_by_helper=True))
     return matches.exists() and matches.filter(need__in=list_ids_by_same_author(need.contribution)).exists()
 

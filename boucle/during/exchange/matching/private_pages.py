@@ -47,7 +47,10 @@ class HelpPages(ContributionPages):
         act: Callable[..., object],
         done: str = "",
     ) -> HttpResponseBase:
-        """Adapt erasure and withdrawal: the shared pages say that the item is gone, which is false during a hold."""
+        """Handle erasure, withdrawal and restoration from the private page.
+
+        Unlike the base class, this allows for a delayed erasure and for an urgent need that staff will still check.
+        """
         if what == "erase" and request.method == "POST":
             if erasure.request_erasure(contribution=own.contribution, by=by):
                 return self.render(request, "erased", {})

@@ -38,7 +38,7 @@ class RegisteredPerson(models.Model):
 
 
 class RegisterAccess(models.Model):
-    """An entry in the register's access log. It outlives the people it concerns."""
+    """An entry in the register's access log. It is kept after the person is removed from the register."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")

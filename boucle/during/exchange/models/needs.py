@@ -55,10 +55,10 @@ class Need(models.Model):
     urgency_lowered_at = models.DateTimeField(null=True, blank=True)
     urgency_lowered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_weekly = models.BooleanField(default=False)
-    # The visit after the last confirmed one. While it is set, `due_at` is the later visit that must be confirmed.
+    # Weekly needs: the visit after the last confirmed one. `due_at` is then the next visit that needs confirming.
     next_visit_at = models.DateTimeField(null=True, blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
-    cares = models.JSONField(default=list)  # the requester's answer: values of Care, or NOT_SENSITIVE
+    cares = models.JSONField(default=list)  # the requester's answer: Sensitivity values or NOT_SENSITIVE
     reviewed_cares = models.JSONField(default=list)  # a dispatcher's answer
     are_cares_reviewed = models.BooleanField(default=False)  # false again once the request changes
     cares_reviewed_at = models.DateTimeField(null=True, blank=True)
@@ -104,7 +104,10 @@ class Need(models.Model):
 
     @property
     def is_urgent(self) -> bool:
-        """A withdrawn need stays urgent, because its author may have withdrawn it under threat or in despair."""
+        """Return whether the need is an unresolved emergency.
+
+        Withdrawing it does not end the emergency, because its author may have done so under threat or in despair.
+        """
         return self.urgent_since is not None and self.stage in OPEN_STAGES
 
     @property
@@ -260,12 +263,12 @@ class Match(models.Model):
 
     @property
     def is_helper_unsafe(self) -> bool:
-        """A volunteer who is now suspended was given the requester's details."""
+        """Return whether the volunteer got the requester's details and is now suspended."""
         return self.agreed_at is not None and self.offer.suspended_at is not None
 
     @property
     def awaits_new_consent(self) -> bool:
-        """Both had agreed, then the time or the place changed."""
+        """Return whether both sides had agreed but must agree again, because the time or place changed."""
         return self.standing == MatchStatus.ASKED and self.agreed_at is not None
 
     @property
@@ -286,13 +289,13 @@ class Match(models.Model):
 
     @property
     def check_at(self) -> datetime:
-        """When both are asked whether it happened: the morning after the deadline."""
+        """Return when to ask both sides whether the help took place, which is the morning after the deadline."""
         day = timezone.localdate(max(self.need.due_at, self.agreed_at or self.proposed_at)) + timedelta(days=1)
         return timezone.make_aware(datetime.combine(day, FOLLOW_UP_TIME))
 
 
 class Note(models.Model):
-    """A message from one side of a match to the other; `matching.jobs` purges it after the match ends."""
+    """A message from one side of a match to the other. A periodic task deletes it after the match ends."""
 
     match = models.ForeignKey(Match, models.CASCADE, related_name="notes")
     is_of_helper = models.BooleanField()
@@ -334,8 +337,7 @@ class Notification(models.Model):
 
     @property
     def mark(self) -> str:
-        """The part of the key that distinguishes it within its event and match; for a relayed message, the note's
-        id."""
+        """Return the deduplication suffix of the key. For a relayed message, it is the note's id."""
         return self.key.split(":")[-2]
 
     @property

@@ -7,7 +7,7 @@ from boucle.foundation.lifecycle.models import Contact
 
 
 class SmsReply(models.Model):
-    """Only dispatchers read it. It is deleted with its sender's contact details."""
+    """An SMS from a requester or a volunteer. Only dispatchers read it, and it is deleted with the sender's contact."""
 
     need = models.ForeignKey(Need, models.CASCADE, related_name="sms_replies")
     sender = models.ForeignKey(Contact, models.CASCADE, related_name="+")

@@ -41,10 +41,10 @@ def submit_need(
     alarm: str = "",
     needs_review: bool = False,
 ) -> lifecycle_actions.ProposalResult:
-    """Create a need, or return the existing one for a repeated request.
+    """Create a need. If the same request was already submitted, return the existing need.
 
-    `follow` builds the private path for the receipt (None: no receipt); `alarm` is the text that the form found
-    alarming.
+    `follow` builds the private page's path for the receipt, and None sends no receipt. `alarm` is any text in which the
+    form detected danger.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
     with transaction.atomic():
@@ -78,9 +78,11 @@ def revise_need(
     alarm: str = "",
     contact: dict[str, str] | None = None,
 ) -> None:
-    """New information reopens a closed need and goes back to staff. A stale form never holds up an alarm.
+    """Save the requester's revision of a need, reopen it if it was closed, and flag it for staff.
 
-    `contact` holds the fields of `ContactDetails` that change."""
+    `alarm` is any text in which the form detected danger. If it is set, a stale `seen` is ignored. `contact` holds the
+    `ContactDetails` fields to change.
+    """
     previous = lock_need(need)
     former_contact = identity.find_author_contact(previous.contribution)
     lifecycle_actions.revise(contribution=need.contribution, content=content, by=by, seen=None if alarm else seen)
@@ -107,7 +109,10 @@ def revise_need(
 
 
 def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
-    """Help may be on its way to the wrong place, or may never have come. Handing over does not mean "no danger"."""
+    """Flag a revised emergency again if its address changed or it had been referred to another service.
+
+    Rescuers may be on their way to the wrong place, or may never have come.
+    """
     was_handed_over = previous.stage == Stage.REFERRED and bool(previous.danger_text)
     remarks = []
     if was_handed_over:
@@ -192,7 +197,7 @@ def _create_need(
 def _find_duplicate_need(
     content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
 ) -> Need | None:
-    """Return the open need that this request repeats, if any; a different address or deadline makes it a new one."""
+    """Return the open need that this request duplicates, or None. The address and the deadline must be the same."""
     if not contact.phone and not contact.email:
         return None
     needs = (

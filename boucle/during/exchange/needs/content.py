@@ -1,4 +1,4 @@
-"""A need's own fields as contribution content, and its deadline."""
+"""Serialize the fields that a need adds to its contribution, and compute its deadline."""
 
 from datetime import date, datetime, time, timedelta
 from typing import Any

@@ -1,4 +1,4 @@
-"""Form mixin that never lets a validation error hold up a possible emergency."""
+"""Form mixin that accepts a possible emergency even if the form is invalid."""
 
 from typing import Any
 
@@ -33,9 +33,9 @@ class EmergencyForm(DangerForm):
         return data
 
     def _drop_errors(self, data: dict[str, Any]) -> list[str]:
-        """Clear field errors and return the rejected input, labelled.
+        """Clear the field errors and return the rejected values with their labels.
 
-        The hard rate limit, a non-field error, remains.
+        Non-field errors, such as the rate limit, are kept.
         """
         rejected = []
         for name in [key for key in self.errors if key != NON_FIELD_ERRORS]:

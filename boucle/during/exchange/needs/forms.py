@@ -106,7 +106,10 @@ def list_time_slots(bits: int) -> list[int]:
 
 
 class SensitivitiesForm(forms.Form):
-    """The question is optional, so that no request is rejected. An unanswered one counts as the most sensitive."""
+    """Form that asks which sensitive situations a request involves.
+
+    The question is optional. Without an answer, the request is treated as the most sensitive.
+    """
 
     cares = forms.MultipleChoiceField(
         label=gettext_lazy("Does the help involve any of these?"),

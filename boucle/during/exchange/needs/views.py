@@ -136,7 +136,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 @require_safe
 def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
-    """Download an A5 request slip to display in stairwells and shops. Staff enter the completed slips."""
+    """Download a printable A5 form with which residents can request help on paper."""
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404

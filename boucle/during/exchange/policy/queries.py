@@ -52,14 +52,14 @@ def _infer_sensitivities(need: Need) -> set[str]:
 
 
 def get_required_trust(need: Need) -> TrustLevel:
-    """Return the verification level that the need requires. If its cares are unknown, all of them apply."""
+    """Return the verification level that a volunteer needs. Unknown sensitivities are all assumed to apply."""
     return _get_trust_for_sensitivities(need, list(Sensitivity) if need.are_cares_unknown else list_sensitivities(need))
 
 
 def get_safe_trust(need: Need) -> TrustLevel:
-    """Return the required level, assuming every category until a dispatcher has reviewed the need.
+    """Return the verification level that a volunteer needs, assuming the worst until a dispatcher reviews the need.
 
-    The requester's answer and the word lists miss some sensitive needs.
+    The requester's answer and the keyword lists miss some sensitive needs.
     """
     return (
         get_required_trust(need) if need.are_cares_reviewed else _get_trust_for_sensitivities(need, list(Sensitivity))
@@ -96,8 +96,10 @@ def list_auto_matchable() -> list[Need]:
 
 
 def is_auto_matchable(need: Need) -> bool:
-    """Return whether a need may be matched without a dispatcher: never a possible emergency, possible spam or a
-    reported one."""
+    """Return whether a need may be matched without a dispatcher.
+
+    This is never so for a possible emergency, possible spam, or a requester involved in a report.
+    """
     rules, theme = find_rules(need.contribution.territory), need.contribution.theme_id
     if rules is None or theme is None or not rules.themes.filter(pk=theme).exists():
         return False

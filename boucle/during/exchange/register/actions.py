@@ -34,7 +34,7 @@ class ImportedRow:
 
 @transaction.atomic
 def import_people(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
-    """Add new people and complete known ones; nobody is removed. Returns one row for each row of the file."""
+    """Add new people to the register and update known ones, without removing anybody. Return one result per row."""
     # So that a resubmitted form adds nobody twice.
     Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)
     country = territory.country
@@ -122,9 +122,10 @@ def _select_running_calls() -> QuerySet[Callee]:
 def _find_duplicate(
     listed: ListedPerson, namesakes: list[RegisteredPerson], country: str, in_this_file: Container[int]
 ) -> RegisteredPerson | None:
-    """Return the registered person that a row repeats, if any.
+    """Return the registered person that an imported row duplicates, or None.
 
-    Rows of one file with different phone numbers are different people: if merged, reaching one would clear the other.
+    Two rows of one file with different phone numbers are never merged, because reaching one person would then mark both
+    as safe.
     """
     numbers = {phones.normalize(phone, country) for phone in listed.phones}
     for person in namesakes:

@@ -1,4 +1,4 @@
-"""Parse a social service's own spreadsheet: one person per row; unrecognised data goes into the remarks."""
+"""Parse a social service's spreadsheet of vulnerable people. Unrecognised columns go into each person's remarks."""
 
 import re
 import zipfile
@@ -28,7 +28,7 @@ SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|res
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b")
 PRIVATE_COLUMN = re.compile(
     r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
-)  # no caller needs them
+)  # callers do not need these columns
 # A French social security number, a Belgian national number or an IBAN, written in any cell.
 PRIVATE_NUMBER = re.compile(
     r"(?<![\d+])(?<!\d[ .])(?:[12][ .]?\d\d[ .]?[01]\d[ .]?\d[\dAB](?:[ .]?\d{3}){2}(?:[ ./]?\d\d)?"
@@ -75,7 +75,7 @@ class ListedPerson:
     source: str = ""  # position in the file
 
     def build_key(self, country: str) -> tuple[str, ...]:
-        """Deduplication key. A shared phone or a shared name alone does not make two people one."""
+        """Return the deduplication key: the name and the address, or the first phone number if there is no address."""
         place = text.tokenize(self.address) or [phones.normalize(phone, country) for phone in self.phones[:1]]
         return (*sorted(text.tokenize(self.name)), "@", *sorted(place))
 
@@ -130,7 +130,7 @@ def _is_ditto(cell: str) -> bool:
 
 
 def _has_cell_comments(file: BinaryIO) -> bool:
-    """Return whether the workbook has cell comments, which the reader drops although they often hold key details."""
+    """Return whether the workbook has cell comments. They may hold important details, but are not imported."""
     file.seek(0)
     if not zipfile.is_zipfile(file):
         return False
@@ -142,9 +142,9 @@ def _has_cell_comments(file: BinaryIO) -> bool:
 
 
 def _classify_columns(columns: list[str]) -> dict[str, str]:
-    """Map columns to their roles.
+    """Map each column to the kind of data it holds.
 
-    After "Personne à prévenir", a second "Nom" or "Tél." belongs to that contact person.
+    A "Nom" or "Tél." column repeated after "Personne à prévenir" describes the emergency contact.
     """
     roles: dict[str, str] = {}
     before_third_party: set[str] = set()

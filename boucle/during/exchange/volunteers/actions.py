@@ -1,4 +1,4 @@
-"""Verify, suspend and reinstate a volunteer. A suspension covers the person: all their offers, present and future."""
+"""Verify, suspend and reinstate volunteers. A suspension applies to all of a person's present and future offers."""
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
     """Record a volunteer's verification level, and end the matches that require a higher one.
 
-    A lower level also ends proposals: the requester was asked to accept somebody better verified.
+    Lowering the level also ends pending proposals, because the requester was shown the higher level.
     """
     is_lowered = trust < offer.trust
     offer.trust, offer.trusted_at, offer.trusted_by = trust, clock.now(), user
@@ -37,7 +37,10 @@ def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
 
 @transaction.atomic
 def suspend_pending_review(*, offer: Offer) -> None:
-    """After a report: cancel proposals, put agreed matches on hold, and bring each to the attention of staff."""
+    """Suspend a reported volunteer until a dispatcher decides.
+
+    Their proposals are cancelled. Their agreed matches are put on hold and flagged for staff.
+    """
     offers = select_offers_by_same_author(offer)
     others = list(_select_active_matches(offers).filter(is_reported=False, offer__suspended_at=None))
     offers.filter(suspended_at=None).update(suspended_at=clock.now())
@@ -121,7 +124,7 @@ def _select_active_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
 
 
 def _select_past_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
-    """Matches that are over, in which the volunteer learnt an address."""
+    """Return the ended matches of these offers in which the volunteer was given the requester's address."""
     return Match.objects.filter(offer__in=offers, agreed_at__isnull=False).exclude(standing__in=ACTIVE_STATUSES)
 
 

@@ -1,4 +1,4 @@
-"""The two-person rule of alerts and situation reports: who is asked to approve, and the logged override."""
+"""Apply the rule that a second person approves each alert and situation report, and log exceptions to it."""
 
 from dataclasses import dataclass
 from uuid import UUID
@@ -29,7 +29,7 @@ class Approver:
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
-    """Return who may approve the draft `uid`, each with the email that asked them."""
+    """Return the members who may approve the draft `uid`, each with the request email that they were sent."""
     users = list(_select_users(room, writer_id))
     emails = {
         email.user_id: email

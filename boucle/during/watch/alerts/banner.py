@@ -20,7 +20,7 @@ def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAle
 
 
 def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:
-    """Official warnings in force, the worst first; minor ones are only on the page of alerts."""
+    """Return the official warnings in force, most severe first. Minor ones appear only on the alerts page."""
     if territory is None or not _has_alerts_or_warnings(territory):
         return []
     now = clock.now()
@@ -33,7 +33,7 @@ def list_banner_warnings(territory: Territory | None) -> list[sources_queries.Lo
 
 @territories_queries.cache_by_revision
 def _has_alerts_or_warnings(place: Territory) -> bool:
-    """Check both kinds in one query, which on most days is all that a public page needs."""
+    """Return whether the territory has any alert or official warning, in a single query."""
     alerts = queries.select_public(place).filter(expires_at__gt=clock.now())
     return Territory.objects.filter(
         Exists(alerts) | Exists(sources_queries.select_warnings(place)), pk=place.pk

@@ -26,7 +26,7 @@ BULLET = re.compile(r"^(?:[-–•*]|\d{1,2}[.)])\s*")
 
 
 class PresetStepsField(forms.MultipleChoiceField):
-    """Rendered as required but may be empty: the form accepts custom steps instead."""
+    """Field for the preset instructions. It is displayed as required, but may be empty if custom ones are given."""
 
     widget = forms.CheckboxSelectMultiple
 

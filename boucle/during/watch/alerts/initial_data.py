@@ -50,7 +50,10 @@ def build_blank_initial(room: Room) -> dict[str, Any]:
 
 
 def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
-    """End the instructions with the shelters that have room, in place of those that an earlier alert named."""
+    """Return the form's initial data with the open, non-full shelters appended to the instructions.
+
+    Shelters named by an earlier alert are removed first.
+    """
     with translation.override(phrases.list_languages(room.situation.territory.country)[0][0]):
         prefix = _("Open shelter: %(name)s") % {"name": ""}
     shelters = [each for each in shelters_queries.select_shelters(room).filter(closed_at=None) if not each.is_full]
@@ -121,7 +124,7 @@ def build_default_headline(
 
 
 def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
-    """Empty if the headline was generated, so that it follows a change of area or of hazard."""
+    """Return the alert's headline if staff wrote it, or "" if it was generated and should be generated again."""
     place, communes = alert.room.situation.territory, list(alert.communes.all())
     default = build_default_headline(text["event"], alert.streets, communes, place, text["language"])
     return "" if text["headline"] == default else str(text["headline"])

@@ -1,4 +1,4 @@
-"""Alerts and reports that await approval, disputed denials, and what a closed situation left in force."""
+"""Open items for drafts that await approval, disputed denials, and publications still in force after closing."""
 
 from datetime import timedelta
 
@@ -61,8 +61,10 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def _build_outlasting_alert_source() -> ItemSource:
-    """List alerts that outlast their closed situation as they near expiry, since a closed log gets no renewal
-    reminder."""
+    """Build the open-item source for alerts that are still in force after their situation closed.
+
+    A closed log gets no renewal reminder, so this item replaces it.
+    """
     now = clock.now()
     alerts = PublicAlert.objects.filter(
         ~Exists(SENT_SUCCESSORS),

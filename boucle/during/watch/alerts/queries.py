@@ -60,7 +60,7 @@ def list_current(territory: Territory) -> list[PublicAlert]:
 
 
 def has_other_danger(end: PublicAlert) -> bool:
-    """Whether another alert or crisis goes on in the territory of this end of an alert."""
+    """Return whether another alert or real crisis is under way in the territory of the cancellation `end`."""
     territory = end.room.situation.territory
     alerts = [each for each in list_current(territory) if each.pk != end.follows_id]
     crises = [each for each in situations_queries.list_overlapping(territory) if each.pk != end.room_id]
@@ -91,7 +91,7 @@ def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
 
 
 def is_in_force(alert: PublicAlert) -> bool:
-    """Return whether a sent alert still applies; it must carry the `is_followed` annotation."""
+    """Return whether a sent alert still applies. The alert must have the `is_followed` annotation."""
     is_followed = getattr(alert, "is_followed", False)
     is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
     return is_published and not is_followed and alert.expires_at > clock.now()

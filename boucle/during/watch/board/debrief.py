@@ -1,4 +1,4 @@
-"""The debrief's charts of delays and log activity, and the same figures as facts for lessons."""
+"""Charts and statistics of a room's delays and log activity, for the debrief."""
 
 from datetime import datetime
 from typing import Any

@@ -72,7 +72,10 @@ def _get_question_times(room: Room) -> tuple[dict[int, datetime], dict[int, date
 
 
 def _get_logging_times(room: Room) -> tuple[dict[int, datetime], dict[int, datetime]]:
-    """Return when each manual entry happened and was logged, excluding corrections and signal entries."""
+    """Return two maps by entry id: when each event happened, and when it was logged.
+
+    Only entries written by a member count, excluding corrections and entries about a signal.
+    """
     entries = (
         room.entries.exclude(written_by=None)
         .filter(corrects=None, signal=None)

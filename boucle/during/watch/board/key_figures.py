@@ -1,4 +1,4 @@
-"""The overview's figures about people, and the prepared things that a new crisis has not used yet."""
+"""Compute the overview's counts of people, and list the prepared messages, register and shelters not yet used."""
 
 from dataclasses import dataclass
 from typing import Any

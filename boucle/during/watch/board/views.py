@@ -22,7 +22,7 @@ from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.core import clock, ids
 
-FRAGMENT_CACHE_SECONDS = 2  # a dashboard that got an event this recently asks again
+FRAGMENT_CACHE_SECONDS = 2  # a dashboard reloads again if its last event is this recent
 
 
 @require_safe

@@ -1,1 +1,1 @@
-"""Automatic classification of messages: type, urgency, topic and place. It orders the queue but never decides."""
+"""Classify messages by type, urgency, topic and place. Staff can override every result."""

@@ -32,7 +32,7 @@ class Classification:
     is_borderline: bool = False  # the danger detector nearly flagged it
 
     def as_emergency(self) -> "Classification":
-        """Return a copy with the highest urgency; an emergency is never shown as an offer or as noise."""
+        """Return a copy with the highest urgency. An offer or noise becomes a request."""
         reading = (
             MessageCategory.REQUEST if self.reading in (MessageCategory.OFFER, MessageCategory.NOISE) else self.reading
         )
@@ -41,7 +41,7 @@ class Classification:
 
 @dataclass(frozen=True)
 class GeocodedPlace:
-    """`is_exact` is true for a point, house or street, false for a commune centre."""
+    """A place found in a message. `is_exact` is True for a point, house or street, and False for a commune centre."""
 
     name: str
     lat: float
@@ -93,9 +93,10 @@ def load_bundled_model() -> linear_model.LinearModel:
 
 
 def geocode_text(text: str, territory: Territory) -> GeocodedPlace | None:
-    """Return the one place that a message names: coordinates, an address, a named place, else a commune.
+    """Return the place that a message names, or None if it names none or is ambiguous.
 
-    Returns None if it names none or is ambiguous. Streets need the territory's addresses to be loaded.
+    It tries coordinates, then addresses, landmarks and communes. Street addresses are found only if the territory's
+    addresses have been loaded.
     """
     for written in place_names.extract_coordinates(text):
         if point := points.parse_point(written):

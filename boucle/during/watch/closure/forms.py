@@ -1,4 +1,4 @@
-"""The closing form. Its defaults end nothing."""
+"""Form for choosing what to end when a situation is closed. By default nothing is ended."""
 
 from collections.abc import Sequence
 from typing import Any

@@ -1,4 +1,4 @@
-"""Everything that is still open in a situation, sorted by what closing does to it."""
+"""List everything that is still open in a situation, grouped by how closing affects it."""
 
 from dataclasses import dataclass
 
@@ -50,6 +50,6 @@ def load_open_inventory(room: Room) -> Inventory:
 
 
 def list_matched_offer_ids(situation: Situation) -> frozenset[int]:
-    """Return the offers matched to an open request, which would lose its helper if they were archived."""
+    """Return the ids of the situation's offers that have an active match. Closing must not archive them."""
     matches = Match.objects.active().filter(offer__contribution__situation=situation)
     return frozenset(matches.values_list("offer", flat=True))

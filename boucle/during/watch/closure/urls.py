@@ -1,4 +1,4 @@
-"""Routes of closing. The root URLconf puts them in the `moderation` namespace, beside the pages of situations."""
+"""Routes to close and reopen a situation. The root URLconf includes them in the `moderation` namespace."""
 
 from django.urls import path
 

@@ -1,4 +1,4 @@
-"""Log entries prepared for display, with their ticks, strike and settling entries."""
+"""Prepare log entries for display, with their acknowledgements, corrections and resolving entries."""
 
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -102,7 +102,7 @@ def _render_entry(
 @require_POST
 @room_view
 def acknowledge_entry(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Acknowledge the log entry whose number is `line`, then return to it in the filtered log."""
+    """Acknowledge the log entry numbered `line`, then redirect to it in the filtered log."""
     ctx = get_room_context(request, number)
     value = request.POST.get("line", "")
     if not value:

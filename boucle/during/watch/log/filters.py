@@ -28,7 +28,10 @@ def _build_choice_field(label: Any, choices: list[tuple[Any, Any]]) -> forms.Cho
 
 
 class LogFilter(forms.Form):
-    """The log's query parameters. `tick` is a role that has yet to acknowledge; `before` is the pagination cursor."""
+    """The log's query parameters.
+
+    `tick` selects the entries that a role has yet to acknowledge. `before` is the pagination cursor.
+    """
 
     kind = _build_choice_field(pgettext_lazy("log", "Kind"), EntryKind.choices)
     direction = _build_choice_field(pgettext_lazy("log", "Way"), Direction.choices)
@@ -92,7 +95,10 @@ def _alias_asked_roles(entries: QuerySet[LogEntry]) -> QuerySet[LogEntry]:
 
 
 def _build_asked_role_filter(role: str) -> Q:
-    """Match the role in the JSON text of `asked_roles`: SQLite escapes accents, PostgreSQL does not."""
+    """Build a filter for the entries that a role must acknowledge.
+
+    It matches the JSON text with and without escaped accents, because SQLite escapes them and PostgreSQL does not.
+    """
     return Q(asked__icontains=json.dumps(role)) | Q(asked__icontains=json.dumps(role, ensure_ascii=False))
 
 

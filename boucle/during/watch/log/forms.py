@@ -31,7 +31,7 @@ class RolesField(forms.Field):
 
 
 class EntryForm(forms.Form):
-    """A log entry of one room. `settles` is an entry's number; `signal` is a signal's id."""
+    """Form for a log entry. `settles` is the number of the entry that it resolves, and `signal` is a signal's id."""
 
     uid = forms.UUIDField(
         required=False, error_messages={"invalid": gettext_lazy("This line has no valid identifier.")}

@@ -1,7 +1,7 @@
 """Render and cache the log page's entries and filters.
 
-After a tick or a correction every open page reloads at once. Each log change is a room event, so the latest event
-number is part of the cache key.
+The cache matters because every open page reloads after an acknowledgement or a correction. Its key includes the room's
+latest event number, which changes with the log.
 """
 
 from collections.abc import Sequence
@@ -55,7 +55,7 @@ class Listing:
 
 @dataclass
 class SessionPage:
-    """The full page last served to one session; without JavaScript, the log is followed by reloading."""
+    """The full log page last served to one session, cached because users without JavaScript reload it often."""
 
     parts_around_uid: Sequence[bytes] = ()  # each form needs a fresh uid, or its entry would be deduplicated
 
@@ -69,7 +69,7 @@ def build_cache_key(inside: RoomContext, query: QueryDict) -> ListingKey:
 
 @lru_cache(maxsize=CACHE_SIZE)
 def get_session_cache_slot(wanted: ListingKey, cookies: str, roles: tuple[str, ...]) -> SessionPage:
-    """Return a cache slot that the view fills. Keyed by cookies, so sessions never share a page."""
+    """Return the session's cached page, which is empty until the view fills it. The arguments form the cache key."""
     return SessionPage()
 
 

@@ -1,4 +1,4 @@
-"""Log entries written for events of the packages below."""
+"""Signal receivers that write the events of other apps to the room's log."""
 
 from typing import Any
 
@@ -22,7 +22,10 @@ def log_danger(*, situation: Situation | None, summary: str, **kwargs: Any) -> N
 
 
 def log_action(*, situation: Situation, text: str, user: User | None, **kwargs: Any) -> None:
-    """Log an action of a lower package. The user is only named: they may lack the right to write in the room."""
+    """Write another app's action to the log, unless the situation is closed.
+
+    The user is recorded as the sender rather than the author, because they may not have access to the room.
+    """
     room = actions.lock_room(actions.get_or_create_room(situation))
     if not room.situation.is_closed:
         entries.create_entry(room=room, draft=entries.EntryDraft(text, sender=str(user or "")))

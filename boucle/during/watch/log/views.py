@@ -53,7 +53,7 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _serve_cached_page(request: HttpRequest, inside: RoomContext) -> HttpResponse:
-    """Reuse the page this session last got if nothing changed. The caller has checked permissions."""
+    """Serve the session's cached log page, rendering it again if it is stale. The caller checks permissions."""
     wanted, initial = listing.build_cache_key(inside, request.GET), _build_initial(request)
     cached = listing.get_session_cache_slot(wanted, request.headers.get("Cookie", ""), tuple(inside.room.roles))
     uid, can_cache = str(initial["uid"]).encode(), "CSRF_COOKIE" in request.META and not get_messages(request)
@@ -145,5 +145,5 @@ def _sync_entry(inside: RoomContext, data: Any) -> dict[str, Any]:
 
 
 def _build_problem_response(status: int, message: str) -> JsonResponse:
-    """Return an RFC 9457 problem."""
+    """Return a JSON error response in the RFC 9457 "problem details" format."""
     return JsonResponse({"title": message, "status": status}, status=status, content_type="application/problem+json")

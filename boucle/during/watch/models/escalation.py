@@ -1,4 +1,4 @@
-"""Who was notified of an open item that nobody attends to."""
+"""Record of the notifications sent to staff about an unattended open item."""
 
 from datetime import datetime
 
@@ -26,7 +26,10 @@ class Escalation(models.Model):
         return self.key
 
     def covers(self, item: OpenItem) -> bool:
-        """Return False if the item has raised a new alarm or become urgent since this escalation."""
+        """Return whether this escalation still applies.
+
+        It stops applying if the item has a new alarm or becomes urgent.
+        """
         is_newer = item.unattended_since is not None and item.unattended_since > self.unattended_since
         return not is_newer and self.is_urgent >= item.is_urgent
 

@@ -28,7 +28,7 @@ class LogEntry(models.Model):
     priority = models.PositiveSmallIntegerField(choices=Priority.choices, default=Priority.NORMAL)
     reason = models.CharField(max_length=1000, blank=True)  # decisions only
     rests_on = models.CharField(max_length=500, blank=True)  # decisions only: "line 12, signal 4"
-    due_at = models.DateTimeField(null=True, blank=True)  # review time of an open entry
+    due_at = models.DateTimeField(null=True, blank=True)  # when an open entry must be reviewed
     asked_roles = models.JSONField(default=list)  # roles that must tick it
     settles = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="settled_by")
     signal = models.ForeignKey(Signal, models.PROTECT, null=True, blank=True, related_name="entries")

@@ -21,7 +21,10 @@ USER = settings.AUTH_USER_MODEL
 
 
 class SituationReport(models.Model):
-    """Written by one member and signed by another. Once signed, the database rejects changes."""
+    """A situation report, written by one member and signed by another.
+
+    The database rejects changes once it is signed.
+    """
 
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)
     room = models.ForeignKey(Room, models.PROTECT, related_name="reports")

@@ -1,4 +1,4 @@
-"""Equipment and teams, and what makes some of them unavailable."""
+"""Equipment and teams, and their commitments during a crisis."""
 
 from django.db import models
 from django.db.models import Q
@@ -9,9 +9,10 @@ from boucle.foundation.tasks.models import Task
 
 
 class Resource(models.Model):
-    """Equipment or a team. A plan's entry gets its row on first use, with the entry locked.
+    """A piece of equipment or a team that a crisis can use.
 
-    Real crises share that row, which has no room. An exercise has its own rows, and so does a resource typed in a room.
+    A resource listed in a plan gets one row on first use, which has no room and is shared by all real crises. Resources
+    used in an exercise or added by hand belong to their room.
     """
 
     room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="resources")

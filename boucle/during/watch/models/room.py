@@ -57,7 +57,7 @@ class Seat(models.Model):
 
 
 class FieldMember(models.Model):
-    """Somebody without an account who joined a role through the room's link. Deleted with their contact."""
+    """A field worker without an account, who joined a role through the room's link. Deleted with their contact."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="field_members")
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="field_member")

@@ -61,7 +61,7 @@ class Household(models.Model):
     needs_met_at = models.DateTimeField(null=True, blank=True)
     arrived_at = models.DateTimeField()
     left_at = models.DateTimeField(null=True, blank=True)
-    # An earlier stay that may be of the same household, until somebody answers.
+    # An earlier stay that may be the same household's. Cleared once staff confirm or reject the duplicate.
     similar_to = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
     is_superseded = models.BooleanField(default=False)  # by a later stay of the same household: totals skip it
     form_key = models.UUIDField(unique=True)  # idempotency key
@@ -75,7 +75,7 @@ class Household(models.Model):
 
 
 class RegisterAccess(models.Model):
-    """One reading of names in a shelter's register."""
+    """An access log entry, written each time that names in a shelter's register are shown."""
 
     shelter = models.ForeignKey(Shelter, models.CASCADE, related_name="accesses")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")

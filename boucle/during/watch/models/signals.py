@@ -107,7 +107,7 @@ class Message(models.Model):
     lon = models.FloatField(null=True, blank=True)
     said_at = models.DateTimeField()
     received_at = models.DateTimeField()
-    # Original, if duplicate.
+    # The original message, if this one is a duplicate.
     copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
     photo = models.BinaryField(null=True)  # re-encoded without metadata
     is_unread = models.BooleanField(default=False)
@@ -146,7 +146,7 @@ class SimilarityKey(models.Model):
 
 
 class Check(models.Model):
-    """An append-only change of a signal's verification level."""
+    """One change of a signal's verification level. Rows are never updated."""
 
     signal = models.ForeignKey(Signal, models.PROTECT, related_name="checks")
     source = models.CharField(max_length=9, choices=VerificationLevel.choices, blank=True)
@@ -165,7 +165,7 @@ class Check(models.Model):
 
 
 class Observation(models.Model):
-    """A resident's report. Never public: see the registration of its kind."""
+    """A resident's report to the crisis room. It is never public."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="observation")
     topic = models.CharField(max_length=8, choices=Topic.choices, default=Topic.OTHER)

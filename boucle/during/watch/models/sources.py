@@ -1,4 +1,4 @@
-"""Watched sources, the warnings and water heights that they give, and the scenarios that these propose."""
+"""Watched sources, the warnings and water heights that they provide, and the resulting scenario proposals."""
 
 from django.conf import settings
 from django.db import models
@@ -103,7 +103,7 @@ class GaugeReading(models.Model):
 
 
 class ServiceQuota(models.Model):
-    """When a rate-limited service may be called again. The limit is the account's, so it outlives any source."""
+    """The time at which a rate-limited service may be called again, shared by all the sources that use it."""
 
     variety = models.CharField(max_length=8, choices=SourceType.choices, unique=True)
     next_at = models.DateTimeField()
@@ -113,7 +113,7 @@ class ServiceQuota(models.Model):
 
 
 class Proposal(models.Model):
-    """A scenario's trigger was met: somebody must activate the scenario, or decline."""
+    """A proposal to activate a scenario whose trigger was met. A member must accept or decline it."""
 
     scenario = models.ForeignKey(Scenario, models.CASCADE, related_name="+")
     trigger = models.ForeignKey(Trigger, models.SET_NULL, null=True, related_name="+")

@@ -1,4 +1,4 @@
-"""Residents who are sent the alerts of a territory, and the progress of each sending."""
+"""Residents who subscribe to a territory's alerts, and the delivery of each alert to them."""
 
 from django.conf import settings
 from django.db import models
@@ -14,9 +14,10 @@ USER = settings.AUTH_USER_MODEL
 
 
 class AlertSubscriber(models.Model):
-    """One way to reach one address: a household may share a number.
+    """A phone number, email address or browser that receives alerts for one street address.
 
-    It is personal data, kept until they leave or staff remove it."""
+    It is personal data, kept until the subscriber leaves or staff remove it.
+    """
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")  # their commune, if it is known
     channel = models.CharField(max_length=5, choices=AlertChannel.choices)
@@ -49,7 +50,10 @@ class AlertSubscriber(models.Model):
 
 
 class AlertDispatch(models.Model):
-    """Subscribers are queued in chunks, in id order, so that a killed worker resumes where it stopped."""
+    """The progress of sending one alert.
+
+    Subscribers are queued in chunks by id, so that a stopped worker can resume.
+    """
 
     alert = models.OneToOneField(PublicAlert, models.CASCADE, primary_key=True, related_name="dispatch")
     last_subscriber_id = models.BigIntegerField(default=0)

@@ -1,1 +1,1 @@
-"""Everything unresolved, across packages: one query for the pages that list it, and its escalation to staff."""
+"""List the unresolved items of all apps, and notify staff of those that nobody attends to."""

@@ -1,4 +1,4 @@
-"""The one list of open items, read by the wall, the handover, the staff home and the closing page."""
+"""Query the open items for the dashboard, the handover, the staff home and the closing page."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -45,7 +45,7 @@ class ItemGroup:
 
     @property
     def url(self) -> str:
-        """The page that lists them all."""
+        """Return the URL of the page that lists all the items of this group."""
         query = {"situation": self.situation_id} if self.situation_id else {}
         return f"{reverse('watch:open_items')}?{urlencode({**query, 'kind': self.kind})}"
 
@@ -92,10 +92,10 @@ def list_open_items(
     kind: str = "",
     offset: int = 0,
 ) -> list[ItemGroup]:
-    """Return the open items grouped by kind, with the groups that hold emergencies first.
+    """Return the open items grouped by kind, with the groups that contain emergencies first.
 
     A real `situation` also gets its territory's items that are urgent, shared between crises or in no open situation.
-    Without `situation`, every real item is listed. `user` keeps only the territories where they may see every theme.
+    Without `situation`, all real items are listed. `user` limits them to territories where that user sees every theme.
     """
     territory_ids = None if user is None else list_visible_territory_ids(user)
     if territory_ids == []:

@@ -140,7 +140,7 @@ def _build_log_entry_source() -> ItemSource:
 
 
 def _build_log_entry_item(entry: LogEntry) -> OpenItem:
-    # A renewal question is the only one that the site asks by itself. Staff must be notified before its deadline.
+    # The only questions without an author are alert renewal reminders. Notify staff before their deadline.
     is_renewal = entry.written_by_id is None and entry.kind == EntryKind.QUESTION
     return OpenItem(
         key=f"log_entry:{entry.pk}",

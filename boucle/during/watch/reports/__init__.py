@@ -1,6 +1,6 @@
-"""Situation reports: computed figures, and texts that one member writes and another signs.
+"""Situation reports, which one member writes and another signs.
 
-A *figure* is a snapshot, with its time and a link to its rows. A *section* answers one question; its text may be
-carried over from the last report, flagged until reviewed. A *reader* gets each signed report by email and needs no
-account.
+A *figure* is a count computed at a given time, with a link to the rows that it counts. A *section* is a text that
+answers one question, and may be carried over from the last report. A *reader* gets each signed report by email and
+needs no account.
 """

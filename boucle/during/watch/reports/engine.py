@@ -12,9 +12,9 @@ def hash_text(text: str) -> str:
 
 
 def merge_edit(base: str, submitted: str, current: str) -> tuple[str, bool]:
-    """Three-way merge of `submitted` and `current`, where `base` is the hash of the text that was edited.
+    """Merge an edit with a concurrent one, and return the text and whether both versions had to be combined.
 
-    Returns the text, and whether both versions had to be combined.
+    `base` is the hash of the text from which `submitted` was edited.
     """
     if submitted == current or hash_text(current) == base:
         return submitted, False

@@ -63,7 +63,7 @@ class Figure:
 
 @dataclass(frozen=True)
 class ComparedFigure:
-    """A figure and its change since the last report; `difference` is None if there is no such report."""
+    """A figure and its change since the last report. `difference` is None if the two cannot be compared."""
 
     figure: Figure
     difference: float | None
@@ -139,7 +139,10 @@ def _build_figure(name: str, label: Any, value: float | None, address: str, unit
 
 
 def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
-    """Use the writer's count. Boucle itself knows only those who came to a shelter, which is a lower bound."""
+    """Build the "People evacuated" figure from the count that the report's writer `declared`.
+
+    Without one, use the number of people received in shelters, marked as a lower bound.
+    """
     page = reverse("watch:shelters", args=[room.pk])
     if declared is not None:
         return _build_figure("people.evacuated", _("People evacuated"), declared, page)
@@ -293,7 +296,10 @@ def compare_figures(report: SituationReport, last: SituationReport | None) -> li
 
 
 def _subtract(figure: Figure, before: Figure | None) -> float | None:
-    """Return None unless both values are known and counted alike. A missing figure is zero, except about people."""
+    """Return a figure's change since the last report, or None if the two values cannot be compared.
+
+    A figure absent from the last report counts as zero, unless it is a count of people.
+    """
     if before is None:
         return None if figure.group == PEOPLE else figure.value
     if figure.value is None or before.value is None or (figure.group == PEOPLE and figure.unit != before.unit):

@@ -40,9 +40,9 @@ CONFIDENCES = [
 
 @dataclass(frozen=True)
 class SectionEditor:
-    """Template data for one section.
+    """Template data for editing one section.
 
-    `last` is the previous report's text, if not carried over; `entries` are suggested log entries.
+    `last` is the previous report's text if it was not carried over. `entries` are log entries suggested for it.
     """
 
     section: Section

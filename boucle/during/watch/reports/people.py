@@ -1,4 +1,4 @@
-"""The counts of people that lead a situation report. A count is None when nothing was recorded about it."""
+"""Count the people affected, for the top of a situation report. A count is None if nothing was recorded."""
 
 from dataclasses import dataclass
 

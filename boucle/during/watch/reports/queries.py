@@ -42,7 +42,10 @@ def get_period_start(room: Room, last: SituationReport | None) -> datetime:
 
 @dataclass(frozen=True)
 class PendingStep:
-    """Who must act next: the writer, or those who may sign. `is_in_room`: they hold a seat."""
+    """The members who must act next on a draft: its writer, or those who may sign it.
+
+    `is_in_room` is True if they currently hold a role in the room.
+    """
 
     needs_signature: bool
     names: list[str]

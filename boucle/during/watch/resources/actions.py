@@ -46,7 +46,7 @@ def add_resource(*, room: Room, user: User, name: str, quantity: int | None, is_
 
 
 def _lock_stock(room: Room, stock: Stock) -> Stock:
-    """Reload the stock under a lock that every crisis takes, creating the row of a plan's entry on first use."""
+    """Lock and reload a resource with its commitments. A plan's entry gets its `Resource` row on first use."""
     source = type(stock.source).objects.select_for_update().filter(pk=stock.source.pk).first()
     if source is None:
         raise NotAllowedError(_("This resource is no longer listed."))
@@ -64,9 +64,10 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
 
 @transaction.atomic
 def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> list[Commitment]:
-    """Commit units or mark them out of service. Raise NotAllowedError, saying who has them, if too few are available.
+    """Commit units of a resource, or mark them out of service. Raises NotAllowedError if too few are available.
 
-    Return the commitments that it may repeat: those for the same task and place, or all if the quantity is unknown.
+    Returns the earlier commitments that this one may duplicate. They are those for the same task and place, or all of
+    them if the resource's quantity is unknown.
     """
     rules.check_enter(room, user)
     room = actions.lock_room(room)
@@ -92,14 +93,20 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
 
 
 def can_release(commitment: Commitment, room: Room, user: User) -> bool:
-    """Another crisis keeps what it has committed, until it closes. Anybody may put a resource back in service."""
+    """Return whether the user may release a commitment from this room.
+
+    Units committed by another open crisis can be released only by a user with access to that crisis's room.
+    """
     is_free = commitment.room_id == room.pk or commitment.is_out_of_service or commitment.room.situation.is_closed
     return is_free or rules.can_enter(commitment.room, user)
 
 
 @transaction.atomic
 def release(*, room: Room, user: User, commitment: Commitment, is_broken: bool = False) -> None:
-    """Make the units available again, or out of service if `is_broken`. Both crises' logs record it."""
+    """End a commitment, making its units available again or, if `is_broken`, out of service.
+
+    If another crisis had committed them, both logs record it.
+    """
     rules.check_enter(room, user)
     if not can_release(commitment, room, user):
         raise NotAllowedError(_("Another crisis has committed this resource: ask its crisis cell."))

@@ -18,7 +18,10 @@ from boucle.foundation.territories.queries import match_containing, match_within
 
 @dataclass(frozen=True)
 class Stock:
-    """A resource and its current commitments. `entry` is in a plan; `resource` is None until its first use."""
+    """A resource and its current commitments.
+
+    `entry` is its entry in a plan, if any. `resource` is None until that entry is first used.
+    """
 
     entry: Means | Reserve | None
     resource: Resource | None
@@ -54,7 +57,7 @@ def select_current() -> QuerySet[Commitment]:
 
 
 def _match_typed_nearby(room: Room) -> Q:
-    """Match the resources typed in an overlapping real crisis that is still open."""
+    """Build a filter for the resources that were added by hand in an overlapping real crisis that is still open."""
     path, territory_id = "room__situation__territory", room.situation.territory_id
     is_running = Q(room__situation__nature__in=PUBLIC_NATURES, room__situation__closed_at=None)
     return is_running & Q(match_containing(territory_id, path) | match_within([territory_id], path))
@@ -78,13 +81,13 @@ def list_stocks(room: Room) -> list[Stock]:
 
 
 def select_idle(room_id: int) -> QuerySet[Commitment]:
-    """Select what the room has committed to a task that has ended."""
+    """Return the room's unreleased commitments whose task has ended."""
     committed = select_current().filter(room=room_id, is_out_of_service=False, task__isnull=False)
     return committed.exclude(task__standing__in=OPEN_STATUSES)
 
 
 def describe(commitment: Commitment, room: Room) -> str:
-    """Say how many units are where. Another crisis is only named, since its tasks are not the reader's."""
+    """Format a commitment's quantity, task and place. For another crisis's commitment, give only that crisis's name."""
     count = {"count": commitment.quantity}
     state = (_("Out of service: %(count)d") if commitment.is_out_of_service else _("Committed: %(count)d")) % count
     if commitment.room_id != room.pk:

@@ -1,4 +1,4 @@
-"""The blank paper register."""
+"""Render a blank shelter register to fill in on paper."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Reads of shelters and of their registers."""
+"""Query shelters and their registers."""
 
 import re
 from dataclasses import dataclass
@@ -44,7 +44,10 @@ def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
 
 
 def list_public_shelters(territory: Territory) -> list[PublicShelter]:
-    """Return the open shelters, even of a closed crisis: those with room first, then the territory's own."""
+    """Return the open shelters, even if their crisis is closed.
+
+    Those with free places come first, then those in the territory itself.
+    """
     shelters = select_real_shelters(territory).filter(closed_at=None).select_related("fiche")
     return [
         PublicShelter(
@@ -77,13 +80,13 @@ def select_unopened_refuges(room: Room) -> QuerySet[Refuge]:
 
 
 def list_alternatives(shelter: Shelter) -> list[Shelter]:
-    """Return the other open shelters, those with room first."""
+    """Return the other open shelters, starting with those that have free places."""
     others = select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk)
     return sorted(others, key=lambda each: each.is_full)
 
 
 def build_name_key(name: str) -> str:
-    """Ignore case, accents and word order, so that “Léa MARTIN” equals “martin, lea”."""
+    """Return a comparison key that ignores case, accents and word order (“Léa MARTIN” equals “martin, lea”)."""
     return " ".join(sorted(re.findall(r"\w+", text.fold(name)))) or name
 
 

@@ -1,4 +1,4 @@
-"""The triage queue: emergencies, then unread messages (the most worrying first), then the rest, dismissed ones last."""
+"""Query the triage queue. Emergencies come first, then unread signals, then the rest, with dismissed ones last."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -69,7 +69,10 @@ ALLOWED_VALUES = {
 
 @dataclass
 class QueuePage:
-    """`counts` is per message type, ignoring the `reading` filter; `count` is the total over all pages."""
+    """One page of the triage queue.
+
+    `counts` gives the number of signals per category, ignoring the category filter. `count` covers all pages.
+    """
 
     rows: list[Signal] = field(default_factory=list)
     counts: dict[str, int] = field(default_factory=dict)
@@ -104,13 +107,16 @@ def load_queue_page(room: Room, user: User, filters: Filters, page: int = 1) -> 
 
 
 def prefetch_unread(limit: int) -> "Prefetch[Any]":
-    """Sets `unread` on each signal: its most pressing unread messages."""
+    """Return a Prefetch that sets `unread` on each signal to its most urgent unread messages."""
     unread = Message.objects.filter(is_unread=True).defer("photo").order_by(*UNREAD_ORDER)
     return Prefetch("messages", unread[:limit], to_attr="unread")
 
 
 def get_last_message_id(room: Room) -> int:
-    """Return the room's latest message id. Read it before the rest of a page: see `Signal.last_seen_message`."""
+    """Return the id of the room's latest message.
+
+    Views call this before their other queries, so that a message that arrives meanwhile is not counted as seen.
+    """
     return room.messages.order_by("-id").values_list("id", flat=True).first() or 0
 
 

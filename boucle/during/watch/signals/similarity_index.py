@@ -55,9 +55,9 @@ def extract_message_features(message: Message, reading: str = "") -> TextFeature
 def extract_features(
     text: str, origin: str, place: str, lat: float | None, lon: float | None, reading: str, *, is_urgent: bool = False
 ) -> TextFeatures:
-    """Extract a message's features.
+    """Return the features by which a message is compared with others.
 
-    A transcribed one gets no shingles, so an agent's wording never makes a duplicate.
+    A message transcribed by staff gets no shingles, so that their repeated wording does not mark it as a duplicate.
     """
     point = None if lat is None or lon is None else (lat, lon)
     features = tokenizer.extract_features(text, point, place=place, is_request=reading == MessageCategory.REQUEST)

@@ -1,4 +1,4 @@
-"""Signals similar enough to suggest a merge, but not to merge automatically."""
+"""Find the signals that are similar enough to suggest a merge, but not to be merged automatically."""
 
 from boucle.during.watch.models import Signal
 from boucle.during.watch.signals import similarity_index

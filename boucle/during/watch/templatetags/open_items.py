@@ -1,4 +1,4 @@
-"""Open items in templates. The staff home needs a tag, since it belongs to a package below this one."""
+"""Template tags that show open items, for pages such as the staff home whose app cannot import this one."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Official sources on the staff home, which belongs to a package below this one."""
+"""Template tag that shows official sources on the staff home, whose app cannot import this one."""
 
 from typing import Any
 
@@ -12,7 +12,7 @@ register = template.Library()
 
 @register.inclusion_tag("watch/sources/offer.html")
 def offer_sources(user: User) -> dict[str, Any]:
-    """Show the warnings in force and the failing sources of a member's territories, or offer sources if none is on."""
+    """Return the warnings and source status of a member's watched territories, and the territories not yet watched."""
     watched = [
         (place, queries.list_alerts_in_force(place), coverage.get_coverage(place))
         for place in queries.list_watched_territories(user)

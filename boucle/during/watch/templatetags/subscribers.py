@@ -1,4 +1,4 @@
-"""Show how a subscriber is reached."""
+"""Template filters that format a subscriber's contact details."""
 
 from django import template
 

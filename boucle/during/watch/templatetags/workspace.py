@@ -1,4 +1,4 @@
-"""Parts of the workspace that appear on the pages of lower packages."""
+"""Template tags that show parts of the crisis workspace on the pages of other apps."""
 
 from typing import Any
 
@@ -47,7 +47,7 @@ def field_contacts(contact: Contact) -> dict[str, Any]:
 
 @register.simple_tag
 def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, OutgoingSms | None]]:
-    """List a task's assignees without an email, with the latest SMS sent to each about it, and log the access."""
+    """Return a task's assignees who have no email, each with the latest SMS sent about the task. Logs the access."""
     contacts = list(Contact.objects.filter(entrusted__task=task, email=""))
     if not contacts:
         return []

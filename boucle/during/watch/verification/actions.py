@@ -80,9 +80,9 @@ def release_signal(*, signal: Signal, user: User, role: str = "") -> Signal:
 def confirm_signal(
     *, signal: Signal, user: User, evidence: Evidence, role: str = "", answer: str = "", seen: int | None = None
 ) -> Signal:
-    """Confirm the signal. `answer` is a message to its reporters; `seen` is the last check that the form showed.
+    """Confirm the signal. Raises NotAllowedError without two independent sources or a first-hand one.
 
-    Raise NotAllowedError without two independent sources or a first-hand one.
+    `answer` is a message to its reporters. `seen` identifies the last `Check` that the form showed.
     """
     return _decide_signal(signal, VerificationLevel.CONFIRMED, user, evidence, role=role, answer=answer, seen=seen)
 
@@ -146,9 +146,9 @@ def _check_evidence(
 
 @transaction.atomic
 def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "") -> Signal:
-    """Retract a decision and its notices; the user then holds the signal.
+    """Retract the decision on a signal and its notices, and claim the signal for the user.
 
-    Raise NotAllowedError without a reason, or if nothing was decided.
+    Raises NotAllowedError without a reason, or if nothing was decided.
     """
     locked = locks.lock_signal(signal, user)
     if locked.rung not in queries.DECIDED_LEVELS:
@@ -179,10 +179,7 @@ def publish_replacing(
 
 
 def reopen_contradicted_denials(alert: PublicAlert) -> None:
-    """Reopen the denials that an alert contradicts, so that they show as being checked.
-
-    Runs in the caller's transaction.
-    """
+    """Reopen the denied signals that an alert contradicts. Runs in the caller's transaction."""
     _reopen_similar(contradictions.list_denials(alert))
 
 
@@ -203,7 +200,7 @@ def release_expired_claims() -> int:
 
 @transaction.atomic
 def _release_if_expired(pk: int, room_id: int) -> bool:
-    """Return False if the claim was renewed or ended meanwhile."""
+    """Release a signal's expired claim and return True. Return False if it was renewed or ended meanwhile."""
     room = actions.lock_room(Room(pk=room_id))
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=pk)
     locked.room = room

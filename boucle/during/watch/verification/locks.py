@@ -1,4 +1,4 @@
-"""Lock order for changing or publishing a signal: the room first, then the signal."""
+"""Lock a signal for changing or publishing. The room is always locked first, to avoid deadlocks."""
 
 from boucle.during.watch import actions, rules
 from boucle.during.watch.models import Signal

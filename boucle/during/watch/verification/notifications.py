@@ -15,10 +15,9 @@ MAX_ANSWER_LENGTH = 500
 
 
 def notify_reporters(*, signal: Signal, answer: str = "") -> int:
-    """Email the signal's level to each reporter whose last email said something else; return how many.
+    """Email the signal's verification result to each reporter who has not had it yet, and return how many.
 
-    A retraction only goes to those who were sent the decision. Send nothing in an exercise: real people may have left
-    real addresses.
+    A retraction goes only to those who were sent the decision. Nothing is sent in an exercise.
     """
     if queries.is_exercise(signal.room):
         return 0
@@ -54,7 +53,7 @@ def _build_key_prefix(contribution: Contribution) -> str:
 
 
 def has_reporters(signal: Signal) -> bool:
-    """Return whether an answer would reach anybody."""
+    """Return whether any author of the signal's reports can be emailed. Always False in an exercise."""
     if queries.is_exercise(signal.room):
         return False
     is_reachable = Q(contacts__isnull=False) | Q(author__isnull=False)

@@ -58,7 +58,10 @@ def find_public_notice(signal: Signal) -> Notice | None:
 
 @dataclass(frozen=True)
 class MessageOption:
-    """A message offered as evidence: the first of its source, with its number of repeats, or a repeat."""
+    """A message that can be selected as evidence.
+
+    The first message of a source has its number of `repeats`. The source's later messages have `is_repeat` set.
+    """
 
     message: Message
     repeats: int
@@ -82,7 +85,7 @@ def is_claimed(signal: Signal) -> bool:
 
 
 def map_messages_to_sources(signal: Signal) -> dict[int, int]:
-    """Map each message to its independent source, see `engine`. The articles of one feed are one source."""
+    """Map each message's id to the id of its independent source. All the articles of one feed count as one source."""
     return engine.group_by_source(ref for _signal, ref in iter_message_refs(signal.messages.all()))
 
 

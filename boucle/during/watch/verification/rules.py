@@ -55,7 +55,7 @@ def get_unverified_error() -> str:
 
 
 def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
-    """Return what is missing to confirm, or "". `has_witness`: there is a first-hand source."""
+    """Return a message that explains what evidence is missing to confirm a signal, or "" if there is enough."""
     if has_witness or source_count >= MIN_INDEPENDENT_SOURCES:
         return ""
     if source_count == 1:
@@ -67,7 +67,7 @@ def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
 
 
 def check_enough_evidence(signal: Signal, messages: Collection[int], *, has_witness: bool) -> None:
-    """Raise NotAllowedError saying what is missing."""
+    """Raise NotAllowedError unless there are enough independent sources or a first-hand one (`has_witness`)."""
     missing = _format_missing_evidence(
         engine.count_sources(map_messages_to_sources(signal), messages), has_witness=has_witness
     )

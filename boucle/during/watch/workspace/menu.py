@@ -144,7 +144,7 @@ class Workspace:
 
 
 def build_workspace(request: HttpRequest) -> Workspace | None:
-    """Return the workspace that frames this page, or None if it has none or the user may not enter it."""
+    """Build the crisis menu for the current page. Returns None outside a situation, or if the user has no access."""
     situation: Situation | None = getattr(request, "situation", None)
     current = _find_current_page(request)
     if situation is None or current is None:

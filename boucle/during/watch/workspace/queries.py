@@ -1,4 +1,4 @@
-"""Reads for the start page, the task form and the field staff's pages."""
+"""Queries for the start page, the task form and the field staff's pages."""
 
 from datetime import timedelta
 
@@ -33,7 +33,7 @@ def select_running(territory: Territory) -> QuerySet[Situation]:
 
 
 def find_same_crisis(territory: Territory, nature: str, scenario: Scenario | None) -> Situation | None:
-    """Return an open situation that is probably the same crisis: it began moments ago, or runs the same scenario."""
+    """Return an open situation that is probably the same crisis, because it just began or runs the same scenario."""
     is_same = Q(activated_at__gte=clock.now() - SAME_CRISIS_PERIOD)
     if scenario is not None:
         is_same |= Q(activation__scenario=scenario)

@@ -39,9 +39,9 @@ DEBRIEF_TEXT_FIELDS = ("expected", "happened", "why", "next")
 
 @transaction.atomic
 def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, **fields: Any) -> Inject:
-    """Add an inject; idempotent on `form_key`.
+    """Add an inject to the scenario. Idempotent on `form_key`.
 
-    `fields` are minutes (from the start), title, text (Markdown), role and expected.
+    `fields` are `minutes` (from the start), `title`, `text` (Markdown), `role` and `expected`.
     """
     rules.check_manage(scenario.plan, user)
     lock_scenario(scenario)
@@ -114,10 +114,11 @@ def activate_scenario(
     form_key: UUID | None = None,
     plays_alone: bool = False,
 ) -> Activation:
-    """Atomically open the situation, create a task per measure, record section revisions and send the alerts.
+    """Open a situation, create one task per measure of the scenario, and alert the plan's contacts.
 
-    Tasks are due relative to `starts_at` (default: now). With `plays_alone`, an exercise's injects play automatically.
-    Idempotent on `form_key`. Raises NotAllowedError without measures or with an invalid nature or start.
+    Task deadlines count from `starts_at`, which defaults to now. With `plays_alone`, an exercise's injects play
+    automatically. Idempotent on `form_key`. Raises NotAllowedError if the scenario has no measures, or if `nature` or
+    `starts_at` is invalid.
     """
     plan = scenario.plan
     rules.check_manage(plan, user)
@@ -145,9 +146,9 @@ def activate_scenario(
 def activate_cell(
     *, situation: Situation, scenario: Scenario | None, user: User, start: datetime, plays_alone: bool = False
 ) -> Activation:
-    """Create the scenario's tasks in a new situation, call out the crisis cell and log it.
+    """Create a new situation's activation and tasks, and alert the crisis cell (the team that runs the crisis).
 
-    Without a scenario there are no tasks, and the cell is that of the territory's plan, or else its members.
+    Without a scenario, no task is created and the people to alert come from the territory's plan or its members.
     """
     measures = list(queries.list_active_measures(scenario)) if scenario else []
     drafts = [_build_task_draft(measure, start) for measure in measures]
@@ -210,7 +211,7 @@ def access_recipients(*, activation: Activation, reader: User) -> list[Recipient
 
 @transaction.atomic
 def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
-    """Record that somebody was reached by phone, or undo it. The first caller stays on record."""
+    """Record whether a recipient was reached by phone. Marking them again does not change who reached them."""
     activation_rules.check_staff(recipient.activation, user)
     is_changed = Recipient.objects.filter(pk=recipient.pk, reached_at__isnull=is_reached).update(
         reached_at=clock.now() if is_reached else None,
@@ -250,22 +251,22 @@ def end_activation(
 
 
 def resume_activation(*, situation: Situation) -> None:
-    """Undo the end of a reopened situation's activation. Nobody is called out again."""
+    """Mark a reopened situation's activation as running again, without alerting anybody."""
     Activation.objects.filter(situation=situation).update(ended_at=None, ended_by=None, plays_alone=False)
 
 
 def get_or_create_activation(*, situation: Situation) -> Activation:
-    """Return the situation's activation. One opened without a call-out gets an empty one, to hold its debrief."""
+    """Return the situation's activation, creating an empty one if needed so that a debrief can be attached to it."""
     defaults = {"started_at": situation.activated_at, "ended_at": situation.closed_at}
     return Activation.objects.get_or_create(situation=situation, defaults=defaults)[0]
 
 
 @transaction.atomic
 def save_debrief(*, activation: Activation, user: User, seen: str | None = None, **fields: Any) -> Debrief:
-    """`fields`: format, held_on, people (a count), expected, happened, why, next (Markdown).
+    """Create or update the activation's debrief from `fields`, which are `Debrief` field values.
 
-    `seen` is the version that the form showed (see `get_debrief_version`). Raises ForbiddenError for non-managers;
-    NotAllowedError for an invalid date, without the first two texts, or after a concurrent edit.
+    `seen` is the `get_debrief_version` token that the form carried. Raises NotAllowedError if it is stale, if the date
+    is invalid, or if `expected` or `happened` is empty.
     """
     activation_rules.check_run(activation, user)
     locked = lock_activation(activation)
@@ -288,7 +289,7 @@ def save_debrief(*, activation: Activation, user: User, seen: str | None = None,
 
 
 def get_debrief_version(debrief: Debrief | None) -> str:
-    """Optimistic locking token; it changes on every save."""
+    """Return the debrief's optimistic locking token, which changes on every save."""
     return debrief.written_at.isoformat() if debrief else ""
 
 

@@ -27,7 +27,7 @@ MeasureTasks = Sequence[tuple[Measure, Task]]
 
 @transaction.atomic
 def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: User) -> None:
-    """Record everybody who must be reached, email each person once, and start the call-out."""
+    """Create the activation's recipients, email each of them once, and start the SMS call-out."""
     territory, email_context = activation.situation.territory, _build_email_context(activation)
     plan = activation.plan or find_own_plan(territory)
     call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
@@ -96,7 +96,10 @@ def _build_email_context(activation: Activation) -> dict[str, Any]:
 def _send_alert(
     recipient: Recipient, context: dict[str, Any], own_tasks: Iterable[Task], once: dict[str, Any], **to: Any
 ) -> OutgoingEmail:
-    """Task details go in `once`, which is erased after sending, because they may be staff-only."""
+    """Queue the activation email for one recipient.
+
+    Task details may be staff-only, so they go in `once`, the part of the context that is erased after sending.
+    """
     task_lines = [messages_actions.build_task_context(task) for task in own_tasks]
     (recipient_key,) = (f"{kind}:{row.pk}" for kind, row in to.items())
     if recipient.call_at and not recipient.answer:

@@ -1,4 +1,4 @@
-"""Call out the crisis cell by SMS, record the answers, and move on to a deputy when somebody cannot come."""
+"""Summon the crisis team by SMS (a "call-out"), record the answers, and call a deputy for anybody who cannot come."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
@@ -28,7 +28,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 
 ANSWER_SIGNER = tokens.TokenSigner("boucle.plans.call-out")
-CALL_OUT_PERIOD = timedelta(hours=12)  # later, an SMS is no longer sent, nor a reply read as an answer
+CALL_OUT_PERIOD = timedelta(hours=12)  # after this, call-out SMS are not sent and replies are ignored
 
 
 def build_answer_path(recipient: Recipient) -> str:
@@ -36,7 +36,10 @@ def build_answer_path(recipient: Recipient) -> str:
 
 
 def arrange_deputies(listed: Sequence[tuple[ListedPerson, Recipient]], *, at: datetime) -> None:
-    """Set who stands by for whom; the caller saves. Somebody off duty is still called if nobody can replace them."""
+    """Set `stands_in_for` and `call_at` on the recipients, from the plan's deputies and on-call periods.
+
+    A person who is off duty is still called if nobody can replace them. The caller saves the recipients.
+    """
     by_entry = {pk: recipient for person, recipient in listed for pk in person.entry_ids}
     for person, recipient in listed:
         principal = by_entry.get(person.stands_in_for_id or 0)
@@ -72,7 +75,7 @@ def advance_call_outs() -> int:
 
 @transaction.atomic
 def advance_call_out(activation: Activation) -> int:
-    """Call whoever is due, deputies included; returns how many."""
+    """Send the call-out to the recipients and deputies who are now due, and return how many were called."""
     if not _select_running().select_for_update(of=("self",)).filter(pk=activation.pk).exists():
         return 0
     recipients, count = _load_recipients(activation), 0
@@ -130,7 +133,10 @@ def _format_call(recipient: Recipient, replaced: Recipient | None) -> str:
 
 
 def _hand_over(deputy: Recipient, replaced: Recipient, message: str, key: str) -> None:
-    """Give the deputy the same tasks, and email them. The person replaced keeps them, in case they turn up."""
+    """Give a deputy the tasks of the person they replace, and email the deputy.
+
+    The replaced person also keeps the tasks, in case they turn up.
+    """
     situation = deputy.activation.situation
     deputy.took_over_at, deputy.roles = clock.now(), sorted({*deputy.roles, *replaced.roles})
     if deputy.contact is not None and deputy.user is None:
@@ -150,7 +156,7 @@ def _hand_over(deputy: Recipient, replaced: Recipient, message: str, key: str) -
 
 @transaction.atomic
 def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None = None) -> None:
-    """A later answer replaces an earlier one."""
+    """Save whether a recipient is coming, replacing any earlier answer, then call whoever is now due."""
     Activation.objects.select_for_update().get(pk=recipient.activation_id)
     Recipient.objects.filter(pk=recipient.pk).update(
         answer=CallOutAnswer.COMING if is_coming else CallOutAnswer.UNAVAILABLE,
@@ -166,10 +172,10 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
 
 
 def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Take a plain yes or no as the answer to the last call-out that was sent to the number.
+    """Record a "yes" or "no" SMS as the answer to its sender's latest call-out. Return True if the SMS is handled.
 
-    Any other reply voids the earlier answer until staff have phoned. It is left for the crisis room too, as it may be
-    a call for help.
+    Any other text, except one like "thanks", clears the earlier answer so that staff phone the sender. It returns
+    False so that the crisis room also gets the SMS, which may be a call for help.
     """
     called = Recipient.objects.filter(
         activation__in=_select_running(), sms__number=message.number, sms__sent_at__gt=clock.now() - CALL_OUT_PERIOD
@@ -200,7 +206,7 @@ def _is_last_sms_a_call_out(number: str) -> bool:
 
 
 def cancel_unsent(activation: Activation) -> None:
-    """After an outage, nobody must be called out for an activation that has ended."""
+    """Cancel the activation's queued emails and SMS, so that nobody is called out after it has ended."""
     messages_actions.cancel_unsent(prefix=f"activated:{activation.pk}:")
     for batch in activation.recipients.filter(sms__next_at__isnull=False).values_list("sms__batch", flat=True):
         enqueue.cancel_batch(batch=batch)

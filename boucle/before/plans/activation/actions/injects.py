@@ -85,7 +85,10 @@ def _play_activation_injects(activation: Activation) -> int:
 
 @transaction.atomic
 def create_injects(*, scenario: Scenario, user: User, timed: list[tuple[int, engine.Event]]) -> int:
-    """Skip injects that exist with the same minute and title; return how many were created."""
+    """Add the `timed` events to the scenario as injects, and return how many were created.
+
+    An event is skipped if an inject with the same minute and title exists.
+    """
     plans_rules.check_manage(scenario.plan, user)
     if not timed:
         raise NotAllowedError(_("Nothing happened between these two moments: choose others."))

@@ -46,7 +46,7 @@ def render_board(
     is_staff: bool,
     task_form: BaseForm | None = None,
 ) -> HttpResponse:
-    """Render a situation's tasks and roll call. A bound `task_form` has errors to show."""
+    """Render the board of a situation's tasks and call-out answers. Pass a bound `task_form` to show its errors."""
     context = _build_live_board_context(request, situation, activation, is_staff)
     if request.headers.get("HX-Request"):
         return render_activation_page(request, "board_live", context)
@@ -112,7 +112,7 @@ def _format_board_summary(board: board.Board) -> str:
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def end_activation(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Redirect to the closing page, which ends the activation. A POST ends only the activation, with chosen tasks."""
+    """End the activation on POST, dropping the chosen tasks. Then redirect to the debrief or the closing page."""
     activation, form = get_managed_activation(request, number), EndActivationForm(request.POST)
     situation, user = activation.situation, current_user.get_member(request)
     if request.method == "POST" and form.is_valid():
@@ -156,7 +156,7 @@ def build_debrief_context(activation: Activation, *, is_staff: bool) -> dict[str
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def edit_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Redirect to the crisis's debrief, which takes the same form."""
+    """Redirect to the crisis room's debrief page, preserving the method and any posted data."""
     return redirect("watch:debrief", get_managed_activation(request, number).situation_id, preserve_request=True)
 
 
@@ -184,7 +184,7 @@ def get_scenario_or_404(plan: Plan, number: int) -> Scenario:
 
 
 def _get_activation_or_404(request: HttpRequest, number: int) -> Activation:
-    """Return the activation and set its situation's layout, which gives exercises a ribbon and watermark."""
+    """Return the activation or raise Http404, and set the page context that marks an exercise as such."""
     activation = or_404(board.find_activation(number))
     layout.set_page_context(
         request, territories_queries.find_nearest_open(activation.situation.territory), activation.situation

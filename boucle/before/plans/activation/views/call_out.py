@@ -31,7 +31,7 @@ class AnswerForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def answer_call_out(request: HttpRequest, token: str) -> HttpResponseBase:
-    """Say whether and when one is coming, and find one's tasks."""
+    """Let a called-out person answer whether and when they are coming, and show their tasks."""
     recipients = Recipient.objects.select_related("activation__situation__territory", "stands_in_for", "contact")
     recipient = get_object_or_404(recipients, pk=call_out.ANSWER_SIGNER.unsign(token) or 0)
     activation, situation = recipient.activation, recipient.activation.situation

@@ -91,7 +91,10 @@ def _import_chronology(scenario: Scenario, user: User, cleaned: dict[str, Any]) 
 
 
 def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
-    """Raises NotAllowedError if the file is not a table or lacks a date or event column."""
+    """Parse a chronology file into events.
+
+    Raises NotAllowedError if the file is not a table or lacks a date or event column.
+    """
     names = {alias: field for field, aliases in HEADER_ALIASES.items() for alias in aliases}
     try:
         table = files.read_table(file, name=name, known=list(names))
@@ -118,7 +121,7 @@ def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
 
 
 def _format_origin(cells: dict[str, str]) -> str:
-    """Return the place, time and source shown below an event: sources may disagree."""
+    """Format a row's place, time and source, which are shown below the event because sources may disagree."""
     when = " ".join(filter(None, (cells["day"], cells.get("hour", ""))))
     description = ", ".join(filter(None, (cells.get("where", ""), when)))
     source = cells.get("source", "")

@@ -60,7 +60,10 @@ def get_plan_or_404(slug: str) -> Plan:
 
 
 def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
-    """Like `views.get_readable_plan`, without the query for the territories that share the plan."""
+    """Return the plan if the user may read it, or raise Http404.
+
+    Unlike `views.get_readable_plan`, this does not query the territories that share the plan.
+    """
     plan = get_plan_or_404(slug)
     if not rules.can_read(plan, request.user):
         raise Http404
@@ -82,7 +85,10 @@ def _get_readable_section(request: HttpRequest, reference: str) -> Section:
 
 
 def get_editable_section(request: HttpRequest, reference: str) -> tuple[Section, User, EntryType]:
-    """Return (section, user, entry type). Raises without write permission, and Http404 for a text-only section."""
+    """Return (section, user, entry type) for editing a section's entries.
+
+    Raises if the user may not edit the section, and Http404 if it is a text-only section.
+    """
     section = get_section_or_404(reference)
     rules.check_write(section, request.user)
 

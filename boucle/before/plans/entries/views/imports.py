@@ -74,7 +74,10 @@ class NationalUploadForm(UploadForm):
 
 @dataclass
 class EntryImport(ImportWizard[str]):
-    """The list is reposted as CSV text at each step and never stored, because it holds private phone numbers."""
+    """The steps of importing a list of entries.
+
+    The list holds private phone numbers, so it is never stored. Each step posts it again as CSV text.
+    """
 
     section: Section
     user: User

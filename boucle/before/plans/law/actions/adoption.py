@@ -43,7 +43,7 @@ def adopt_checklist(*, plan: Plan, user: User, code: str, version: date) -> Regi
 
 @transaction.atomic
 def drop_checklist(*, plan: Plan, user: User, code: str) -> None:
-    """Stop following a checklist. Section tags are retained, in case it is adopted again."""
+    """Remove a checklist from the plan. Sections keep their points, in case it is adopted again."""
     rules.check_manage(plan, user)
     plan.regimes.filter(code=code).delete()
     actions.invalidate_pages(plan)
@@ -51,9 +51,9 @@ def drop_checklist(*, plan: Plan, user: User, code: str) -> None:
 
 @transaction.atomic
 def set_section_points(*, section: Section, user: User, code: str, points: Mapping[str, bool]) -> None:
-    """Set the points that a section covers, as {code: is partial}. Tags for other versions are left alone.
+    """Set the checklist points that a section covers. `points` maps each code to whether coverage is partial.
 
-    Raises for an unknown checklist or point.
+    Points of other checklist versions are kept. Raises NotAllowedError for an unknown checklist or point.
     """
     rules.check_write(section, user)
     _validate_points(section.plan, code, points)

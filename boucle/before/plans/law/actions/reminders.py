@@ -100,7 +100,10 @@ def _list_recipients(due: DueItem) -> list[User]:
 
 
 def find_coordinators(territory_id: int) -> list[User]:
-    """Return the present coordinators of the nearest territory that has any; deputies only as a fallback."""
+    """Return the coordinators who are not absent, from the nearest territory that has any.
+
+    Deputies are returned only as a fallback.
+    """
     scopes = Scope.objects.filter(
         accounts_queries.match_present(), post=Post.COORDINATOR, territory__inward__inside=territory_id
     )

@@ -121,7 +121,7 @@ def _handle_note_form(
 
 
 def _get_public_section(request: HttpRequest, reference: str) -> Section:
-    """Return a public section or raise Http404: not even staff can annotate drafts."""
+    """Return a public section or raise Http404. Even staff cannot add notes to a draft."""
     section = views.get_readable_section(request, reference)
     if not (section.plan.is_public and section.contribution.is_public):
         raise Http404

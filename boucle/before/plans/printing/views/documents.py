@@ -112,7 +112,10 @@ def _build_pdf_response(document: Paper, plan: Plan, name: str) -> HttpResponse:
 
 
 def load_readable_plan(request: HttpRequest, plan: Plan, *, is_staff: bool) -> PlanContent:
-    """Load the plan's staff version, for crisis staff only, or its public version, which is a 404 until published."""
+    """Load the plan's staff or public version for printing.
+
+    Raises if a non-staff user asks for the staff version, and Http404 for the public version of an unpublished plan.
+    """
     if is_staff:
         rules.check_staff(plan, request.user)
     elif not plan.is_public:

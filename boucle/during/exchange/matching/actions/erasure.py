@@ -1,4 +1,4 @@
-"""Erase a need or an offer, deferring while erasure would hide an emergency or defeat a report."""
+"""Erase a need or an offer. Erasure is delayed while an emergency or a report about it is unresolved."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -20,7 +20,7 @@ REPORT_PERIOD = timedelta(days=30)
 
 @dataclass(frozen=True)
 class Hold:
-    """Why erasure must wait."""
+    """A reason to delay an erasure."""
 
     is_urgent: bool
     is_reported: bool
@@ -40,9 +40,9 @@ def find_erasure_hold(item: Need | Offer) -> Hold | None:
 
 
 def check_hold_and_end_matches(contribution: Contribution) -> None:
-    """Raise NotAllowedError during a hold, else end the running matches.
+    """Raise NotAllowedError if the erasure must be delayed. Otherwise end the contribution's running matches.
 
-    The lifecycle calls this before deleting anything, so no erasure path escapes a hold.
+    The lifecycle app calls this before every erasure.
     """
     if find_erasure_hold(_lock_need_or_offer(contribution)):
         raise rules.NotAllowedError(_("This cannot be deleted yet. Ask for its deletion on its private page."))
@@ -51,7 +51,7 @@ def check_hold_and_end_matches(contribution: Contribution) -> None:
 
 @transaction.atomic
 def request_erasure(*, contribution: Contribution, by: rules.Principal) -> bool:
-    """Erase now, or withdraw now and erase when the hold ends. Returns whether it is erased."""
+    """Erase the need or offer and return True. If erasure must wait, withdraw it for now and return False."""
     item = _lock_need_or_offer(contribution)
     if find_erasure_hold(item) is None:
         lifecycle_actions.erase(contribution=contribution, by=by)

@@ -29,7 +29,10 @@ class WithheldNoteError(NotAllowedError):
 def send_note(
     *, match: Match, is_helper: bool, text: str, declares_danger: bool = False, is_by_staff: bool = False
 ) -> Note:
-    """Relay a message. One that cannot be relayed is saved for staff to read at once, then raises NotAllowedError."""
+    """Relay a message to the other side of a match.
+
+    If it cannot be relayed, it is saved for staff to read and NotAllowedError is raised.
+    """
     cleaned = core_text.clean(text)
     grade = detector.grade_text(cleaned)
     if declares_danger or grade == Grade.DANGER:

@@ -1,4 +1,4 @@
-"""Notify requesters and volunteers. What no email or SMS delivers becomes a callback for staff."""
+"""Notify requesters and volunteers. A notification that no email or SMS delivers is listed for staff to phone."""
 
 from datetime import datetime, timedelta
 
@@ -27,7 +27,10 @@ FINAL_EVENTS = (Event.ENDED, Event.OVER, Event.PAUSED)
 
 
 def send_receipt(*, contribution: Contribution, path: str) -> None:
-    """Send the receipt of a need or an offer. The shared receipt does not fit: it announces a publication."""
+    """Confirm to its author that a need or an offer was received.
+
+    The generic receipt is not used, because it announces a publication.
+    """
     is_helper = contribution.kind == "offer"
     words = (
         _("Your offer of help is recorded. We will contact you when a request matches it.")
@@ -40,7 +43,10 @@ def send_receipt(*, contribution: Contribution, path: str) -> None:
 
 
 def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "", text: str = "") -> None:
-    """Notify one side, once per event and `mark`. Without `text`, send the event's standard message."""
+    """Notify one side of a match. `text` defaults to the event's standard message.
+
+    A notification is sent only once for each event and `mark`, a deduplication suffix.
+    """
     recipient = match.offer.contribution if to_helper else match.need.contribution
     with translation.override(recipient.language):
         words = text or (_format_for_helper if to_helper else _format_for_requester)(match, event)
@@ -48,7 +54,7 @@ def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "",
 
 
 def request_new_consent(match: Match) -> None:
-    """Ask the volunteer again after a change of time or place, and tell a requester who expected them to wait."""
+    """Ask the volunteer to agree to a new time or place. If the requester was expecting them, ask them to wait."""
     mark = str(match.need.notifications.count())
     with translation.override(match.offer.contribution.language):
         change = _("The date, time or address has changed. Do not go unless you accept again.")
@@ -103,9 +109,9 @@ def notify_closed(need: Need) -> None:
 
 
 def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
-    """Remove answered or superseded notifications from the callback list.
+    """Remove one side's notifications of these events from the list of calls to make.
 
-    Never dismiss a warning, or the end of a match that somebody is counting on.
+    Safety warnings are kept, and so are cancellations of a match that the person was counting on.
     """
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
@@ -113,9 +119,9 @@ def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...]
 
 
 def dismiss_after_closing(need: Need) -> None:
-    """Dismiss the requester's notifications.
+    """Remove a closed need's notifications to its requester from the list of calls to make.
 
-    Keep warnings and, if the need was referred or unmet, the notice that the volunteer will not come.
+    Safety warnings are kept. If the need was referred or unmet, so is the notice that the volunteer will not come.
     """
     dismiss_callbacks(need, for_helper=False)
     cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)
@@ -162,7 +168,7 @@ def record_call(*, notification: Notification, user: User, is_reached: bool) -> 
 
 
 def flag_if_unreachable(need: Need) -> None:
-    """Make an open need urgent after too many unanswered calls. A closed one keeps its urgent callback instead."""
+    """Mark an open need as urgent if its requester has missed too many calls."""
     if need.stage in OPEN_STAGES and _count_unanswered(need) >= MAX_UNANSWERED_CALLBACKS:
         flag_need_as_urgent(need=need, text=_("The requester does not answer our calls: a visit is needed."))
 

@@ -33,7 +33,10 @@ def process_matches() -> int:
 
 
 def _notify_overdue() -> None:
-    """Notify requesters of overdue needs, except after an alarm: someone else may be reading their messages."""
+    """Notify the requesters of overdue needs.
+
+    Needs flagged for danger are skipped, because somebody else may be reading the requester's messages.
+    """
     late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", due_at__lte=clock.now())
     # A resident's report that no crisis room could take has no theme, and its author expects no volunteer.
     for need in late.exclude(needs_review=True, contribution__theme=None):
@@ -99,7 +102,7 @@ def _has_pending_callback(match: Match, *, is_helper: bool) -> bool:
 
 
 def _extend_contact_retention() -> int:
-    """Exempt from the purge the contacts that staff may still need; retention restarts afterwards."""
+    """Postpone the purge of the contact details that staff may still need."""
     active = Match.objects.filter(Q(standing__in=ACTIVE_STATUSES) | Q(is_reported=True))
     is_needed = (
         Q(contribution__in=queries.select_open_needs().values("pk"))

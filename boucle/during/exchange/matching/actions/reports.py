@@ -30,7 +30,7 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
 
 @transaction.atomic
 def report_note(*, match: Match, text: str) -> None:
-    """Report a volunteer for a suspicious message, on behalf of the requester, who is warned but never reads it."""
+    """Report a volunteer's suspicious message on the requester's behalf. The requester gets a warning, not the text."""
     locked = _save_report(match, False, text, author=_("Volunteer’s message, not passed on"))
     is_warning = Q(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
     if locked.standing in ACTIVE_STATUSES and not locked.notifications.filter(is_warning).exists():
@@ -59,8 +59,10 @@ def _save_report(match: Match, is_helper: bool, description: str, *, author: str
 
 @transaction.atomic
 def decide_report(*, match: Match, keeps_apart: bool, user: User | None = None) -> Match:
-    """Uphold the report (the pair is blocked, a reported volunteer stays suspended) or dismiss it (the match
-    resumes)."""
+    """Uphold a report if `keeps_apart`, or else dismiss it and resume the match.
+
+    Upholding it blocks the pair from being matched again, and a reported volunteer stays suspended.
+    """
     locked = workflow.lock_match(match)
     if not locked.is_reported:
         return locked

@@ -1,4 +1,4 @@
-"""Attach an incoming SMS to the open requests of its sender, and bring them back to a dispatcher."""
+"""Attach an incoming SMS to its sender's open needs, and flag them for a dispatcher."""
 
 import re
 from collections.abc import Iterator
@@ -23,7 +23,10 @@ ANSWERS = {"oui": True, "yes": True, "ok": True, "d accord": True, "non": False,
 
 
 def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Return whether the sender has an open request or match. Only a plain yes or no to a proposal is applied."""
+    """Attach the SMS to each open need in which its sender takes part, and return whether there was any.
+
+    A plain yes or no to a proposal is instead applied as the answer.
+    """
     involved = list(_iter_involvements(message.number))
     if involved and _answer_proposal(message, [contact for _need, contact, _is_helper in involved]):
         return True
@@ -62,7 +65,7 @@ def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
 
 
 def _iter_involvements(number: str) -> Iterator[tuple[Need, Contact, bool]]:
-    """Yield each need that the number's owner asks or helps with, their contact, and whether they are its volunteer."""
+    """Yield (need, contact, is_helper) for each open need whose requester or volunteer has this phone number."""
     needs, matches = queries.select_open_needs().order_by(), Match.objects.active()
     contacts = Contact.objects.authors().exclude(phone="").select_related("contribution__territory").order_by("-pk")
     requesters = contacts.filter(contribution__need__in=needs)

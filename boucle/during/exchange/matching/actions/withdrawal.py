@@ -1,4 +1,7 @@
-"""End the matches of a withdrawn need or offer and notify the other side. Closing a situation ends none."""
+"""End the matches of a withdrawn need or offer and notify the other side.
+
+Closing a situation does not end any match.
+"""
 
 from django.db import transaction
 from django.utils.translation import gettext as _

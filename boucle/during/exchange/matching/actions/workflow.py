@@ -19,20 +19,20 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
-WEEKLY_CHECK_DELAY = 3 * WEEK  # after the next visit: every fourth one is confirmed
+WEEKLY_CHECK_DELAY = 3 * WEEK  # so that only one visit in four needs confirming
 WEEKLY_REPLACEMENT_DELAY = timedelta(days=2)  # to find somebody else when the next weekly visit has no date
 BOTH_SIDES = (False, True)
 
 
 class ProposalFormError(NotAllowedError):
-    """The dispatcher must correct the proposal form; the page keeps their summary."""
+    """The proposal form is invalid. The page shows it again with the dispatcher's summary."""
 
 
 @transaction.atomic
 def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str = "") -> Match:
-    """Propose a match to both sides, or raise NotAllowedError.
+    """Create a match and ask both sides to agree. Raises NotAllowedError if a safety check fails.
 
-    All matching goes through here, so this is where the safeguards are.
+    Manual and automatic matching both go through this function.
     """
     locked = lock_need(need)
     # So that two dispatchers cannot fill the same slot.
@@ -130,7 +130,10 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
 
 @transaction.atomic
 def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
-    """Record whether the help happened. Only the requester's confirmation closes a need, and never an urgent one."""
+    """Record one side's answer on whether the help took place.
+
+    Only the requester's confirmation closes the need. An urgent or weekly need stays open.
+    """
     locked = lock_match(match)
     need = locked.need
     if locked.standing != MatchStatus.AGREED:
@@ -172,7 +175,7 @@ def _schedule_next_visit(need: Need) -> None:
 
 
 def end_match(match: Match, reason: str) -> Match:
-    """End a match without help: the need waits again and staff are notified. The caller holds the lock."""
+    """End a match that gave no help, put its need back in waiting, and notify staff. The caller holds the lock."""
     match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
     match.save()
     need = match.need
@@ -223,9 +226,9 @@ def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
 
 
 def _reset_consent(match: Match) -> None:
-    """Ask for consent again.
+    """Put the match back to awaiting consent.
 
-    `agreed_at` stays set: both sides know each other's details, so either can still be reported.
+    `agreed_at` stays set because both sides know each other's details, so either can still be reported.
     """
     match.standing, match.proposed_at = MatchStatus.ASKED, clock.now()
     match.helper_agrees = match.helper_says = match.checked_at = None

@@ -77,9 +77,9 @@ def create_alert(
     follows: PublicAlert | None = None,
     is_end: bool = False,
 ) -> PublicAlert:
-    """Create a draft, visible only in the room; with `follows`, it updates or cancels that alert.
+    """Create a draft alert, visible only in the room.
 
-    Raise NotAllowedError if that alert is already superseded.
+    With `follows`, the draft updates or cancels that alert. Raises NotAllowedError if it is already superseded.
     """
     rules.check_enter(room, user)
     locked = actions.lock_room(room)
@@ -112,10 +112,10 @@ def discard_alert(*, alert: PublicAlert, user: User) -> None:
 def approve_alert(
     *, alert: PublicAlert, user: User, role: str = "", seen: datetime | None = None, override_reason: str = ""
 ) -> PublicAlert:
-    """Approve a draft, which publishes it except in an exercise.
+    """Approve a draft alert, which publishes it except in an exercise.
 
-    Its own writer needs an `override_reason`, which is logged. Raise NotAllowedError without one, if the draft changed
-    since the page was opened, or if it has expired.
+    A user who approves their own draft must give an `override_reason`, which is logged. Raises NotAllowedError if that
+    reason is missing, if the draft changed since the page was opened, or if it has expired.
     """
     rules.check_publish(alert.room, user)
     sent = PublicAlert.objects.filter(pk=alert.pk, sent_at__isnull=False).first()
@@ -143,7 +143,7 @@ def approve_alert(
 
 @transaction.atomic
 def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
-    """Publish the standard end of an alert at once, as a CAP Cancel; `reason` is logged as an override."""
+    """Publish a standard all-clear (a CAP Cancel) for the alert, without a second approver. `reason` is logged."""
     draft = AlertDraft(
         uid=ids.uuid7(),
         texts=[initial_data.build_all_clear_text(text) for text in alert.texts],
@@ -176,7 +176,7 @@ def _request_approval(alert: PublicAlert) -> PublicAlert:
 
 
 def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
-    """Log the publication, settling the renewal reminder of the alert that it follows."""
+    """Log the alert's publication, and settle the renewal reminder of the alert that it replaces."""
     settled = queries.find_reminder(alert.follows) if alert.follows else None
     if alert.override_reason:
         text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}
@@ -219,7 +219,7 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
 
 
 def _drop_false_all_clear(alert: PublicAlert) -> None:
-    """Do not tell people to resume their activities while another danger goes on."""
+    """Remove the all-clear instruction from a cancellation if another alert or crisis is still under way."""
     if alert.type == CapMessageType.CANCEL and alert.status == CapStatus.ACTUAL and queries.has_other_danger(alert):
         for text in alert.texts:
             all_clear = phrases.list_step_labels([phrases.ALL_CLEAR], text["language"])

@@ -1,4 +1,4 @@
-"""Log a renewal question before an alert expires, and a note once it has."""
+"""Write a log entry that asks to renew an alert before it expires, and another once it has expired."""
 
 from uuid import uuid5
 
@@ -44,7 +44,7 @@ def _log_renewal_reminder(alert: PublicAlert) -> bool:
 
 
 def _log_expiry(alert: PublicAlert) -> bool:
-    """Log the alert's expiry and refresh the pages that show it. The renewal question stays open until settled."""
+    """Log the alert's expiry, once, and refresh the pages that show it. Its renewal reminder stays open."""
     uid = uuid5(alert.uid, "end")
     if LogEntry.objects.filter(uid=uid).exists():
         return False

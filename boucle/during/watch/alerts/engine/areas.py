@@ -9,7 +9,7 @@ import shapely
 from shapely.geometry import base
 from shapely.geometry.polygon import orient
 
-MAX_POINTS = 250  # over all polygons: an alert repeats them in each language
+MAX_POINTS = 250  # total over all polygons, which are repeated in each language
 MIN_TOLERANCE_DEGREES = 0.0002  # about 20 m
 DECIMALS = 4  # of a degree: about 10 m
 
@@ -41,16 +41,16 @@ def parse_polygon(text: str) -> shapely.Polygon:
     if not 3 <= len(set(points)) <= MAX_POINTS or any(abs(lat) > 90 or abs(lon) > 180 for lon, lat in points):
         raise ValueError(text)
     drawn = shapely.Polygon(points)
-    shape = drawn if drawn.is_valid else drawn.convex_hull  # crossed lines: warn too many people rather than too few
+    shape = drawn if drawn.is_valid else drawn.convex_hull  # if lines cross, cover too much rather than too little
     if not isinstance(shape, shapely.Polygon) or not shape.area:
         raise ValueError(text)
     return shape
 
 
 def format_polygons(borders: Sequence[Mapping[str, Any]]) -> list[str]:
-    """Return CAP polygons with few points that cover the GeoJSON geometries, with a small margin.
+    """Return simplified CAP polygons that cover the GeoJSON geometries, with a small margin.
 
-    CAP has no holes. Rings are counterclockwise, as in GeoJSON (RFC 7946, 3.1.6).
+    Holes are filled, because CAP cannot express them. Rings are counterclockwise (RFC 7946, 3.1.6).
     """
     if not borders:
         return []

@@ -44,8 +44,10 @@ def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
 @require_http_methods(FORM_METHODS)
 @room_view
 def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Draft an alert. `?ready=` starts from a plan's preset message; `?after=` updates an alert, or with `end`
-    cancels it."""
+    """Draft an alert.
+
+    `?ready=` starts from a plan's preset message. `?after=` updates an earlier alert, or cancels it with `end`.
+    """
     ctx = get_room_context(request, number)
     follows = _get_followed_alert(request, ctx)
     is_end = "end" in request.GET

@@ -14,7 +14,7 @@ MAX_CACHED_WORDS = 100_000
 
 @dataclass
 class LinearModel:
-    """`table` has a row per feature and a column per class, in units of `scales`."""
+    """A quantised linear classifier. `table` holds one row of weights per feature, to be multiplied by `scales`."""
 
     classes: tuple[str, ...]
     table: np.ndarray  # int8, features × classes
@@ -23,7 +23,10 @@ class LinearModel:
     word_cache: dict[str, np.ndarray] = field(default_factory=dict)
 
     def predict_cautiously(self, messages: Sequence[str]) -> np.ndarray:
-        """Like `predict_proba`, but a message with a danger word is never noise, and urgency is biased upwards."""
+        """Return class probabilities like `ask`, adjusted so that emergencies are less likely to be missed.
+
+        A message with a danger word is never classed as noise, and the probability of high urgency is raised.
+        """
         values = self.ask(messages)
         in_danger = np.array([vectorizer.has_danger_word(message) for message in messages], dtype=bool)
         values[in_danger, self.classes.index("noise")] = 0
@@ -31,7 +34,7 @@ class LinearModel:
         return values
 
     def ask(self, messages: Sequence[str]) -> np.ndarray:
-        """Return probabilities, messages × classes."""
+        """Return the probabilities, with one row per message and one column per class."""
         sums = np.array([self.score_message(message) for message in messages], dtype=np.float32)
         logits = sums.reshape(-1, len(self.classes)) * self.scales + self.intercepts
         return np.asarray(1 / (1 + np.exp(-logits)))

@@ -1,6 +1,6 @@
-"""Labelled training messages, parsed from three CSV layouts.
+"""Parse labelled training messages from three CSV layouts.
 
-Labels that a file lacks stay unknown: each class is trained only on the rows that label it.
+A label that a file lacks is left unknown, and that class is not trained on the file's rows.
 """
 
 import re

@@ -11,7 +11,10 @@ from boucle.foundation.lifecycle.models import Contact
 
 @transaction.atomic
 def update_retention_holds() -> int:
-    """Hold the contacts of unresolved reports in closed situations, release the others; return how many changed."""
+    """Keep the contacts of unresolved reports in closed situations from being purged, and release resolved ones.
+
+    Returns how many contacts changed.
+    """
     signals = Signal.objects.filter(queue.OPEN, room__situation__closed_at__isnull=False)
     unresolved = Message.objects.filter(signal__in=signals, contribution__isnull=False).values("contribution")
     contacts = Contact.objects.filter(contribution__kind="observation")

@@ -1,4 +1,4 @@
-"""Close or reopen a situation, and log it. Nothing is ended unless the coordinator chose it."""
+"""Close or reopen a situation, and log it. Closing ends only the items that the coordinator selected."""
 
 from dataclasses import dataclass, field, replace
 
@@ -23,7 +23,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 
 @dataclass(frozen=True)
 class ClosingChoices:
-    """What to end. Items are named one by one, so that one which appears after the preview is never ended unseen."""
+    """The items to end on closing. Each is listed explicitly, so that one created after the preview is left open."""
 
     alert_ids: frozenset[int] = frozenset()
     notice_ids: frozenset[int] = frozenset()
@@ -33,7 +33,7 @@ class ClosingChoices:
 
 @transaction.atomic
 def close_situation(*, situation: Situation, user: User, choices: ClosingChoices | None = None) -> Situation:
-    """Close the situation, unless it is closed. The worker then archives its fiches (`close.process_closing`)."""
+    """Close the situation if it is open. A background job then archives its fiches (`close.process_closing`)."""
     accounts_rules.check_coordinate(user, situation.territory_id)
     room, choices = actions.lock_room(actions.get_or_create_room(situation)), choices or ClosingChoices()
     if room.situation.is_closed:
@@ -50,7 +50,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
 
 @transaction.atomic
 def reopen_situation(*, situation: Situation, user: User) -> Situation:
-    """Reopen the situation, unless it is open. The worker then restores its fiches (`reopen.restore_fiches`)."""
+    """Reopen the situation if it is closed. A background job then restores its fiches (`reopen.restore_fiches`)."""
     accounts_rules.check_coordinate(user, situation.territory_id)
     room = actions.lock_room(actions.get_or_create_room(situation))
     if not room.situation.is_closed:

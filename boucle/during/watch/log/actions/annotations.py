@@ -1,4 +1,4 @@
-"""Annotate existing log entries: strike out, correct, tick and attach files."""
+"""Strike out, correct and acknowledge log entries, and attach files to them."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -20,7 +20,7 @@ MAX_REASON_LENGTH = 300
 
 
 class AlreadyStruckError(NotAllowedError):
-    """Another user struck the entry out first; `strike` is theirs."""
+    """Another user has already struck out the entry. `strike` is the existing strike."""
 
     def __init__(self, strike: Strike) -> None:
         message = _("Line %(number)d was struck out meanwhile: “%(reason)s”. What you wrote is still here.")
@@ -32,9 +32,10 @@ class AlreadyStruckError(NotAllowedError):
 def strike_entry(
     *, entry: LogEntry, user: User, role: str, reason: str, correction: EntryDraft | None = None
 ) -> Strike:
-    """Strike out an entry, which stays readable. `correction` replaces it; resending the same one is a no-op.
+    """Strike out an entry, leaving it readable, and add `correction` as its replacement if given.
 
-    Raises AlreadyStruckError, or NotAllowedError without a reason.
+    Submitting the same correction twice has no effect. Raises AlreadyStruckError if somebody else struck it out, and
+    NotAllowedError without a reason.
     """
     room = _lock_open_room(entry.room, user)
     existing = Strike.objects.select_related("entry", "correction").filter(entry=entry).first()

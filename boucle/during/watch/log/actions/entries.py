@@ -1,4 +1,4 @@
-"""Create log entries. Other subjects call this to log what was confirmed, signed or sent."""
+"""Create log entries. Other packages use this to log what was confirmed, signed or sent."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
@@ -45,10 +45,10 @@ class EntryDraft:
 
 @transaction.atomic
 def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, role: str = "") -> LogEntry:
-    """Append an entry to the log; idempotent on `draft.uid`. `user` is None for a system entry.
+    """Append an entry to the log. Idempotent on `draft.uid`. `user` is None for a system entry.
 
-    Raise NotAllowedError without a text, for a decision without its author and reason, or if the situation is closed
-    and the entry does not follow up a signal or an alert.
+    Raises NotAllowedError if the text is empty or a decision lacks its author or reason. A closed situation accepts
+    only follow-ups to a signal or an alert.
     """
     if user is not None:
         rules.check_enter(room, user)
@@ -99,13 +99,16 @@ def _build_entry(room: Room, draft: EntryDraft) -> LogEntry:
 
 
 def normalize_roles(room: Room, roles: Sequence[str]) -> list[str]:
-    """Use the room's spelling of each role: “mayor” becomes its “Mayor”."""
+    """Return the roles without duplicates, spelt as in the room's list (“mayor” becomes “Mayor”)."""
     known = {text.fold(role): role for role in room.roles}
     return list(dict.fromkeys(known.get(text.fold(role), role) for role in roles))
 
 
 def resolve_happened_at(entered: datetime | None, now: datetime) -> datetime:
-    """Never return a future time: at 3 a.m., 11 p.m. means the evening before, and a slightly fast clock means now."""
+    """Return the time of an entry's event, which defaults to now and is never in the future.
+
+    A time slightly ahead becomes now. One further ahead is moved back a day, as when 23:00 is entered at 03:00.
+    """
     if entered is None:
         return now
     if entered - now > MAX_CLOCK_SKEW and entered - ONE_DAY <= now:
@@ -121,7 +124,7 @@ def _validate_entry(entry: LogEntry) -> None:
 
 
 def serialize_entry(entry: LogEntry, files: Sequence[str] = ()) -> dict[str, Any]:
-    """Serialize for live updates and exports, as plain text and never HTML."""
+    """Return a log entry as a dict of plain values (never HTML), for live updates and exports."""
     return {
         "uid": str(entry.uid),
         "number": entry.number,

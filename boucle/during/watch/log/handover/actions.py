@@ -14,9 +14,9 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 @transaction.atomic
 def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> LogEntry | None:
-    """Take over `seat` (None if the role is vacant) and log a summary of what is open.
+    """Give the user a role, ending its previous holder's `seat` (None if vacant), and log the open items.
 
-    Returns None if already done. Raises NotAllowedError if another member took over first.
+    Returns None if the user already holds the role. Raises NotAllowedError if another member took it first.
     """
     locked = actions.lock_room(room)
     previous = locked.seats.select_related("user").filter(pk=seat.pk).first() if seat else None

@@ -1,4 +1,4 @@
-"""What one shift leaves to the next, most pressing first."""
+"""Load the open items that one shift hands over to the next, most urgent first."""
 
 from collections import defaultdict
 from collections.abc import Iterable
@@ -46,7 +46,7 @@ class Handover:
 
     @property
     def count(self) -> int:
-        """Number of open items; urgent entries are not counted."""
+        """Return the number of open items, not counting the recent urgent entries."""
         return sum(number for number, _label in self.tally)
 
     @property

@@ -94,7 +94,10 @@ def _parse_rows(file: BinaryIO, name: str) -> Iterator[tuple[int, dict[str, Any]
 
 
 def _parse_datetimes(data: Mapping[str, Any], order: str) -> dict[str, Any]:
-    """Accept date and time in two columns, or `23h10` alone. Unclear values are left for the form to reject."""
+    """Parse a row's date and time columns, including a bare time such as `23h10`.
+
+    Values that cannot be parsed are left for the form to reject.
+    """
     raw = {
         "happened_at": f"{data.get('day', '')} {data.get('happened_at', '')}".strip(),
         "due_at": data.get("due_at", ""),

@@ -1,4 +1,4 @@
-"""Notifies staff about items that nobody attends to: first the closest members, then everybody responsible."""
+"""Notify staff of unattended items, starting with the closest members and widening to everybody responsible."""
 
 import hashlib
 from collections import Counter, defaultdict
@@ -120,7 +120,10 @@ def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
 
 
 def _send_urgent_sms(user: User, items: list[OpenItem]) -> None:
-    """At night nobody reads email. The SMS holds only a link, and one is enough to wake somebody for a while."""
+    """Send the member an SMS with a link to the open items, since email may go unread at night.
+
+    At most one is sent per `SMS_INTERVAL`.
+    """
     if not (items and user.phone and sms_queries.has_gateway()):
         return
     territory, now = Territory.objects.get(pk=items[0].territory_id), clock.now()
@@ -140,7 +143,7 @@ def _send_urgent_sms(user: User, items: list[OpenItem]) -> None:
 
 
 def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:
-    """Email a member their due items: kinds, statuses and links only, since titles may hold names and addresses."""
+    """Email a member their due items. Titles are left out, because they may contain names and addresses."""
     # This key ensures that two workers that find the same items due send only one email.
     rounds = " ".join(f"{item.key}/{item.unattended_since}/{item.is_urgent}/{round_}" for _label, item, round_ in due)
     return messages_actions.enqueue_email(

@@ -1,4 +1,4 @@
-"""Screen with the optional language model the texts that the built-in detector did not flag."""
+"""Run the optional danger model on the texts that the built-in detector did not flag."""
 
 from datetime import timedelta
 

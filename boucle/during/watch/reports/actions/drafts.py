@@ -71,7 +71,7 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
 
 
 def _estimate_next_report_time(last: SituationReport | None, now: datetime) -> datetime | None:
-    """Reuse the interval that the last report announced, rounded to five minutes."""
+    """Suggest a time for the next report from the interval that the last one announced, rounded to five minutes."""
     if last is None or last.next_at is None or last.signed_at is None or last.next_at <= last.signed_at:
         return None
     due_at = now + (last.next_at - last.signed_at) + FIVE_MINUTES / 2
@@ -80,7 +80,10 @@ def _estimate_next_report_time(last: SituationReport | None, now: datetime) -> d
 
 @transaction.atomic
 def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> list[str]:
-    """Apply the edits and return the names of sections edited concurrently, which now hold both texts."""
+    """Save the edits to a draft report, and return the names of the sections that had an edit conflict.
+
+    Those sections keep both versions of the text.
+    """
     locked = lock_draft(report, user)
     section_texts, conflicts = sections.load_texts(locked), []
     for name, edit in draft.texts.items():

@@ -83,12 +83,12 @@ def remove_reader(*, reader: Reader, user: User) -> None:
 
 @transaction.atomic
 def delete_reader(*, reader: Reader) -> None:
-    """Delete the contact and its emails, which invalidates their links."""
+    """Delete a reader with their contact and emails, which invalidates their links."""
     Contact.objects.filter(pk=reader.contact_id).delete()
 
 
 def check_manage_readers(territory: Territory, user: User) -> None:
-    """Raise PermissionDenied unless the user decides on all themes in the territory."""
+    """Raise PermissionDenied unless the user has the right to decide on all themes in the territory."""
     accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
 
 

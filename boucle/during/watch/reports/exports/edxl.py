@@ -113,7 +113,7 @@ def _serialize_person(name: str, at: datetime) -> dict[str, str]:
 
 
 def _format_datetime(at: datetime) -> str:
-    """Whole seconds and a numeric offset: the standard allows neither fractions nor `Z`."""
+    """Format a datetime in UTC with whole seconds and a numeric offset, as EDXL requires."""
     return at.astimezone(UTC).replace(microsecond=0).isoformat()
 
 
@@ -193,7 +193,7 @@ def _add_sitrep_elements(sitrep: Element, data: SitRep) -> None:
             _add_text_element(sitrep, SITREP, name, str(value)[:MAX_STRING_LENGTH])
     report = SubElement(sitrep, f"{{{SITREP}}}report", {f"{{{XSI}}}type": "sitrep:FieldObservationType"})
     _add_location_element(report, "observationLocation", data.fields["reportingLocation"])
-    # A report without figures about people was signed with the former default, and must not change.
+    # Reports without figures about people predate them, and their export must keep the former default.
     has_people = any(each["name"].startswith(f"{figures.PEOPLE}.") for each in data.figures)
     default = pgettext("figure", "not known") if has_people else _("Nothing is missing.")
     missing = next((each["text"] for each in data.sections if each["name"] == "missing"), default)

@@ -27,10 +27,7 @@ from boucle.foundation.territories.models import Territory
 @require_safe
 @never_cache
 def reader_report_detail(request: HttpRequest, token: str) -> HttpResponseBase:
-    """Show a report to a reader through a signed link.
-
-    Points to any newer report, since old emails get reopened for years.
-    """
+    """Show a report to a reader through a signed link, with a link to any newer report."""
     link = readers.resolve_token(token)
     if link is None:
         return _render_invalid_link(request)

@@ -137,7 +137,7 @@ def _diff_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
-    """Edit the draft situation report. Every button saves the text; some also do something else."""
+    """Edit the draft situation report. The text is saved whichever button is pressed."""
     inside = get_room_context(request, number)
     report = _get_report_or_404(inside, uid)
     if report.signed_at is not None and request.method != "POST":

@@ -1,4 +1,4 @@
-"""Open, edit and close shelters, and manage the link of their staff."""
+"""Open, edit and close shelters, and manage the check-in link used by staff without an account."""
 
 from dataclasses import dataclass
 from uuid import UUID
@@ -33,7 +33,10 @@ class ShelterDraft:
 
 @transaction.atomic
 def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, bool]:
-    """Open a plan's shelter. Return it, and False if this crisis or an overlapping one already has it open."""
+    """Open a shelter listed in a plan, and return (shelter, created).
+
+    `created` is False if this crisis or an overlapping one already has it open.
+    """
     rules.check_publish(room, user)
     room = actions.lock_room(room)
     refuge = Refuge.objects.select_for_update().get(pk=refuge.pk)  # two crises may open it at once
@@ -59,7 +62,10 @@ def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, boo
 
 @transaction.atomic
 def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID) -> tuple[Shelter, bool]:
-    """Open a shelter that no plan lists. Return it, and False if one is already open with this name and address."""
+    """Open a shelter that no plan lists, and return (shelter, created).
+
+    `created` is False if a shelter with this name and address is already open.
+    """
     rules.check_publish(room, user)
     room = actions.lock_room(room)
     if replay := room.shelters.filter(form_key=form_key).first():
@@ -90,7 +96,7 @@ def _locate(shelter: Shelter) -> None:
 
 
 def _assign_commune(shelter: Shelter) -> None:
-    """In a crisis of several communes, find the shelter's, since a commune's list shows only its own fiches."""
+    """Set the shelter's territory to the commune that it is in, so that it appears in that commune's public list."""
     if shelter.territory.level == Level.COMMUNE:
         return
     if shelter.lat is not None and shelter.lon is not None:
@@ -129,7 +135,10 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
 
 @transaction.atomic
 def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destination: Shelter | None = None) -> None:
-    """Close the shelter. Its people move to `destination`, or have left if the user counted them all in `departing`."""
+    """Close the shelter and transfer its occupants to `destination`.
+
+    Without a destination they are checked out, provided that `departing` confirms their number.
+    """
     rules.check_publish(shelter.room, user)
     for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):
         actions.lock_room(each.room)  # in a fixed order, against deadlocks
@@ -174,7 +183,7 @@ def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
 
 @transaction.atomic
 def set_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None:
-    """Create or revoke the link of staff without an account. A revoked link never works again."""
+    """Create or revoke the check-in link for staff without an account. A revoked link never works again."""
     rules.check_publish(shelter.room, user)
     locked = register.lock_shelter(shelter)
     if bool(locked.link_key) != is_enabled:

@@ -1,4 +1,4 @@
-"""Keep a real shelter's public fiche and the cached public pages in step with it."""
+"""Update a real shelter's public fiche and the cached public pages when the shelter changes."""
 
 from typing import Any
 

@@ -1,4 +1,7 @@
-"""Check households in and out. `user` is None for staff who use the shelter's link. Nobody is ever refused."""
+"""Check households in and out of shelters. A check-in is never refused.
+
+In these functions, `user` is None for staff who use the shelter's check-in link.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -57,7 +60,10 @@ def has_valid_link(shelter: Shelter) -> bool:
 
 
 def log(shelter: Shelter, text: str, user: User | None) -> None:
-    """Write to the room's log. The user is only named, since they may belong to an overlapping crisis."""
+    """Write an entry about the shelter to its room's log.
+
+    The user is recorded as the sender rather than the author, because they may belong to another room.
+    """
     draft = entries.EntryDraft(f"{shelter.name} – {text}", sender=str(user or ""), is_follow_up=True)
     entries.create_entry(room=shelter.room, draft=draft)
 
@@ -106,7 +112,7 @@ def _apply(household: Household, draft: HouseholdDraft) -> None:
 
 
 def _report_danger(household: Household, draft: HouseholdDraft) -> None:
-    """Send the note to the room as an urgent signal, with the household's details in a private contact."""
+    """If a check-in note suggests danger, send it to the room as an urgent signal with the household's contact."""
     if not draft.may_be_in_danger:
         return
     shelter = household.shelter
@@ -166,7 +172,7 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
 
 @transaction.atomic
 def resolve_duplicate(*, household: Household, user: User | None, is_same: bool) -> None:
-    """Answer whether the similar stay is of the same household. If so, this stay replaces it and keeps its details."""
+    """Record whether a household and its suspected duplicate (`similar_to`) are the same, and merge them if so."""
     stays = filter(None, [household, household.similar_to])
     for each in sorted(stays, key=lambda each: each.shelter.room_id):
         actions.lock_room(each.shelter.room)  # in a fixed order, against deadlocks
@@ -213,7 +219,7 @@ def log_access(*, households: Sequence[Household], user: User | None, is_search:
 
 @transaction.atomic
 def purge_registers() -> int:
-    """Erase who the households were, a month after they left or their exercise ended. The figures stay."""
+    """Erase households' personal data a month after they left or their exercise ended. The counts are kept."""
     limit = clock.now() - RETENTION
     RegisterAccess.objects.filter(at__lt=clock.now() - ACCESS_LOG_RETENTION).delete()
     ended = Shelter.objects.filter(fiche=None, room__situation__closed_at__lt=limit)  # only exercises have no fiche

@@ -46,7 +46,7 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
-    """Keep one shelter's register without an account, until the link is revoked or a day after closing."""
+    """Check households in and out without an account. The link works until revoked, or for a day after closing."""
     shelter = Shelter.objects.select_related("room__situation__territory").filter(pk=pk).first()
     if shelter is None or not register.has_valid_link(shelter) or not constant_time_compare(shelter.link_key, key):
         unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]

@@ -1,6 +1,6 @@
-"""Unread messages and urgency. New information reopens a signal and may raise its urgency; only a person lowers it.
+"""Track a signal's unread messages and urgency. Callers must hold the room's lock.
 
-Callers hold the lock of the room.
+New information reopens a signal and may raise its urgency, but only a person can lower it.
 """
 
 from datetime import timedelta
@@ -27,7 +27,10 @@ FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since",
 
 
 def apply_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
-    """Update `FIELDS` for a message that says something new. The caller saves them."""
+    """Mark a signal as unread after a new message, raising its urgency if needed and setting when to notify staff.
+
+    The caller saves `FIELDS`.
+    """
     now = clock.now()
     is_waiting = signal.unread_since is not None and signal.attention_at is not None
     is_raised = suggested.urgency > signal.urgency
@@ -61,7 +64,7 @@ def reopen_denied(signal: Signal) -> None:
 
 
 def mark_message_as_new(message: Message, signal: Signal, suggested: Classification) -> None:
-    """Treat a stored message as new: its author corrected it, or the second detector flagged it."""
+    """Mark a stored message as unread again, after its author corrected it or the optional danger model flagged it."""
     message.is_unread, message.is_urgent = True, message.is_urgent or suggested.urgency == Urgency.HIGH
     message.save(update_fields=["is_unread", "is_urgent"])
     apply_new_information(signal, suggested, message.origin)

@@ -1,4 +1,4 @@
-"""Tasks created from a signal: their deadline, who is emailed, and address corrections."""
+"""Create tasks from a signal, notify their assignees, and pass on address corrections."""
 
 from datetime import timedelta
 from typing import Any
@@ -34,7 +34,7 @@ def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
 
 
 def notify_address_change(*, signal: Signal, former: str) -> None:
-    """Update, log and re-email the open tasks: a team may be on its way to the former address."""
+    """Send a signal's corrected address to its open tasks, since a team may be on its way to the former one."""
     if not signal.place or signal.place == former:
         return
     text = _("Address corrected: %(new)s (before: %(old)s).") % {"new": signal.place, "old": former or "?"}
@@ -53,7 +53,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
 
 
 def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
-    """Receiver of `danger_noted`: the note becomes an urgent signal, even if the situation is closed."""
+    """Turn a task note that reports danger into an urgent signal, even if the situation is closed."""
     assert task.situation is not None
     draft = ingest.MessageDraft(
         text=f"{note}\n({task.title}, {task.owner or task.role})",

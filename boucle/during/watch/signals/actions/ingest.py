@@ -66,10 +66,10 @@ class Placement:
 
 
 def ingest_messages(*, room: Room, drafts: Sequence[MessageDraft]) -> list[Message]:
-    """Save and return the messages, in order. One already stored under its origin and external id is returned as is.
+    """Save the drafts as messages, group them into signals, and return the messages in order.
 
-    Large inputs take several transactions, and are safe to retry. Raises NotAllowedError for feeds and files once the
-    situation is closed.
+    A message already stored with the same origin and external id is returned unchanged, so retrying is safe. Raises
+    NotAllowedError for messages from feeds and files once the situation is closed.
     """
     received: list[Message] = []
     for at in range(0, len(drafts), BATCH_SIZE):
@@ -147,7 +147,7 @@ def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
 def _assign_signal(candidates: SignalIndex, number: int, item: AnalysedDraft) -> Placement:
     found = candidates.find_match(item.features)
     signal, duplicate_of = (found.signal, found.duplicate_of) if found else (-number, None)
-    # A repost that adds a single word may add the one that matters.
+    # Only a message that adds no word counts as a repost, since a single new word may matter.
     is_repost = any(
         each.message == duplicate_of and item.features.tokens <= each.features.tokens
         for each in candidates.members[signal]

@@ -63,7 +63,7 @@ def _merge_unread_and_urgency(target: Signal, absorbed: Signal) -> None:
     if not absorbed.is_open:
         return
     target.attention_at = min(filter(None, [target.attention_at, absorbed.attention_at]), default=None)
-    # Staff have not yet been notified of the merged signal as one emergency.
+    # If either signal is urgent, notify staff of the merged one at once.
     if Urgency.HIGH in (target.urgency, absorbed.urgency):
         target.attention_at = clock.now()
     if absorbed.unread_since or absorbed.urgency == Urgency.HIGH:
@@ -141,9 +141,10 @@ def correct_message(
 
 
 def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
-    """Recompute titles, counts and similarity keys after messages changed.
+    """Recompute the signals' titles, counts and similarity keys after their messages changed.
 
-    A title derived from `former_text`, the text of a removed or edited message, is rebuilt along with the place.
+    `former_text` is the text of a removed or edited message. If a signal's title came from it, the title and the place
+    are rebuilt.
     """
     for signal in signals:
         source_counts.mark_duplicates(signal.messages.all())

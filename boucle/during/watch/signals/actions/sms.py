@@ -45,7 +45,10 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
 
 
 def _describe_sender(number: str, territory: Territory) -> str:
-    """Their function in the crisis cell, or else the name and address on file, which may not be where they are."""
+    """Return a label for the owner of a phone number, or "" if it is unknown.
+
+    It is their function in the crisis team, or else the name and address in the register or the subscriber list.
+    """
     called = Recipient.objects.filter(sms__number=number, activation__ended_at=None).last()
     if called is not None:
         return " ".join(filter(None, [str(called), called.contact.name if called.contact else ""]))[:80]

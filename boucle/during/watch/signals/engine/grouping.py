@@ -25,7 +25,7 @@ class Member(NamedTuple):
 
 
 class SignalMatch(NamedTuple):
-    """`duplicate_of` is the id of the message that is repeated, if any."""
+    """The signal that matches a message. `duplicate_of` is the id of the message that it repeats, if any."""
 
     signal: int
     score: float
@@ -33,9 +33,9 @@ class SignalMatch(NamedTuple):
 
 
 class SignalIndex:
-    """In-memory index of a room's `count` signals; signal and message ids are arbitrary integers.
+    """In-memory index from tokens to the signals of a room, which has `count` signals in all.
 
-    It holds the number of signals that contain each token and, for rare tokens, which ones.
+    It stores how many signals contain each token and, for rare tokens, which ones.
     """
 
     def __init__(self, count: int, frequencies: Mapping[str, int], postings: Mapping[str, Iterable[int]]) -> None:
@@ -56,9 +56,9 @@ class SignalIndex:
         return sorted(shared, key=lambda signal: (-shared[signal], signal))[:MAX_CANDIDATES]
 
     def find_match(self, features: TextFeatures) -> SignalMatch | None:
-        """Find the most similar signal.
+        """Return the most similar signal that is close enough to merge with, or None.
 
-        A denied one needs a lower score, so as to catch messages that contradict it.
+        A denied signal has a lower threshold, so that it receives the messages that contradict the denial.
         """
         found = self.rank_matches(features, SUGGEST_THRESHOLD)
         return next((each for each in found if each.score >= MERGE_THRESHOLD or each.signal in self.denied), None)

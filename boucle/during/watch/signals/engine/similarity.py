@@ -11,7 +11,7 @@ from boucle.during.watch.signals.engine.tokenizer import TextFeatures
 
 MERGE_THRESHOLD = 0.45
 SUGGEST_THRESHOLD = 0.25
-NUMBER_PENALTY, PLACE_PENALTY = 0.3, 0.4  # below the merge threshold: same text, different place, two signals
+NUMBER_PENALTY, PLACE_PENALTY = 0.3, 0.4  # below the merge threshold, so different places stay apart
 MIN_SHARED_WEIGHT = 1.5  # in units of the weight of a token seen nowhere else
 PRIOR_SIGNALS = 30  # smoothing, so that a room's first tokens are not rarer than later ones
 NEAR_METRES, SAME_HOUSE_METRES = 300, 10
@@ -32,7 +32,7 @@ class IdfWeights:
 
 
 def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeights) -> float:
-    """Return a score from 0 to 1."""
+    """Return the similarity of two messages, from 0 to 1."""
     weigh = idf.compute_weight
     shared = sum(map(weigh, first.tokens & second.tokens))
     if not shared:
@@ -58,12 +58,15 @@ def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
 
 
 def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool:
-    """Return whether two emergencies may concern different homes; only the same full address rules that out."""
+    """Return whether two messages, at least one of them urgent, may come from different homes.
+
+    Only the same full address or nearly the same coordinates rule that out.
+    """
     if not (first.is_urgent or second.is_urgent):
         return False
     if (
         first.point and second.point and not (first.places or second.places)
-    ):  # a street without a number has one point too
+    ):  # a point geocoded from a street name does not identify a house
         return _compute_distance(first.point, second.point) > SAME_HOUSE_METRES
     return not (first.numbers and first.numbers == second.numbers and first.places and first.places == second.places)
 

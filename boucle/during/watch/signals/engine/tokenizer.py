@@ -33,7 +33,7 @@ MAX_NAME_WORDS = 2
 
 @dataclass(frozen=True, slots=True)
 class TextFeatures:
-    """`tokens` includes the numbers and place names."""
+    """The features by which messages are compared. `tokens` includes the numbers and place names."""
 
     tokens: frozenset[str]
     numbers: frozenset[str]
@@ -67,7 +67,10 @@ def extract_features(
 
 
 def _extract_place_names(text: str) -> list[str]:
-    """Return normalised words after "rue", "pont"…: the capitalised ones or, failing that, the first after each."""
+    """Return the normalised place names that follow words such as "rue" or "pont".
+
+    Capitalised words are preferred. If there are none, the first word after each such word is used.
+    """
     content_words = [
         (folded, word.istitle()) for word in WORD.findall(text) if (folded := core_text.fold(word)) not in STOP_WORDS
     ]

@@ -76,8 +76,10 @@ def submit_observation(
 
 
 def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
-    """Return the territory's current situation or, rather than lose a report, one elsewhere in `home` or just
-    closed."""
+    """Return the situation that should receive a report, or None.
+
+    This is the territory's current situation. Failing that, it is one elsewhere in `home` or one that just closed.
+    """
     if current := situations_queries.get_current_situation(territory):
         return current
     related = Situation.objects.filter(Q(territory__outward__outside=home) | Q(territory__inward__inside=territory))
@@ -87,7 +89,7 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
 
 
 def find_matching_situation(territory: Territory, content: dict[str, Any]) -> Situation | None:
-    """When crises overlap, return the one that already has a signal like this report: it may contradict a denial."""
+    """If several situations cover the territory, return the one that already has a signal similar to this report."""
     running = Situation.objects.running().public().filter(territory__inward__inside=territory)
     if len(running) < 2:
         return None
@@ -102,7 +104,7 @@ def find_matching_situation(territory: Territory, content: dict[str, Any]) -> Si
 
 
 def has_only_foreign_room(territory: Territory, home: Territory) -> bool:
-    """Return whether the only open room is another commune's, although this commune has members to notify."""
+    """Return whether a report would go to another commune's room although its own commune has members to notify."""
     situation = find_receiving_situation(territory, home)
     if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
         return False
@@ -185,7 +187,7 @@ def defer_erasure(*, contribution: Contribution, by: rules.Principal) -> None:
 
 
 def finish_withdrawals() -> int:
-    """Remove the withdrawn emergencies that staff have since checked; returns how many."""
+    """Remove from the room the withdrawn urgent reports that staff have since checked, and return how many."""
     is_pending = Q(pk__in=Message.objects.values("contribution")) | Q(observation__awaits_erasure=True)
     withdrawn = Contribution.objects.filter(is_pending, kind="observation", state=State.WITHDRAWN)
     checked = [each for each in withdrawn if not is_open_emergency(each)]

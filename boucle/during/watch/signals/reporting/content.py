@@ -1,4 +1,4 @@
-"""A report's own content fields. The photo is too large to be versioned."""
+"""Serialize the fields that a resident's report adds to its contribution. The photo is too large to be versioned."""
 
 from typing import Any
 

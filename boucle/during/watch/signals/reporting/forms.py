@@ -25,9 +25,10 @@ MAX_TEXT_LENGTH = 4000  # of a message in the room
 
 
 class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
-    """Errors are shown only if the user answered that nobody is in danger.
+    """Form for a resident's report.
 
-    Anybody else may leave without reading them.
+    Invalid input is rejected only if the user answered that nobody is in danger. Otherwise the report is accepted,
+    because the user may leave without reading the errors.
     """
 
     text = TextField(
@@ -93,7 +94,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
         cleaned["text"] = text + remark
 
     def drop_far_position(self, cleaned: dict[str, Any]) -> None:
-        """Discard a device position outside the territory and ask for an address: the user cannot correct it."""
+        """Discard a device position that is outside the territory, and ask for an address instead."""
         lat, lon = cleaned.get("lat"), cleaned.get("lon")
         if lat is None or lon is None or territories_queries.contains_point(self.home, lat, lon):
             return

@@ -21,7 +21,7 @@ from boucle.foundation.lifecycle.views import form_actions
 @require_POST
 @room_view
 def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
-    """Override a signal's automatic classification, or mark it read. From the queue, redirects to the same rows."""
+    """Correct a signal's automatic classification or mark it read, then return to the same place in the queue."""
     inside = get_room_context(request, number)
     found, submitted = get_signal_or_404(request, inside, signal), request.POST
     changes = {

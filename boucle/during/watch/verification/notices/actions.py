@@ -78,9 +78,9 @@ def _round_degrees(degrees: float | None) -> float | None:
 
 
 def find_correctable_notice(signal: Signal) -> Notice | None:
-    """Return the notice that a correction applies to: published, or merely expired.
+    """Return the signal's latest notice if it can still be corrected, meaning that it is published or expired.
 
-    A retracted notice stays retracted, and links to its successor.
+    A retracted notice cannot be corrected.
     """
     notice = signal.notices.select_related("contribution__territory").order_by("-pk").first()
     if notice is None or notice.contribution.state == State.PUBLISHED:
@@ -104,7 +104,7 @@ def _create_notice(signal: Signal, content: dict[str, Any], user: User) -> Contr
 
 
 def _correct_notice(notice: Notice, content: dict[str, Any], user: User) -> None:
-    """Revise a notice as its author, so that anybody who may publish can correct a colleague's notice."""
+    """Revise a notice on behalf of its original author, so that any publisher can correct a colleague's notice."""
     row = notice.contribution
     if row.state == State.ARCHIVED:
         row = lifecycle_actions.restore(contribution=row, by=Principal(user=user))
@@ -163,7 +163,7 @@ def archive_expired_notices() -> int:
 
 
 def archive_denials(*, situation: Situation) -> None:
-    """Archive a closed situation's denials, since nobody rechecks them. A disputed one stays, with its warning."""
+    """Archive a closed situation's denial notices, since nobody checks them any more. Disputed ones stay published."""
     denials = Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True)
     for row in denials.filter(Q(notice__signal=None) | Q(notice__signal__rung=VerificationLevel.DENIED)):
         lifecycle_actions.archive(contribution=row, by=SYSTEM, note=_("The situation is closed."))

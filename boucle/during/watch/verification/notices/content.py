@@ -1,4 +1,4 @@
-"""Serialize a notice's own fields; its search text, labels and filters."""
+"""Serialize the fields that a notice adds to its contribution, and provide its search text, labels and filters."""
 
 from collections.abc import Callable
 from typing import Any

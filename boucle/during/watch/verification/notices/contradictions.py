@@ -1,4 +1,4 @@
-"""Public notices that a signal's verdict or an alert may contradict."""
+"""Find the public notices that a signal's verdict or an alert may contradict."""
 
 from django.db.models import Q, QuerySet
 
@@ -14,9 +14,10 @@ MIN_SHARED_TOKENS = 2
 
 
 def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Notice, bool]:
-    """Map opposite notices to whether they resemble the signal. With `user`, only those they may withdraw.
+    """Return the notices that may contradict the signal's verdict, each mapped to whether its text is similar.
 
-    Every denial is listed, because comparing words could miss the one that has come true.
+    Denials are included even if they are not similar, because comparing words can miss one. With `user`, only the
+    notices that they may withdraw are included.
     """
     is_denied = signal.rung == VerificationLevel.DENIED
     notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)

@@ -45,7 +45,7 @@ def _build_contradiction_field(other: Notice, *, is_required: bool) -> forms.Cho
 
 
 class NoticeForm(AddressChoiceForm, PlaceForm):
-    """Never prefilled with reporters' text: the publisher words the notice."""
+    """Form for a public notice. It is never prefilled with residents' text, which staff must reword."""
 
     said = LineField(
         label=gettext_lazy("What is said, and false"),

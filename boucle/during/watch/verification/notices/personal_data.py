@@ -25,7 +25,7 @@ PERSON = re.compile(
 
 
 def find_personal_data(text: str) -> list[str]:
-    """Return, verbatim, street addresses, phone numbers, email addresses and names after a title."""
+    """Return the street addresses, phone numbers, email addresses and names (after "M.", "Mme"…) found in the text."""
     padded = f" {text}"
     found = [_extract_address(padded, match) for match in NUMBER_BEFORE_STREET.finditer(padded)]
     found += [

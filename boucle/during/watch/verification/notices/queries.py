@@ -52,11 +52,11 @@ class Change:
     reference: str
     at: datetime
     is_wrong: bool
-    is_over: bool  # if neither, it was only unlisted and may still be true
+    is_over: bool  # if this and `is_wrong` are both False, the notice may still be true
 
 
 def select_in_force() -> QuerySet[Notice]:
-    """Published notices of something that lasts until staff end it, such as a closed road; no denials."""
+    """Return the published notices that apply until staff end them, such as a closed road. Denials are excluded."""
     notices = Notice.objects.published().filter(is_denial=False, signal__isnull=False)
     return notices.select_related("contribution__situation__territory").order_by("pk")
 
@@ -67,7 +67,10 @@ def is_over(notice: Notice) -> bool:
 
 
 def list_changes(territory: Territory, situation: Situation | None) -> list[Change]:
-    """Return the last day's archived notices, latest first, in one query: those of `situation`, else the real ones."""
+    """Return the notices archived in the last day, latest first.
+
+    Only those of `situation` are returned if it is given. Otherwise those of exercises are excluded.
+    """
     archivals = Transition.objects.filter(
         territories_queries.match_within([territory.pk], "contribution__territory"),
         verb=Verb.ARCHIVE,
@@ -100,7 +103,7 @@ def list_changes(territory: Territory, situation: Situation | None) -> list[Chan
 
 @dataclass(frozen=True)
 class Correction:
-    """What the notice said until `at`."""
+    """An earlier version of a notice, replaced at time `at`."""
 
     at: datetime
     title: str
@@ -125,7 +128,10 @@ def find_replacement(notice: Notice) -> Notice | None:
 
 
 def build_share_text(notice: Notice, url: str, *, is_trial: bool) -> str:
-    """Return a text to paste into a chat that stands without its link. An exercise is marked at both ends."""
+    """Return a self-contained text of the notice to paste into a chat.
+
+    An exercise is marked at the start and the end.
+    """
     row = notice.contribution
     assert row.verified_at is not None, "a public notice was checked"
     checked = timezone.localtime(row.verified_at)

@@ -33,7 +33,7 @@ EXPORT_FORMATS = (("csv", _("CSV (spreadsheet)")), ("geojson", _("GeoJSON (map)"
 def notice_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's notices, latest first.
 
-    `situation` shows an exercise's; `format` returns the same rows as CSV, GeoJSON, JSON or Atom.
+    `?situation=` selects the notices of an exercise. `?format=` returns the list as CSV, GeoJSON, JSON or Atom.
     """
     territory = territories_queries.find_nearest_open(layout.find_covered_territory(slug) or get_public_home(slug))
     search_filter, warnings = parser.parse_filter(request.GET, territory, KIND)

@@ -23,7 +23,7 @@ MAX_MEMBERS = 1000
 
 @transaction.atomic
 def open_link(*, room: Room, user: User, phone: str) -> None:
-    """Create the link if there is none, and save the number that field staff should call."""
+    """Create the link through which field staff join, if there is none, and save the number that they should call."""
     rules.check_publish(room, user)
     locked = actions.lock_room(room)
     if not locked.join_key:
@@ -42,7 +42,7 @@ def close_link(*, room: Room, user: User) -> None:
 
 @transaction.atomic
 def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> FieldMember:
-    """Add a member, with the open tasks of their role; idempotent on `form_key`."""
+    """Add a field worker to a role and assign them its open tasks. Idempotent on `form_key`."""
     locked = actions.lock_room(room)
     if replay := locked.field_members.filter(form_key=form_key).first():
         return replay

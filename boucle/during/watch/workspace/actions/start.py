@@ -43,7 +43,10 @@ class CrisisDraft:
 
 @transaction.atomic
 def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Situation:
-    """Open the situation; idempotent on `form_key`. Raise SameCrisisError if somebody seems to have done it already."""
+    """Open a situation for a new crisis. Idempotent on the draft's `form_key`.
+
+    Raises SameCrisisError if another user seems to have started the same crisis.
+    """
     place = draft.scenario.plan.territory if draft.scenario else territory
     # Two people who start at once in overlapping territories lock at least one row in common.
     around = Territory.objects.filter(pk__in=territories_queries.list_ancestor_ids(place.pk))

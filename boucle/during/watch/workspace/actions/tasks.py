@@ -28,7 +28,10 @@ from boucle.foundation.tasks.models import Task
 
 @transaction.atomic
 def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: str = "") -> Task:
-    """Create, log and notify; idempotent on the draft's `form_key`. `role` is the user's, for the log."""
+    """Create a task, log it and notify its role. Idempotent on the draft's `form_key`.
+
+    `role` is the acting user's role, which is recorded in the log.
+    """
     situation = actions.lock_room(room).situation
     if draft.form_key and (replay := Task.objects.filter(form_key=draft.form_key).first()):
         return replay
@@ -42,7 +45,7 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
 
 
 def notify_role(*, room: Room, task: Task) -> None:
-    """Give the task to the people who fill its role, in a plan's directory or in the field staff."""
+    """Assign the task to the people who hold its role in a plan's directory or in the field staff, and notify them."""
     for contact in find_role_contacts(task.role, room.situation.territory):
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
         messages_actions.notify_task_contact(task=task, contact=contact)
@@ -52,7 +55,7 @@ def notify_role(*, room: Room, task: Task) -> None:
 
 
 def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
-    """Receiver of `task_ended`: withdraw the unsent SMS about the task, and send one if the task is dropped."""
+    """Cancel the unsent SMS about a task that has ended. If the task was dropped, notify its assignees by SMS."""
     enqueue.cancel_batch(batch=f"given:{task.uid}:")
     if task.standing == TaskStatus.DROPPED and task.ended_at is not None:
         text = _("Task cancelled: %(title)s. %(note)s") % {"title": task.title, "note": task.reason}
@@ -60,7 +63,10 @@ def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
 
 
 def notify_by_sms(*, task: Task, text: str, update: str = "") -> None:
-    """Send an SMS to the task's assignees who have no email, if there is a gateway. A new `update` sends another."""
+    """Send an SMS to the task's assignees who have no email, if an SMS gateway is configured.
+
+    Each assignee gets one SMS for each value of `update`, a deduplication key.
+    """
     if task.situation is None or not sms_queries.has_gateway():
         return
     prefix = "" if task.situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
