@@ -1,4 +1,4 @@
-"""Benchmark a crisis room with a long log: how soon a new entry reaches each open board, and the log page's speed.
+"""Benchmark a crisis room with a long log and full shelters: how soon an entry reaches each board; the log's speed.
 
 python -m benchmarks.room [lines]
 """
@@ -18,6 +18,7 @@ from typing import Any
 from benchmarks import ground, lists, web
 
 BOARDS = 50
+SHELTERS, HOUSEHOLDS, HOUSEHOLD_SIZE = 20, 125, 2  # 5,000 people
 WRITE_INTERVAL, POLL_INTERVAL, RELOAD_INTERVAL = 0.5, 0.5, 5.0  # seconds; the last two match the page's scripts
 MAX_P99_MS = 1000  # for an entry to reach a board
 MIN_RATIO = 1 / 3
@@ -33,6 +34,8 @@ def main() -> None:
     from boucle.during.watch.models import Room
 
     room = Room.objects.first() or _seed_room(create_room(), count)
+    if not room.shelters.exists():
+        _seed_shelters(room)
     client = Client()
     client.force_login(room.situation.activated_by)
     headers = {"Cookie": f"sessionid={client.session.session_key}; csrftoken={CSRF_TOKEN}", "Accept-Encoding": "gzip"}
@@ -100,6 +103,20 @@ def _seed_room(room: Any, count: int) -> Any:
     room.last_line = count
     room.save(update_fields=["last_line"])
     return room
+
+
+def _seed_shelters(room: Any) -> None:
+    from boucle.during.watch.models import Household
+    from boucle.foundation.core import clock
+
+    now, people = clock.now(), HOUSEHOLDS * HOUSEHOLD_SIZE
+    for number in range(SHELTERS):
+        point = {"territory": room.situation.territory, "lat": 45.7 + number / 200, "lon": 4.85}
+        shelter = room.shelters.create(name=f"Gymnase {number}", occupancy=people, peak=people, opened_at=now, **point)
+        Household.objects.bulk_create(
+            Household(shelter=shelter, name=f"Foyer {each}", size=HOUSEHOLD_SIZE, arrived_at=now, form_key=uuid.uuid4())
+            for each in range(HOUSEHOLDS)
+        )
 
 
 def _build_entry_request(room: Any, headers: dict[str, str], number: int) -> bytes:

@@ -80,6 +80,13 @@ class Topic(models.TextChoices):
     OTHER = "other", pgettext_lazy("topic", "something else")
 
 
+class ZoneKind(models.TextChoices):
+    ROAD = "road", _("closed road")
+    FLOOD = "flood", _("flooded zone")
+    EVACUATED = "evacuated", _("evacuated zone")
+    OUTAGE = "outage", _("service down")
+
+
 class Urgency(models.IntegerChoices):
     LOW = 0, _("can wait")
     SOON = 1, _("today")

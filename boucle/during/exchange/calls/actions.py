@@ -19,6 +19,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.events import action_recorded
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.territories.models import Territory
 
@@ -30,7 +31,13 @@ MAX_NOTE_LENGTH = 2000
 
 @transaction.atomic
 def start_campaign(
-    *, territory: Territory, user: User, name: str, script: str, people: Iterable[RegisteredPerson]
+    *,
+    territory: Territory,
+    user: User,
+    name: str,
+    script: str,
+    people: Iterable[RegisteredPerson],
+    situation: Situation | None = None,
 ) -> Campaign:
     """Start a campaign, or add the people to the running campaign with that name. Nobody is added twice."""
     name, people = text.clean_line(name)[:120], list(people)
@@ -40,7 +47,7 @@ def start_campaign(
         territory=territory, name=name, ended_at=None
     ).first() or Campaign.objects.create(
         territory=territory,
-        situation=situations_queries.get_current_situation(territory),
+        situation=situation or situations_queries.get_current_situation(territory),
         name=name,
         script=text.clean(script),
         created_by=user,

@@ -1,34 +1,43 @@
 """A room's located items, for the dashboard map and the list beside it, in the same order."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
-from django.db.models import Case, Exists, F, OuterRef, Q, When
+import numpy as np
+import shapely
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.commons.maps.queries import background
+from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Background, Point
+from boucle.commons.search.lists import clusters
 from boucle.during.exchange.board import queries as board_queries
 from boucle.during.watch.enums import MessageCategory, Topic, VerificationLevel
-from boucle.during.watch.models import Notice, Room
+from boucle.during.watch.models import Notice, Room, Signal, Zone
 from boucle.during.watch.signals import queue
+from boucle.during.watch.zones import address_base, engine
+from boucle.foundation.core import tiles
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
 
 WIDTH, HEIGHT = 480, 400
 MAX_SIGNALS, MAX_HELP_POINTS = 40, 300
+MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
 MARKER_SPACING = 24  # in map units
 
 
 @dataclass(frozen=True)
 class Place:
-    """A located item. `shape` is road, signal, task or need; each has its own symbol in the legend."""
+    """A located item. `shape` is a kind of zone, signal, task, shelter or need, and selects its symbol."""
 
     shape: str
     what: Any
@@ -36,6 +45,20 @@ class Place:
     address: str
     lat: float
     lon: float
+    geometry: dict[str, Any] | None = None  # of a zone
+
+
+@dataclass(frozen=True)
+class UnlocatedItem:
+    what: Any
+    title: str
+    url: str
+
+
+@dataclass(frozen=True)
+class TracedStreets:
+    path: str = ""
+    labels: tuple[background.TownLabel, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -53,10 +76,55 @@ class Map:
     ground: Background
     marks: list[Marker]
     help: list[Point]
+    view: str  # south, west, north, east
+    tiles: list[streets.StreetTile]
+    streets: TracedStreets
+    zones: list[tuple[str, str]]  # kind and SVG path
+    has_streets: bool
 
 
 def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
-    return [*_list_signal_places(room), *_list_task_places(room), *_list_need_places(room, needs)]
+    zones = [_locate_zone(zone) for zone in room.zones.filter(ended_at=None).select_related("service")]
+    return [
+        *filter(None, zones),
+        *_list_signal_places(room),
+        *_list_task_places(room),
+        *_list_shelter_places(room),
+        *_list_need_places(room, needs),
+    ]
+
+
+def _locate_zone(zone: Zone) -> Place | None:
+    service = zone.service
+    if zone.geometry:
+        lat, lon = engine.find_centre(engine.load_shape(zone.geometry))
+    elif service and service.lat is not None and service.lon is not None and not service.must_be_private:
+        lat, lon = service.lat, service.lon
+    else:
+        return None
+    url = reverse("watch:zone", args=[zone.room_id, zone.pk])
+    return Place(zone.kind, zone.get_kind_display(), zone.title, url, lat, lon, zone.geometry)
+
+
+def list_unlocated(room: Room) -> list[UnlocatedItem]:
+    """Return what the map cannot show. Long lists end with a link to the page that holds the rest."""
+    items = [
+        UnlocatedItem(zone.get_kind_display(), zone.title, reverse("watch:zone", args=[room.pk, zone.pk]))
+        for zone in room.zones.filter(ended_at=None).select_related("service")
+        if _locate_zone(zone) is None
+    ]
+    for shelter in room.shelters.filter(closed_at=None, lat=None):
+        items.append(UnlocatedItem(_("shelter"), shelter.name, reverse("watch:shelters", args=[room.pk])))
+    signals = room.signals.filter(queue.OPEN, lat=None).order_by(*queue.ORDER)
+    for signal in signals[:MAX_UNLOCATED]:
+        items.append(UnlocatedItem(_("Signal"), signal.title, reverse("watch:signal", args=[room.pk, signal.pk])))
+    tasks = _select_tasks(room).filter(point_lat=None)
+    for task in tasks[:MAX_UNLOCATED]:
+        items.append(UnlocatedItem(_("open task"), task.title, reverse("tasks:task", args=[task.uid])))
+    for rows, what, route in ((signals, _("Signals"), "watch:signals"), (tasks, _("Tasks"), "watch:tasks")):
+        if (more := rows.count() - MAX_UNLOCATED) > 0:
+            items.append(UnlocatedItem(what, f"+ {more}", reverse(route, args=[room.pk])))
+    return items
 
 
 def _list_signal_places(room: Room) -> list[Place]:
@@ -76,13 +144,29 @@ def _list_signal_places(room: Room) -> list[Place]:
     return places
 
 
+def _select_tasks(room: Room) -> QuerySet[Any]:
+    """Return the open tasks, each with its own point or else that of its signal."""
+    signals = Signal.objects.filter(tasks=OuterRef("pk"), merged_into=None, lat__isnull=False).order_by("pk")
+    points = {f"point_{axis}": Coalesce(axis, Subquery(signals.values(axis)[:1])) for axis in ("lat", "lon")}
+    return Task.objects.open().filter(situation=room.situation).annotate(**points)
+
+
 def _list_task_places(room: Room) -> list[Place]:
-    placed = Task.objects.open().filter(situation=room.situation, signals__merged_into=None, signals__lat__isnull=False)
-    rows = placed.values_list("uid", "title", "signals__lat", "signals__lon")[:MAX_SIGNALS]
+    placed = _select_tasks(room).filter(point_lat__isnull=False)
+    rows = placed.values_list("uid", "title", "point_lat", "point_lon")[:MAX_SIGNALS]
     return [
         Place("task", _("open task"), title, reverse("tasks:task", args=[uid]), lat, lon)
         for uid, title, lat, lon in rows
         if lat is not None and lon is not None
+    ]
+
+
+def _list_shelter_places(room: Room) -> list[Place]:
+    url = reverse("watch:shelters", args=[room.pk])
+    return [
+        Place("shelter", _("shelter"), shelter.name, url, shelter.lat, shelter.lon)
+        for shelter in room.shelters.filter(closed_at=None)
+        if shelter.lat is not None and shelter.lon is not None
     ]
 
 
@@ -115,12 +199,68 @@ def build_map(territory: Territory, places: list[Place], help_points: list[Point
     """
     communes = background.list_largest_communes(territory)
     box = territories_queries.get_outlines_box(communes)
-    points = [(place.lat, place.lon) for place in places]
-    centres = [(each.lat, each.lon) for each in communes if each.lat is not None and each.lon is not None]
-    if box is None and not points:
+    if box is None and places:
+        centres = [(each.lat, each.lon) for each in communes if each.lat is not None and each.lon is not None]
+        box = background.compute_padded_box([*(point for place in places for point in _list_corners(place)), *centres])
+    box = box or clusters.find_territory_box(territory)
+    return _draw_map(territory, box, places, help_points) if box else None
+
+
+def build_zone_map(zone: Zone) -> Map | None:
+    """Build a close view of one zone, with nothing else on it, so that the public may see it."""
+    place = _locate_zone(zone) if zone.geometry else None
+    if place is None:
         return None
-    box = box or background.compute_padded_box([*points, *centres])
+    box = background.compute_padded_box(_list_corners(place))
+    return replace(_draw_map(zone.room.situation.territory, box, [place], []), marks=[])
+
+
+def _list_corners(place: Place) -> list[Point]:
+    if place.geometry is None:
+        return [(place.lat, place.lon)]
+    west, south, east, north = engine.load_shape(place.geometry).bounds
+    return [(south, west), (north, east)]
+
+
+def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_points: list[Point]) -> Map:
     view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    street_tiles, has_addresses = streets.place_tiles(view), geocoder.has_addresses(territory)
+    return Map(
+        WIDTH,
+        HEIGHT,
+        background.build_background(territory, box, WIDTH, HEIGHT),
+        _place_markers(view, places),
+        background.project_points(view, help_points),
+        f"{box.south},{box.west},{box.north},{box.east}",
+        street_tiles,
+        _trace_streets(territory, box) if has_addresses and not street_tiles else TracedStreets(),
+        [
+            (place.shape, engine.format_path(shapely.transform(engine.load_shape(place.geometry), view.project)))
+            for place in places
+            if place.geometry
+        ],
+        has_addresses or bool(tile_source.get_tile_config()["tiles"]),
+    )
+
+
+@territories_queries.cache_by_revision
+def _trace_streets(territory: Territory, box: tiles.Box) -> TracedStreets:
+    view, reach = outlines.fit_viewport(box, WIDTH, HEIGHT), max(box.north - box.south, box.east - box.west) / 2
+    found = address_base.trace_streets(
+        territory, tiles.Box(box.south - reach, box.west - reach, box.north + reach, box.east + reach)
+    )
+    lines = shapely.MultiLineString([view.project(np.array(line)[:, ::-1]) for each in found for line in each.lines])
+    labels: list[background.TownLabel] = []
+    for street, (x, y) in zip(found, background.project_points(view, [(s.lat, s.lon) for s in found]), strict=True):
+        half = 3.5 * len(street.name)
+        is_free = all(abs(y - other.y) > 30 or abs(x - other.x) > half + 4 * len(other.name) for other in labels)
+        if is_free and half < x < WIDTH - half and 16 < y < HEIGHT and len(labels) < MAX_STREET_LABELS:
+            labels.append(background.TownLabel(street.name, x, y))
+    return TracedStreets(engine.format_path(lines), tuple(labels))
+
+
+def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]:
+    points = [(place.lat, place.lon) for place in places]
     markers: list[Marker] = []
     for number, (place, (x, y)) in enumerate(zip(places, background.project_points(view, points), strict=True), 1):
         if not (0 <= x <= WIDTH and 0 <= y <= HEIGHT):
@@ -133,10 +273,4 @@ def build_map(territory: Territory, places: list[Place], help_points: list[Point
                 else (float(MARKER_SPACING), y - MARKER_SPACING)
             )
         markers.append(Marker(number, round(x, 1), round(y, 1), place))
-    return Map(
-        WIDTH,
-        HEIGHT,
-        background.build_background(territory, box, WIDTH, HEIGHT),
-        markers,
-        background.project_points(view, help_points),
-    )
+    return markers

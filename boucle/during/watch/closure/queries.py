@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 
+from django.db.models import Q
+
 from boucle.before.plans.models import Activation
 from boucle.during.exchange.models import Match
 from boucle.during.watch.alerts import queries as alerts_queries
@@ -44,7 +46,7 @@ def load_open_inventory(room: Room) -> Inventory:
         task_groups=[group for group in groups if group.kind == "task"],
         tasks=list(tasks_queries.list_situation_tasks(situation).open()),
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
-        notices=list(notices_queries.select_in_force().filter(signal__room=room)),
+        notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
         activation=Activation.objects.filter(situation=situation, ended_at=None).first(),
     )
 

@@ -9,6 +9,7 @@ from boucle.during.watch.models.shelters import Household, RegisterAccess, Shelt
 from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
 from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
 from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber
+from boucle.during.watch.models.zones import Zone
 
 __all__ = [
     "AlertCall",
@@ -43,4 +44,5 @@ __all__ = [
     "Strike",
     "Tick",
     "Worsening",
+    "Zone",
 ]

@@ -15,6 +15,7 @@ from boucle.during.watch.urls import (
     subscribers,
     verification,
     workspace,
+    zones,
 )
 
 app_name = "watch"
@@ -25,6 +26,7 @@ patterns = [  # staff routes
     *board.patterns,
     *workspace.patterns,
     *shelters.patterns,
+    *zones.patterns,
     *log.patterns,
     *handover.patterns,
     *signals.patterns,

@@ -48,6 +48,7 @@ SECTIONS = (
         _("Overview"),
         (
             Page(_("Overview"), "watch:board", (f"{WATCH}.board.views", f"{WATCH}.open_items")),
+            Page(_("Operational map"), "watch:map", (f"{WATCH}.zones",)),
             Page(_("Debrief"), "watch:debrief", ("boucle.after.lessons.debrief",)),
             Page(
                 _("End of the crisis"),

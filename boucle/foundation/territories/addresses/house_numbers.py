@@ -46,6 +46,15 @@ def pack_houses(houses: Iterable[House]) -> tuple[float, float, str]:
     return middle[0] / UNITS_PER_DEGREE, middle[1] / UNITS_PER_DEGREE, " ".join(parts)
 
 
+def unpack_houses(packed: str, middle: tuple[float, float]) -> list[tuple[int, float, float]]:
+    """Return each house's number, latitude and longitude. A street without numbers gives its centre, as number 0."""
+    parts = re.findall(r"(\d+)[^, ]*,(-?\d+),(-?\d+)", packed or "0,0,0")
+    return [
+        (int(number), middle[0] + int(north) / UNITS_PER_DEGREE, middle[1] + int(east) / UNITS_PER_DEGREE)
+        for number, north, east in parts
+    ]
+
+
 def locate_house(packed: str, middle: tuple[float, float], number: int | None, suffix: str) -> Location:
     """Locate a house. If its number is unknown, use the nearest known number, preferably on the same side."""
     if number is None or not packed:

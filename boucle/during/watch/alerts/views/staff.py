@@ -17,6 +17,8 @@ from boucle.during.watch.subscribers import audience
 from boucle.during.watch.subscribers import queries as subscribers_queries
 from boucle.during.watch.verification.notices import contradictions
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.watch.zones import follow_up
+from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.core import downloads
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
@@ -46,7 +48,8 @@ def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
 def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
     """Draft an alert.
 
-    `?ready=` starts from a plan's preset message. `?after=` updates an earlier alert, or cancels it with `end`.
+    `?ready=` starts from a plan's preset message, and `?zone=` from a zone. `?after=` updates an earlier alert, or
+    cancels it with `end`.
     """
     ctx = get_room_context(request, number)
     follows = _get_followed_alert(request, ctx)
@@ -170,6 +173,8 @@ def _build_initial(
     initial = (
         initial_data.build_preset_initial(ctx.room, message) if message else initial_data.build_blank_initial(ctx.room)
     )
+    if zone := ctx.room.zones.filter(pk=parse_int(request.GET.get("zone"), 0)).first():
+        initial |= follow_up.build_alert_initial(Impact(zone, ctx.user))
     return initial_data.with_open_shelters(ctx.room, initial)
 
 

@@ -15,6 +15,7 @@ from boucle.during.watch.closure.actions import retention
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room
 from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.during.watch.zones import actions as zones_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Situation
@@ -72,7 +73,9 @@ def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
         if alert.pk in choices.alert_ids:
             publication.cancel_alert(alert=alert, user=user, reason=reason)
     for notice in inventory.notices:
-        if notice.pk in choices.notice_ids:
+        if notice.pk in choices.notice_ids and notice.signal_id is None:
+            zones_actions.end_zone(zone=notice.zone, user=user)
+        elif notice.pk in choices.notice_ids:
             notices_actions.end_notice(notice=notice, user=user)
     for task in inventory.tasks:
         if task.pk in choices.task_ids:

@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from django.db.models import Exists, F, OuterRef, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -78,7 +78,7 @@ def load_handover(room: Room) -> Handover:
         urgent=_list_recent_urgent(room, now, exclude=lines),
         groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
-        notices=list(notices_queries.select_in_force().filter(signal__room=room)),
+        notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
         now=now,
     )
 

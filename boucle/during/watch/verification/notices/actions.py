@@ -11,7 +11,7 @@ from boucle.during.watch import queries, rules
 from boucle.during.watch.enums import Channel, Direction, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
-from boucle.during.watch.models import Notice, Room, Signal
+from boucle.during.watch.models import Notice, Room, Signal, Zone
 from boucle.during.watch.verification import locks
 from boucle.during.watch.verification import queries as verification_queries
 from boucle.during.watch.verification import rules as verification_rules
@@ -91,7 +91,11 @@ def find_correctable_notice(signal: Signal) -> Notice | None:
 
 
 def _create_notice(signal: Signal, content: dict[str, Any], user: User) -> Contribution:
-    situation = signal.room.situation
+    return lifecycle_actions.publish(contribution=_propose_notice(signal.room, content, user), by=Principal(user=user))
+
+
+def _propose_notice(room: Room, content: dict[str, Any], user: User) -> Contribution:
+    situation = room.situation
     result = lifecycle_actions.propose(
         kind="notice",
         territory=situation.territory,
@@ -100,7 +104,7 @@ def _create_notice(signal: Signal, content: dict[str, Any], user: User) -> Contr
         by=Principal(user=user),
         origin=Origin.STAFF,
     )
-    return lifecycle_actions.publish(contribution=result.contribution, by=Principal(user=user))
+    return result.contribution
 
 
 def _correct_notice(notice: Notice, content: dict[str, Any], user: User) -> None:
@@ -123,12 +127,28 @@ def end_notice(*, notice: Notice, user: User, role: str = "") -> Notice:
     row = Contribution.objects.get(pk=notice.pk)
     if row.state != State.PUBLISHED:
         raise NotAllowedError(_("Nobody reads this any more: it is over, or was taken back."))
-    _correct_notice(notice, {"until": clock.now().isoformat()}, user)
-    lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.OUTDATED)
+    archive_as_over(notice=notice, user=user)
     _log_and_broadcast(
         locked.room, locked, _("Told to everybody: it is over, “%(title)s”.") % {"title": row.title}, user, role
     )
     return notice
+
+
+def archive_as_over(*, notice: Notice, user: User) -> None:
+    """Set the notice's end to now and archive it, in the caller's transaction. A retracted one is left as it is."""
+    row = Contribution.objects.get(pk=notice.pk)
+    if row.state == State.PUBLISHED:
+        _correct_notice(notice, {"until": clock.now().isoformat()}, user)
+        lifecycle_actions.archive(contribution=row, by=Principal(user=user), reason=Reason.OUTDATED)
+
+
+def publish_zone_notice(*, zone: Zone, user: User, content: dict[str, Any], point: tuple[float, float] | None) -> None:
+    """Publish a zone's notice, in the caller's transaction. It needs no signal: staff state it themselves."""
+    lat, lon = map(_round_degrees, point or (None, None))
+    row = _propose_notice(zone.room, {**content, "lat": lat, "lon": lon}, user)
+    zone.notice_id = row.pk
+    zone.save(update_fields=["notice"])
+    lifecycle_actions.publish(contribution=row, by=Principal(user=user))
 
 
 def retract_notices(*, signal: Signal, user: User, role: str = "") -> int:

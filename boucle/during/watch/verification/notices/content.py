@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.watch.enums import Topic, VerificationLevel
-from boucle.during.watch.models import Notice
+from boucle.during.watch.models import Notice, Zone
 from boucle.during.watch.verification import rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -64,8 +64,11 @@ def format_field(name: str, value: Any) -> str | None:
 
 
 def check_verb(contribution: Contribution, verb: str) -> None:
-    """Forbid publishing or restoring a notice unless its signal is confirmed, or denied if the notice is a denial."""
-    if verb not in (Verb.PUBLISH, Verb.RESTORE):
+    """Forbid publishing or restoring a notice unless its signal is confirmed, or denied if the notice is a denial.
+
+    The notice of a zone in force needs no signal.
+    """
+    if verb not in (Verb.PUBLISH, Verb.RESTORE) or Zone.objects.filter(notice=contribution.pk, ended_at=None).exists():
         return
     notice = Notice.objects.select_related("signal").filter(pk=contribution.pk).first()
     expected = VerificationLevel.DENIED if notice is not None and notice.is_denial else VerificationLevel.CONFIRMED

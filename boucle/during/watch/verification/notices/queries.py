@@ -4,7 +4,7 @@ import itertools
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -57,7 +57,7 @@ class Change:
 
 def select_in_force() -> QuerySet[Notice]:
     """Return the published notices that apply until staff end them, such as a closed road. Denials are excluded."""
-    notices = Notice.objects.published().filter(is_denial=False, signal__isnull=False)
+    notices = Notice.objects.published().filter(Q(signal__isnull=False) | Q(zone__isnull=False), is_denial=False)
     return notices.select_related("contribution__situation__territory").order_by("pk")
 
 

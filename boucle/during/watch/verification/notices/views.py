@@ -13,6 +13,7 @@ from boucle.commons.maps import views as maps_views
 from boucle.commons.maps.queries import static_map
 from boucle.commons.opendata import exports
 from boucle.commons.search.lists import filters, pagination, parser
+from boucle.during.watch.board import places
 from boucle.during.watch.enums import Topic
 from boucle.during.watch.models import Notice
 from boucle.during.watch.verification.notices import queries
@@ -121,6 +122,7 @@ def notice_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "instead": queries.find_replacement(notice) if archival else None,
         "corrections": queries.list_corrections(notice),
         "share": "" if archival else queries.build_share_text(notice, url, is_trial=is_trial),
+        "zone_map": places.build_zone_map(notice.zone) if hasattr(notice, "zone") and not archival else None,
         "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title) if row.lat is not None else None,
     }
     return page_cache.mark_public(render(request, "watch/notices/notice.html", context), territory)

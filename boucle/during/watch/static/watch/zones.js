@@ -1,0 +1,103 @@
+// The operational map: zones and markers on Leaflet, and drawing with Leaflet-Geoman into the form's `drawing` field.
+(function () {
+  'use strict';
+  const holder = document.getElementById('zone-map');
+  const form = document.getElementById('zone-form');
+  const data = holder.dataset;
+  const LABEL_ZOOM = 16;
+  window.boucleMap(holder, document.getElementById('zone-drawing'), show, () => {});
+
+  function show(shown) {
+    const { L, map } = shown;
+    const view = data.view.split(',').map(Number);
+    if (data.view) map.fitBounds([view.slice(0, 2), view.slice(2)], { animate: false });
+    if (!data.tiles) showStreets(shown);
+    for (const { kind, geometry } of JSON.parse(document.getElementById('zone-shapes').textContent)) {
+      const style = { className: 'zone ' + kind + (geometry.type.endsWith('Polygon') ? ' area' : ''), interactive: false };
+      L.geoJSON(geometry, { style, pointToLayer: (_, at) => L.circleMarker(at, { radius: 2, ...style }) }).addTo(map);
+    }
+    holder.querySelectorAll('[data-lat]').forEach((row, index) => {
+      const link = row.querySelector('a');
+      const card = document.createElement('div');
+      card.className = 'card';
+      card.append(link.cloneNode(true), document.createElement('br'), row.querySelector('td').textContent);
+      const icon = L.divIcon({ className: 'spot numbered ' + row.dataset.shape, html: `<span>${index + 1}</span>`, iconSize: [44, 44] });
+      shown.say(L.marker([row.dataset.lat, row.dataset.lon], { title: link.textContent, icon }).addTo(map), card);
+    });
+    if (!form) return;
+    document.head.append(
+      Object.assign(document.createElement('link'), { rel: 'stylesheet', href: data.pluginStyles }),
+      Object.assign(document.createElement('script'), { src: data.plugin, onload: () => offerDrawing(shown) })
+    );
+  }
+
+  // Without a basemap, streets are traced from the address base.
+  function showStreets({ L, map }) {
+    const layer = L.layerGroup().addTo(map);
+    let latest = 0;
+    async function refresh() {
+      const number = ++latest;
+      const box = map.getBounds().pad(0.3);
+      const response = await fetch(`${data.streets}?box=${[box.getSouth(), box.getWest(), box.getNorth(), box.getEast()]}`);
+      const { streets } = await response.json();
+      if (number !== latest) return;
+      layer.clearLayers();
+      L.polyline(streets.flatMap(street => street.lines), { className: 'street', interactive: false }).addTo(layer);
+      const taken = [];
+      for (const street of streets) {
+        const at = map.project(street);
+        const gap = map.getZoom() < LABEL_ZOOM ? 60 : 20;
+        if (taken.some(other => Math.abs(other.y - at.y) < gap && Math.abs(other.x - at.x) < 140)) continue;
+        taken.push(at);
+        const html = Object.assign(document.createElement('span'), { textContent: street.name });
+        const icon = L.divIcon({ className: 'street-name', html, iconSize: [200, 16] });
+        L.marker([street.lat, street.lon], { icon, interactive: false, keyboard: false, zIndexOffset: -4000 }).addTo(layer);
+      }
+    }
+    map.on('moveend', refresh);
+    refresh();
+  }
+
+  // The field follows every point, so that the form can be sent without finishing the shape.
+  function offerDrawing({ L, map, place, add }) {
+    const field = form.elements.drawing;
+    const isLine = () => form.elements.kind.value === 'road';
+    const write = layer => {
+      field.value = layer.getLatLngs().flat().map(at => `${at.lat.toFixed(5)},${at.wrap().lng.toFixed(5)}`).join(' ');
+    };
+    let drawn = null;
+    L.PM.reInitLayer(map);
+    map.pm.setGlobalOptions({ snappable: false, tooltips: false, allowSelfIntersection: true });
+    const button = add('bottomleft', data.draw, () => {
+      const wasBusy = field.value || map.pm.globalDrawModeEnabled();
+      field.value = '';
+      reset(!wasBusy);
+    });
+
+    function edit(layer) {
+      drawn = layer;
+      layer.on('pm:edit', () => write(layer)).pm.enable({ snappable: false });
+    }
+
+    function reset(startsDrawing) {
+      const points = field.value.split(' ').map(pair => pair.split(',').map(Number))
+        .filter(point => point.length === 2 && point.every(isFinite));
+      map.pm.disableDraw();
+      if (drawn) drawn.remove();
+      if (points.length) edit((isLine() || points.length < 3 ? L.polyline : L.polygon)(points).addTo(map));
+      else if (startsDrawing) map.pm.enableDraw(isLine() ? 'Line' : 'Polygon');
+      const isBusy = Boolean(field.value || startsDrawing);
+      button.textContent = isBusy ? data.erase : data.draw;
+      place.classList.toggle('is-drawing', isBusy);
+      document.getElementById('zone-help').hidden = !isBusy;
+    }
+
+    map.on('pm:drawstart', ({ workingLayer }) => workingLayer.on('pm:vertexadded', () => write(workingLayer)));
+    map.on('pm:create', ({ layer }) => { write(layer); edit(layer); });
+    form.addEventListener('change', event => {
+      if (event.target.name === 'kind') reset(map.pm.globalDrawModeEnabled());
+    });
+    reset(false);
+    if (drawn) map.fitBounds(drawn.getBounds(), { maxZoom: 17, padding: [44, 44] });
+  }
+})();

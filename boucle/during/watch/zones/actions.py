@@ -1,0 +1,163 @@
+"""Record, publish and end zones, and turn their impact into calls and tasks."""
+
+from dataclasses import dataclass, field
+from itertools import groupby
+from operator import attrgetter
+from uuid import UUID
+
+import shapely
+from django.db import transaction
+from django.utils.text import Truncator, capfirst
+from django.utils.translation import gettext as _
+
+from boucle.before.dominos.models import Service
+from boucle.during.exchange.calls import actions as calls_actions
+from boucle.during.exchange.enums import Access
+from boucle.during.exchange.models import Campaign
+from boucle.during.exchange.register import actions as register_actions
+from boucle.during.watch import actions, rules
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.enums import Channel, Direction, Topic, ZoneKind
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Room, Zone
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.verification.notices import actions as notices_actions
+from boucle.during.watch.workspace.actions import tasks
+from boucle.during.watch.zones import engine, follow_up
+from boucle.during.watch.zones.impact import Impact
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+TOPICS = {ZoneKind.ROAD: Topic.ROAD, ZoneKind.FLOOD: Topic.FLOOD, ZoneKind.EVACUATED: Topic.OTHER}
+
+
+@dataclass(frozen=True)
+class ZoneDraft:
+    uid: UUID
+    kind: ZoneKind
+    where: str  # names the zone in its title
+    streets: list[str] = field(default_factory=list)
+    shape: engine.Shape | None = None
+    is_drawn: bool = False
+    service: Service | None = None
+
+
+@transaction.atomic
+def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, role: str = "") -> Zone:
+    """Record a zone, and publish it if asked. A repeat of the form, or of a zone in force, returns that zone."""
+    rules.check_enter(room, user)
+    if actions.lock_room(room).situation.is_closed:
+        raise NotAllowedError(_("This situation is closed."))
+    title = _("%(kind)s: %(where)s") % {"kind": capfirst(draft.kind.label), "where": draft.where}
+    same = room.zones.filter(ended_at=None, kind=draft.kind, is_drawn=False, service=draft.service)
+    zone = room.zones.filter(uid=draft.uid).first() or next(
+        (each for each in same if not draft.is_drawn and each.streets == draft.streets), None
+    )
+    if zone is None:
+        zone = room.zones.create(
+            uid=draft.uid,
+            kind=draft.kind,
+            title=Truncator(title).chars(120),
+            streets=draft.streets,
+            geometry=shapely.geometry.mapping(draft.shape) if draft.shape else None,
+            is_drawn=draft.is_drawn,
+            service=draft.service,
+            created_at=clock.now(),
+        )
+        if not (is_public and can_be_published(zone)):
+            entries.create_entry(room=room, draft=entries.EntryDraft(zone.title), user=user, role=role)
+    if is_public and can_be_published(zone):
+        publish_zone(zone=zone, user=user, role=role)
+    return zone
+
+
+def can_be_published(zone: Zone) -> bool:
+    """A service that is down stays with staff, because it may be a sensitive site: an alert tells the public."""
+    return zone.kind in TOPICS and zone.notice_id is None and zone.ended_at is None and not is_exercise(zone.room)
+
+
+@transaction.atomic
+def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
+    """Publish the zone's notice, unless it has one."""
+    rules.check_publish(zone.room, user)
+    territory = _lock_open_zone(zone).situation.territory
+    if not can_be_published(zone):
+        return
+    content = {"title": zone.title, "topic": TOPICS[ZoneKind(zone.kind)].value, "since": zone.created_at.isoformat()}
+    if zone.title.endswith("…"):
+        content["text"] = ", ".join(zone.streets)
+    point = None
+    if zone.geometry:
+        shape = engine.load_shape(zone.geometry)
+        point = engine.find_centre(shape)
+        communes = alerts_queries.list_communes_in_polygon(territory, engine.add_margin(shape).convex_hull)
+        content["territory"] = (communes[0] if len(communes) == 1 else territory).code
+    notices_actions.publish_zone_notice(zone=zone, user=user, content=content, point=point)
+    _log_publication(zone, _("Told to everybody: “%(title)s”.") % {"title": zone.title}, user, role)
+
+
+@transaction.atomic
+def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
+    """End the zone and its notice, even after the situation is closed. Ending it again does nothing."""
+    rules.check_enter(zone.room, user)
+    actions.lock_room(zone.room)
+    zone.refresh_from_db(fields=["ended_at", "notice"])
+    if zone.ended_at is not None:
+        return
+    if zone.notice is not None:
+        rules.check_publish(zone.room, user)
+        notices_actions.archive_as_over(notice=zone.notice, user=user)
+        _log_publication(zone, _("Told to everybody: it is over, “%(title)s”.") % {"title": zone.title}, user, role)
+    else:
+        draft = entries.EntryDraft(_("Ended: “%(title)s”.") % {"title": zone.title}, is_follow_up=True)
+        entries.create_entry(room=zone.room, draft=draft, user=user, role=role)
+    zone.ended_at = clock.now()
+    zone.save(update_fields=["ended_at"])
+
+
+@transaction.atomic
+def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaign:
+    """Start welfare calls to the zone's registered people, or add the missing ones to its running campaign."""
+    zone, people = impact.zone, impact.people.inside + (impact.people.unlocated if with_unlocated else [])
+    situation = _lock_open_zone(zone).situation
+    if is_exercise(zone.room):
+        raise NotAllowedError(_("In an exercise, people of the register are neither named nor called."))
+    if not people:
+        raise NotAllowedError(_("Nobody of the register is known to be in this zone."))
+    name = f"{Truncator(zone.title).chars(105)} ({zone.pk})"
+    return calls_actions.start_campaign(
+        territory=situation.territory, user=impact.user, name=name, script=script, people=people, situation=situation
+    )
+
+
+@transaction.atomic
+def create_tasks(*, impact: Impact, assignee: str, role: str = "") -> None:
+    """Give the zone's tasks to the role `assignee`. Those that exist are left as they are."""
+    _lock_open_zone(impact.zone)
+    for draft in follow_up.list_task_drafts(impact, assignee):
+        tasks.add_task(room=impact.zone.room, user=impact.user, draft=draft, role=role)
+
+
+def log_register_access(*, impact: Impact) -> None:
+    shown = sorted(impact.people.inside + impact.people.unlocated, key=attrgetter("territory_id"))
+    for territory, people in groupby(shown, attrgetter("territory")):
+        contacts = [person.contact for person in people]
+        register_actions.log_access(territory=territory, user=impact.user, action=Access.VIEW, contacts=contacts)
+
+
+def _lock_open_zone(zone: Zone) -> Room:
+    room = actions.lock_room(zone.room)
+    zone.refresh_from_db(fields=["ended_at", "notice"])
+    if room.situation.is_closed:
+        raise NotAllowedError(_("This situation is closed."))
+    if zone.ended_at is not None:
+        raise NotAllowedError(_("This zone has ended."))
+    return room
+
+
+def _log_publication(zone: Zone, text: str, user: User, role: str) -> None:
+    draft = entries.EntryDraft(
+        text, direction=Direction.OUT, channel=Channel.WEB, recipient=_("everybody"), is_follow_up=True
+    )
+    entries.create_entry(room=zone.room, draft=draft, user=user, role=role)

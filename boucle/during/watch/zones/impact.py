@@ -1,0 +1,136 @@
+"""Who and what a zone affects, from the register, the plans, the alert subscribers and the inventories."""
+
+from collections import Counter
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Generic, TypeVar
+
+import shapely
+from django.db.models import Q, QuerySet
+
+from boucle.before.plans.entries.presets import ACTIVE_STATES
+from boucle.before.plans.models import Stake
+from boucle.during.exchange.models import RegisteredPerson
+from boucle.during.watch.enums import ZoneKind
+from boucle.during.watch.models import AlertSubscriber, Zone
+from boucle.during.watch.subscribers import streets
+from boucle.during.watch.zones import address_base, cascade, engine
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import text
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory, Within
+
+T = TypeVar("T")
+
+
+@dataclass
+class Group(Generic[T]):
+    """One kind of data, split by the zone. A `total` of 0 means that Boucle holds none, not that none is affected."""
+
+    total: int = 0
+    inside: list[T] = field(default_factory=list)
+    unlocated: list[T] = field(default_factory=list)
+
+
+def _split(verdicts: Iterable[tuple[T, bool | None]]) -> Group[T]:
+    group: Group[T] = Group()
+    for item, is_inside in verdicts:
+        group.total += 1
+        if is_inside is not False:
+            (group.inside if is_inside else group.unlocated).append(item)
+    return group
+
+
+class Impact:
+    """A zone's impact as this user may see it. Each part is computed when it is first read."""
+
+    def __init__(self, zone: Zone, user: User) -> None:
+        self.zone, self.user, self.territory = zone, user, zone.room.situation.territory
+        self.shape = engine.load_shape(zone.geometry) if zone.geometry else None
+        self.area = engine.add_margin(self.shape) if self.shape else None
+        self.key_words = [streets.list_key_words(engine.extract_street_name(name)) for name in zone.streets]
+
+    @cached_property
+    def cascade(self) -> cascade.Cascade:
+        return cascade.compute_cascade(self.zone, self.user)
+
+    @cached_property
+    def addresses(self) -> Counter[str] | None:
+        """The number of addresses by street, or None if it cannot be known."""
+        if self.area is None or not geocoder.has_addresses(self.territory):
+            return None
+        return address_base.count_addresses(self.territory, self.area)
+
+    @cached_property
+    def communes(self) -> list[Territory]:
+        """Where the failing services are. No data says which addresses a service supplies."""
+        places = {failure.service.place or self.territory for failure in self.cascade.failures}
+        return sorted(places or [self.territory], key=lambda place: place.name)
+
+    @cached_property
+    def people(self) -> Group[RegisteredPerson]:
+        rows = RegisteredPerson.objects.filter(territory__outward__outside=self.territory)
+        people = rows.select_related("contact").prefetch_related("territory").order_by("contact__street", "pk")
+        return _split((each, self._test_address(each.contact.street, each.territory)) for each in people)
+
+    @cached_property
+    def sites(self) -> Group[Stake]:
+        places = Within.objects.filter(outside=self.territory).values("inside")
+        held = Q(section__plan__territory__in=places) | Q(section__plan__shared_with__in=places)
+        stakes = Stake.objects.filter(held, section__contribution__state__in=ACTIVE_STATES).distinct()
+        return _split(
+            (
+                each,
+                self._test_address(each.address, each.section.plan.territory)
+                if each.lat is None
+                else self._test(each.address, each.section.plan.territory_id, each.lat, each.lon),
+            )
+            for each in stakes.select_related("section__plan__territory", "contact").order_by("name", "pk")
+        )
+
+    @cached_property
+    def subscribers(self) -> Group[int]:
+        related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
+        rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()
+        return _split(
+            (row[0], self._test(*row[1:])) for row in rows.values_list("pk", "address", "territory", "lat", "lon")
+        )
+
+    @cached_property
+    def _locator(self) -> address_base.Locator:
+        return address_base.Locator(self.territory)
+
+    @cached_property
+    def _verdict_by_territory(self) -> dict[int, bool | None]:
+        """For a service that is down. Data held by a wider territory than its communes has no known commune."""
+        around = dict.fromkeys(_select_around(self.communes))
+        return around | dict.fromkeys(_select_inside(self.communes), True)
+
+    def _test_address(self, address: str, territory: Territory) -> bool | None:
+        position = self._locator.locate(address, territory) if self.zone.is_drawn else None
+        if position is None:
+            return self._test(address, territory.pk, None, None)
+        is_inside = self._test(address, territory.pk, position.lat, position.lon)
+        # The street enters the zone and the house is not in the base: it may be on either side of the outline.
+        is_doubtful = not is_inside and not position.is_exact and position.street in (self.addresses or ())
+        return None if is_doubtful else is_inside
+
+    def _test(self, address: str, territory_id: int, lat: float | None, lon: float | None) -> bool | None:
+        """Return whether this place is in the zone, or None if that cannot be known."""
+        if self.zone.kind == ZoneKind.OUTAGE:
+            return self._verdict_by_territory.get(territory_id, False)
+        if lat is not None and self.area is not None and (self.zone.is_drawn or not address):
+            return bool(shapely.contains_xy(self.area, lon, lat))
+        words = text.tokenize(address)
+        if any(streets.is_in_street(words, key_words) for key_words in self.key_words):
+            return True
+        return None if self.zone.is_drawn or not words else False
+
+
+def _select_inside(places: list[Territory]) -> QuerySet[Within, int]:
+    return Within.objects.filter(outside__in=places).values_list("inside", flat=True)
+
+
+def _select_around(places: list[Territory]) -> QuerySet[Within, int]:
+    return Within.objects.filter(inside__in=places).values_list("outside", flat=True)
