@@ -79,7 +79,7 @@ def test_named_streets_are_published_and_ended_in_one_action_each_with_no_data(c
         pass
     assert "quai Bas" in client.get(reverse("watch:notices", args=["bron"]), {"sujet": "road"}).text
     assert "faute de localisation" in client.get(reverse("watch:map", args=[crew.room.pk])).text
-    assert zone.title in client.get(reverse("watch:handover", args=[crew.room.pk])).text
+    assert zone.notice.contribution.title in client.get(reverse("watch:handover", args=[crew.room.pk])).text
     act(client, zone, end=1)
     act(client, zone, end=1)
     assert not Notice.objects.published().exists() and Notice.objects.get().until is not None
