@@ -13,7 +13,7 @@ from boucle.during.watch import actions
 from boucle.during.watch.board import debrief
 from boucle.during.watch.closure.actions import situation as closure
 from boucle.during.watch.enums import Urgency
-from boucle.during.watch.models import Commitment, Household, RegisterAccess, Shelter
+from boucle.during.watch.models import Commitment, Household, PublicAlert, RegisterAccess, Shelter
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
 from boucle.during.watch.reports.actions import drafts, emails
@@ -25,6 +25,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.tasks.models import Task
 from tests import scenes
+from tests.during.watch.test_alerts import send
 from tests.factories import accounts, contributions, plan_entries, plans, situations, territories, watch
 from tests.factories.lesson_pages import client_for
 
@@ -153,6 +154,7 @@ def test_the_paper_register_is_entered_whole_then_searched_and_purged(crew, mayo
     assert "Martin Léa" in mayor.post(search, {"query": "lea"}).text
     assert RegisterAccess.objects.filter(is_search=True, user=crew.mayor).count() == 2
     assert client_for(crew.outsider).post(search, {"query": "lea"}).status_code == 403
+    Household.objects.update(needs_met_at=clock.now())
     arrive(mayor, url, "Encore là")
     with clock.freeze(clock.now() + timedelta(days=31)):
         assert register.purge_registers() == 3
@@ -223,3 +225,46 @@ def test_a_report_leads_with_people_and_says_what_it_does_not_know(crew, mayor):
     assert "observationText>Personnes évacuées : 40" in edxl.export_xml(report).decode()
     report.figures = report.figures[5:]  # as signed before these figures existed
     assert not read(report) and "Personnes évacuées" not in edxl.export_xml(report).decode() and pdf.export_pdf(report)
+
+
+@pytest.mark.parametrize(
+    "data",
+    [
+        {"name": "Inconnu", "needs": "à l’entrée", "is_urgent": "on"},
+        {"lines": "Morel 2 adultes 3 enfants\nFabre; 2; ; ; mon fils se noie dans la rivière"},
+        {"lines": "Fabre, 2, 06 39 98 30 09, mon fils se noie dans la rivière"},
+        {"lines": "Fabre; 2; 06 39 98 30 09; mon fils se noie dans la rivière"},
+    ],
+)
+def test_danger_reaches_the_room_however_the_register_is_filled_in(crew, mayor, data):
+    page = mayor.post(open_typed(mayor, crew.room), data, follow=True)
+    assert crew.room.signals.filter(urgency=Urgency.HIGH).exists() and "appelez le 112" in page.text
+
+
+def test_a_need_escalates_and_outlives_its_shelter_until_it_is_met(crew, mayor):
+    url = open_typed(mayor, crew.room)
+    arrive(mayor, url, needs="lait pour bébé")
+    mayor.post(f"{url}settings/", {"departing": 3})
+    with clock.freeze(clock.now() + timedelta(days=40)):
+        register.purge_registers()
+        [item] = list_open_items(kind="shelter_need")[0].items
+    assert item.title == "lait pour bébé" and item.unattended_since
+    mayor.post(url, {"household": Household.objects.get().pk, "do": "met"})
+    assert list_open_items(kind="shelter_need") == []
+
+
+def test_an_alert_that_names_a_closed_shelter_is_corrected_and_staff_are_asked_to_update_it(crew, mayor):
+    url = open_typed(mayor, crew.room)
+    alert = send(crew)
+    alert.texts[0]["steps"].append("Rendez-vous au Gymnase")
+    PublicAlert.objects.update(texts=alert.texts)
+    mayor.post(f"{url}settings/", {"departing": 0})
+    assert "N’EST PLUS VALABLE" in Client().get("/").text
+    assert "Gymnase" in list_open_items(kind="log_entry")[0].items[0].title
+
+
+def test_the_first_screen_names_a_second_crisis_below_the_alert(crew):
+    send(crew)
+    another_room(crew)
+    page = Client().get("/").text
+    assert page.index("Tempête", page.index("<main")) < page.index("/neighbours/ask/")

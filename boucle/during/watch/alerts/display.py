@@ -13,6 +13,7 @@ from django.utils.translation import ngettext
 from boucle.during.watch.alerts.engine import areas, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
+from boucle.during.watch.shelters.queries import list_closed_shelter_names
 from boucle.foundation.core import clock
 
 MAX_NAMED_COMMUNES = 8
@@ -88,6 +89,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
     place = alert.room.situation.territory
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL
+    closed_names = list_closed_shelter_names(place) if is_real and not is_over else ()
     end, today = timezone.localtime(alert.expires_at), clock.today()
     return [
         AlertText(
@@ -95,7 +97,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
             event=text["event"],
             headline=text["headline"],
             description=text.get("description", ""),
-            steps=text["steps"],
+            steps=[_correct_step(step, closed_names) for step in text["steps"]],
             until="" if is_over else phrases.format_expiry(end, today, text["language"]),
             speaker=place.name,
             address=settings.ORIGIN.rstrip("/") + reverse("watch:public_alerts", args=[place.slug]),
@@ -105,6 +107,12 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
         )
         for text in alert.texts
     ]
+
+
+def _correct_step(step: str, closed_names: Sequence[str]) -> str:
+    """Warn readers of a step that names a shelter which has closed. The published alert itself never changes."""
+    name = next((each for each in closed_names if each in step), None)
+    return step if name is None else f"{_('NO LONGER VALID, %(name)s has closed:') % {'name': name}} « {step} »"
 
 
 def format_area(alert: PublicAlert) -> str:

@@ -7,17 +7,20 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.during.exchange.engine.access import STREET_TYPES
 from boucle.during.watch.models import Shelter
 from boucle.during.watch.shelters.actions.opening import ShelterDraft
 from boucle.during.watch.shelters.actions.register import HouseholdDraft
 from boucle.during.watch.workspace.forms import CountryPhoneForm, KeyedForm
-from boucle.foundation.core import phones
+from boucle.foundation.core import phones, text
 from boucle.foundation.core.fields import LineField, PhoneField, TextField, textarea
 from boucle.foundation.territories.engine import points
 
 MAX_HOUSEHOLD_SIZE = 500  # a care home is checked in as one
 MAX_PAPER_LINES = 200
 PAPER_LINE = re.compile(r"(?P<name>[^;\t]+?)[\s,;]+(?P<size>[0-9]+) *(?:[;,\t](?P<rest>.*))?")
+PHONE_NUMBER = re.compile(r"\+?\d[\d ./]{7,}\d")
+ADDRESS = re.compile(rf"^(?:\d+\w*[\s,]+(?:bis |ter )?)?(?:{STREET_TYPES})\b")
 NO_AUTOCOMPLETE = {"autocomplete": "off"}  # the phone belongs to staff, and must not remember residents
 
 
@@ -123,14 +126,15 @@ def _parse_line(line: str) -> dict[str, str]:
     match = PAPER_LINE.fullmatch(line) if len(line) < 5000 else None
     if match is None:
         return {"name": line}
-    rest = re.split(r"[;\t]", match["rest"] or "", maxsplit=2)
-    if rest[0].strip() and not any(map(str.isdecimal, rest[0])):  # no phone number: the columns were not followed
-        rest = ["", "", match["rest"]]
-    return {
-        "name": match["name"],
-        "size": match["size"],
-        **dict(zip(("phone", "address", "needs"), rest, strict=False)),
-    }
+    phone, address, needs = [*(cell.strip() for cell in re.split(r"[;\t]", match["rest"] or "", maxsplit=2)), "", ""][
+        :3
+    ]
+    if any(map(str.isalpha, phone)):  # the columns were not followed, so somebody must read the whole line
+        number = PHONE_NUMBER.search(phone)
+        phone, address, needs = number[0] if number else "", "", match["rest"].strip()
+    elif address and not needs and not ADDRESS.search(text.fold(address)):
+        address, needs = "", address
+    return {"name": match["name"], "size": match["size"], "phone": phone, "address": address, "needs": needs}
 
 
 class SearchForm(forms.Form):

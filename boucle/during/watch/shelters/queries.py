@@ -2,11 +2,13 @@
 
 import re
 from dataclasses import dataclass
+from datetime import timedelta
 from typing import Any
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, F, OuterRef, Q, QuerySet, Sum, Value
 from django.db.models.functions import Replace
 from django.urls import reverse
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -14,14 +16,16 @@ from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Refuge
 from boucle.during.watch.models import Household, Room, Shelter
 from boucle.during.watch.queries import is_exercise
-from boucle.foundation.core import text
-from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.core import clock, text
+from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_containing, match_within
+from boucle.foundation.territories.queries import cache_by_revision, match_containing, match_within
 
 MIN_PHONE_DIGITS = 6
-HAS_UNMET_NEEDS = Q(left_at=None, needs_met_at=None) & ~Q(needs="")
+# A need outlives the stay: a missing relative is still missing after the household has left.
+HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
+NEED_DEADLINE = timedelta(minutes=30)
 
 
 @dataclass(frozen=True)
@@ -62,6 +66,13 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
         )
         for each in sorted(shelters, key=lambda each: (each.is_full, each.territory_id != territory.pk))
     ]
+
+
+@cache_by_revision
+def list_closed_shelter_names(territory: Territory) -> tuple[str, ...]:
+    """Return the names of the real shelters that are closed, and not open again under the same name."""
+    rows = list(select_real_shelters(territory).values_list("name", "closed_at"))
+    return tuple({name for name, closed_at in rows if closed_at} - {name for name, closed_at in rows if not closed_at})
 
 
 def select_shelters(room: Room) -> QuerySet[Shelter]:
@@ -133,8 +144,34 @@ def list_item_sources() -> list[ItemSource]:
             build=_build_item,
             territory_field="room__situation__territory",
             situation_field="room__situation",
-        )
+        ),
+        ItemSource(
+            kind="shelter_need",
+            label=_("Needs noted in shelters"),
+            rows=Household.objects.filter(HAS_UNMET_NEEDS).select_related("shelter__room__situation").order_by("id"),
+            build=_build_need_item,
+            territory_field="shelter__room__situation__territory",
+            situation_field="shelter__room__situation",
+            shared=HAS_UNMET_NEEDS,
+            unattended=Q(arrived_at__lte=clock.now() - NEED_DEADLINE),
+        ),
     ]
+
+
+def _build_need_item(household: Household) -> OpenItem:
+    shelter, due_at = household.shelter, household.arrived_at + NEED_DEADLINE
+    return OpenItem(
+        key=f"shelter_need:{household.pk}",
+        title=Truncator(household.needs).chars(200),
+        status=_("unmet, and the household has left") if household.left_at else _("unmet needs"),
+        url=reverse("watch:shelter", args=[shelter.room_id, shelter.pk]),
+        territory_id=shelter.room.situation.territory_id,
+        situation_id=shelter.room_id,
+        since=household.arrived_at,
+        due_at=due_at,
+        owner=shelter.name,
+        unattended_since=if_past(due_at),
+    )
 
 
 def _build_item(shelter: Any) -> OpenItem:

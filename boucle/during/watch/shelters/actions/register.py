@@ -6,7 +6,7 @@ In these functions, `user` is None for staff who use the shelter's check-in link
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
-from uuid import UUID, uuid5
+from uuid import NAMESPACE_URL, UUID, uuid5
 
 from django.db import transaction
 from django.db.models import Sum
@@ -112,20 +112,31 @@ def _apply(household: Household, draft: HouseholdDraft) -> None:
 
 
 def _report_danger(household: Household, draft: HouseholdDraft) -> None:
-    """If a check-in note suggests danger, send it to the room as an urgent signal with the household's contact."""
-    if not draft.may_be_in_danger:
-        return
-    shelter = household.shelter
-    details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone, street=draft.address)
+    if draft.may_be_in_danger:
+        _send_emergency(household.shelter, draft, uuid5(household.form_key, draft.needs))
+
+
+@transaction.atomic
+def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft]) -> bool:
+    """Send to the room what suggests danger in a form that has errors, and return whether there was any."""
+    alarming = [draft for draft in drafts if draft.may_be_in_danger]
+    for draft in alarming:
+        _send_emergency(shelter, draft, uuid5(NAMESPACE_URL, f"{shelter.pk} {draft}"))
+    return bool(alarming)
+
+
+def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
+    """Send a check-in note to the room as an urgent signal, with the household's contact."""
+    details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
-    assert contact is not None, "a household has a name"
-    contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + RETENTION
-    contact.save(update_fields=["keep_until"])
+    if contact is not None:
+        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + RETENTION
+        contact.save(update_fields=["keep_until"])
     message = ingest.MessageDraft(
         text=f"{draft.needs or _('Somebody may be in danger.')}\n({shelter.name})",
         origin=Origin.FIELD,
-        external_id=f"shelter:{uuid5(household.form_key, draft.needs)}",
-        place=draft.address,
+        external_id=f"shelter:{key}",
+        place=draft.address[:200],
         contact=contact,
         is_urgent=True,
     )
@@ -223,8 +234,7 @@ def purge_registers() -> int:
     limit = clock.now() - RETENTION
     RegisterAccess.objects.filter(at__lt=clock.now() - ACCESS_LOG_RETENTION).delete()
     ended = Shelter.objects.filter(fiche=None, room__situation__closed_at__lt=limit)  # only exercises have no fiche
-    expired = (Household.objects.filter(left_at__lt=limit) | Household.objects.filter(shelter__in=ended)).exclude(
-        name=""
-    )
+    left = Household.objects.filter(left_at__lt=limit).exclude(queries.HAS_UNMET_NEEDS)
+    expired = (left | Household.objects.filter(shelter__in=ended)).exclude(name="")
     Household.objects.filter(similar_to__in=expired).update(similar_to=None)
     return expired.update(name="", name_key="", phone="", address="", needs="", similar_to=None)

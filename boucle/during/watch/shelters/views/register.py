@@ -6,7 +6,7 @@ from typing import Any
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.db.models import Case, F, When
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
@@ -17,15 +17,16 @@ from django.views.decorators.http import require_http_methods
 from boucle.during.watch.models import Household, Shelter
 from boucle.during.watch.shelters import exports, queries
 from boucle.during.watch.shelters.actions import register
-from boucle.during.watch.shelters.forms import HouseholdForm, PaperForm, SearchForm
+from boucle.during.watch.shelters.forms import MAX_PAPER_LINES, HouseholdForm, PaperForm, SearchForm
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
 PAGE_SIZE = 30
+MAX_NOTE_LENGTH = 4000
 
 Renderer = Callable[[dict[str, Any], int], HttpResponse]
 
@@ -75,9 +76,23 @@ def _handle(request: HttpRequest, shelter: Shelter, user: User | None, render_pa
         return redirect(request.path)
     if form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
         return redirect(request.path)
+    if (form.is_bound or paper.is_bound) and register.report_unsaved_danger(shelter=shelter, drafts=_read_notes(post)):
+        _flash_danger(request)
     context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
     status = form_actions.get_form_status(paper if paper.is_bound else form)
     return render_page(context | _build_listing(request, shelter, user), status)
+
+
+def _read_notes(post: QueryDict) -> list[register.HouseholdDraft]:
+    """Read a form that has errors as it was typed, so that its notes can still be checked for danger."""
+    typed = {name: text.clean(post.get(name, ""))[:MAX_NOTE_LENGTH] for name in ("name", "phone", "address", "needs")}
+    lines = text.clean(post.get("lines", "")).splitlines()[:MAX_PAPER_LINES]
+    return [
+        register.HouseholdDraft(
+            typed["name"], 0, typed["phone"], typed["address"], typed["needs"], "is_urgent" in post
+        ),
+        *(register.HouseholdDraft("", 0, needs=line[:MAX_NOTE_LENGTH]) for line in lines),
+    ]
 
 
 def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) -> dict[str, Any]:
@@ -87,7 +102,7 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
         listed = queries.search_households([shelter], search.cleaned_data["query"])
     else:
         needs_first = Case(When(queries.HAS_UNMET_NEEDS, then=0), default=1)
-        listed = stays.order_by(F("left_at").desc(nulls_first=True), needs_first, "-id")
+        listed = stays.order_by(needs_first, F("left_at").desc(nulls_first=True), "-id")
     page = Paginator(listed, PAGE_SIZE).get_page(request.POST.get("page"))
     doubts = list(stays.exclude(similar_to=None).select_related("similar_to__shelter")[:PAGE_SIZE])
     register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)

@@ -117,11 +117,12 @@ def _find_command(
     target: dict[str, Any] = {"shelter": shelter, "user": ctx.user}
     destination = next((each for each in destinations if each.pk == get_post_int(request, "to")), None)
     departing = get_post_int(request, "departing") or 0
+    closed = _("Shelter closed. If an alert names it, update the alert. Unmet needs stay in the open items.")
     commands: dict[str, tuple[str, Callable[[], object]]] = {
         "link": (_("Check-in link created."), lambda: opening.set_link(**target, is_enabled=True)),
         "unlink": (_("Check-in link disabled."), lambda: opening.set_link(**target, is_enabled=False)),
         "reopen": (_("Shelter opened."), lambda: opening.reopen_shelter(**target)),
-        "departing": (_("Shelter closed"), lambda: opening.close_shelter(**target, departing=departing)),
-        "to": (_("Shelter closed"), lambda: opening.close_shelter(**target, destination=destination)),
+        "departing": (closed, lambda: opening.close_shelter(**target, departing=departing)),
+        "to": (closed, lambda: opening.close_shelter(**target, destination=destination)),
     }
     return next((command for name, command in commands.items() if name in request.POST), None)
