@@ -16,16 +16,14 @@ ALL_GATES = -1
 
 @dataclass(frozen=True)
 class Part:
-    """One change that a measure makes to a service from minute `start`. `supplier` selects a gate, or is ALL_GATES.
-
-    `value` is a probability for a failure, and otherwise minutes (per hour of autonomy restored, for a refill).
-    """
+    """One change that a measure makes to a service."""
 
     service: int
     what: str
+    # For a failure, a probability. For a refill, minutes per hour of autonomy restored. Otherwise, minutes.
     value: float = 0.0
-    supplier: int = ALL_GATES
-    start: int = 0
+    supplier: int = ALL_GATES  # limits the change to the dependency on this supplier
+    start: int = 0  # minute from which the change applies
 
 
 @dataclass(frozen=True)

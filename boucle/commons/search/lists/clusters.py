@@ -100,7 +100,10 @@ def find_territory_box(territory: Territory) -> tiles.Box | None:
 
 
 def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Count rows per map cell. With a radius, test each row against it, or each cell if there are too many rows."""
+    """Count rows per map cell, within the search radius if there is one.
+
+    When there are too many rows to measure, a whole cell is kept or dropped according to its centre.
+    """
     if search_filter.point is None or search_filter.distance is None:
         return _count_cells_in_index(search_filter, bits, box)
     inner, parameters = sorting.build_candidates_sql(search_filter, limit=MAX_MEASURED_ROWS + 1)

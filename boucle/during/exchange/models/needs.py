@@ -137,7 +137,7 @@ class Need(models.Model):
         return visit
 
     @property
-    def latest_alarm(self) -> str:
+    def latest_alarm_text(self) -> str:
         return self.danger_text.rpartition("\n\n")[2]
 
     @property

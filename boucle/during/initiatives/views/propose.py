@@ -164,7 +164,7 @@ def _submit_proposal(
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def confirm_fiche(request: HttpRequest, secret: str) -> HttpResponseBase:
+def confirm_pending_proposal(request: HttpRequest, secret: str) -> HttpResponseBase:
     """Confirm a proposal from its emailed link. It takes a POST, because mail scanners open links too."""
     waiting_proposals = PendingProposal.objects.select_related("territory", "situation", "contact")
     pending = waiting_proposals.filter(secret_hash=ids.hash_secret(secret)).first()
