@@ -89,9 +89,11 @@ def _start_campaign(request: HttpRequest, territory: Territory, data: dict[str, 
         territory=territory,
         user=current_user.get_member(request),
         name=data["name"],
-        script=data["script"],
+        script=data["script"] if "script" in request.POST else str(CampaignForm.base_fields["script"].initial),
         people=report["people"] if report else _select_register(territory),
     )
+    if "at_once" in request.POST:
+        return claim_next_call(request, campaign.pk)
     return (
         render_import_report(request, territory, report, campaign)
         if report

@@ -16,7 +16,6 @@ from boucle.during.watch.alerts import initial_data
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries as shelters_queries
-from boucle.foundation.territories.queries import match_within
 
 MAX_PREPARED_MESSAGES = 3
 MAX_PREPARED_SHELTERS = 4
@@ -74,6 +73,6 @@ def get_first_steps(room: Room) -> FirstSteps:
     )
     fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
     has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
-    registered = RegisteredPerson.objects.filter(match_within([room.situation.territory_id]))
+    registered = RegisteredPerson.objects.filter(territory=room.situation.territory_id)
     refuges = [] if room.situation.is_closed else shelters_queries.select_unopened_refuges(room)[:MAX_PREPARED_SHELTERS]
     return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count(), list(refuges))

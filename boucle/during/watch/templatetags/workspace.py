@@ -6,7 +6,7 @@ from django import template
 from django.forms import BaseForm
 
 from boucle.during.watch import actions
-from boucle.during.watch.models import FieldMember
+from boucle.during.watch.models import FieldMember, PublicAlert, Room
 from boucle.during.watch.workspace import queries
 from boucle.during.watch.workspace.forms import TaskForm
 from boucle.foundation.accounts import queries as accounts_queries
@@ -56,3 +56,10 @@ def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, Outgo
         sms.number: sms for sms in OutgoingSms.objects.filter(batch__startswith=f"given:{task.uid}:").order_by("pk")
     }
     return [(each, sent.get(phones.find_mobile(each.phone, task.territory.country))) for each in contacts]
+
+
+@register.simple_tag
+def last_override_reason(room: Room, user: User) -> str:
+    """Return the user's latest reason for publishing an alert alone in this crisis, so that they need not retype it."""
+    alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
+    return alerts.values_list("override_reason", flat=True).first() or ""

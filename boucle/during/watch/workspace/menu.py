@@ -49,6 +49,7 @@ SECTIONS = (
         (
             Page(_("Overview"), "watch:board", (f"{WATCH}.board.views", f"{WATCH}.open_items")),
             Page(_("Operational map"), "watch:map", (f"{WATCH}.zones",)),
+            Page(_("Handover"), "watch:handover", (f"{WATCH}.log.handover",)),
             Page(_("Debrief"), "watch:debrief", ("boucle.after.lessons.debrief",)),
             Page(
                 _("End of the crisis"),
@@ -61,10 +62,7 @@ SECTIONS = (
     ),
     Section(
         _("Log"),
-        (
-            Page(_("Log"), "watch:log", (f"{WATCH}.log",)),
-            Page(_("Handover"), "watch:handover", (f"{WATCH}.log.handover",)),
-        ),
+        (Page(_("Log"), "watch:log", (f"{WATCH}.log",)),),
     ),
     Section(
         _("Signals"),
