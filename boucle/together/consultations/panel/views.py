@@ -76,7 +76,7 @@ class ImportPeopleForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 7}),
     )
     file = forms.FileField(
-        label=gettext_lazy("or choose a file: spreadballot or CSV"),
+        label=gettext_lazy("or choose a file: spreadsheet or CSV"),
         required=False,
         widget=forms.FileInput(attrs={"accept": ACCEPTED_EXTENSIONS}),
     )

@@ -91,7 +91,7 @@ def _get_rule_label(rule_verdict: charts.RuleVerdict) -> str:
 def _build_recompute_section(consultation: Consultation) -> Section:
     text = _(
         "One line of the file is one ballot, one column is one question: 1 is yes, 0 neither, -1 no; of a choice, the "
-        "places of what was chosen, from 0. Add each column up in any spreadballot: the totals are those of this "
+        "places of what was chosen, from 0. Add each column up in any spreadsheet: the totals are those of this "
         "report."
     )
     return sections.build_recompute_section(consultation, ((_("Ballots, CSV"), "ballots_csv"),), text)

@@ -20,7 +20,7 @@ from boucle.together.consultations.views.facilitate import layout
 
 Rule = dict[str, Any]
 QUANTILE_CHOICES = (
-    ("linear", gettext_lazy("between two answers, in proportion (spreadballots, R type 7)")),
+    ("linear", gettext_lazy("between two answers, in proportion (spreadsheets, R type 7)")),
     ("inverted_cdf", gettext_lazy("the nearest rank: always an answer that somebody gave (R type 1)")),
     ("median_unbiased", gettext_lazy("nearly without bias whatever the distribution (R type 8)")),
 )
