@@ -39,7 +39,10 @@ SeededActor = tuple[Actor, rules.Principal]
 
 @transaction.atomic
 def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda sentence: None) -> None:
-    """Seed the actors, unless the territory has some. It must contain their communes, and `user` must coordinate it."""
+    """Seed the actors, unless the territory already has some.
+
+    The territory must contain the actors' communes, and `user` must be its coordinator.
+    """
     if Actor.objects.filter(contribution__territory__in=territories_queries.list_descendant_ids(territory)).exists():
         return
     with translation.override("fr"):

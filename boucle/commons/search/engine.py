@@ -50,7 +50,11 @@ def is_public_lane(lane_: int) -> bool:
 
 
 def compute_index_tile(tile: int | None, commune: tuple[float, float] | None) -> int:
-    """Return the tile to index: the contribution's own, else its commune's plus APPROXIMATE_OFFSET, else NO_TILE."""
+    """Return the tile under which a contribution is indexed.
+
+    A contribution without its own tile gets the tile of its commune's centre, plus APPROXIMATE_OFFSET. If that centre
+    is unknown too, it gets NO_TILE.
+    """
     if tile is not None:
         return tile
     return APPROXIMATE_OFFSET + tiles.encode(*commune) if commune else NO_TILE

@@ -113,7 +113,7 @@ def _format_note_with_author(note: CircleNote) -> str:
 
 @transaction.atomic
 def flag_callee_as_urgent(*, callee: Callee) -> None:
-    """Make a welfare call an emergency, reopening its campaign if it had ended."""
+    """Mark a callee as an emergency, and reopen their campaign if it had ended."""
     campaign = callee.campaign
     Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     was_emergency = Callee.objects.filter(pk=callee.pk, outcome=Outcome.EMERGENCY).exists()

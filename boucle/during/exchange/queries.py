@@ -241,7 +241,10 @@ def _build_report_item(match: Match) -> OpenItem:
 
 
 def _note_source() -> ItemSource:
-    """Build the open-item source for unread messages. It lists each match once, by its message that is due first."""
+    """Build the open-item source for unread messages.
+
+    Each match gives one item, which shows the message with the earliest review deadline.
+    """
     unread = Note.objects.filter(review_by__isnull=False).order_by("review_by", "pk")
     first = unread.filter(match=OuterRef("match")).values("pk")[:1]
     return ItemSource(

@@ -72,7 +72,7 @@ def get_room_context(request: HttpRequest, number: int) -> RoomContext:
 def get_watched_territory(slug: str) -> Territory:
     """Return the territory for a public page.
 
-    Raises Http404 unless it lies in a territory that is open to the public or has had a situation.
+    Raises Http404 unless the territory has had a situation, is open to the public, or lies inside an open territory.
     """
     place = territories_queries.find_by_slug(slug)
     if place is None or not (

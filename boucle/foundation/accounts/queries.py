@@ -122,7 +122,10 @@ def list_covered_territories(scopes: QuerySet[Scope]) -> QuerySet[Territory]:
 def list_assignees(
     territory_id: int, theme_id: int | None, *, right: Right = Right.DECIDE, on: date | None = None
 ) -> list[User]:
-    """Return the members who hold exactly this scope and are not absent. Deputies count only if nobody else does."""
+    """Return the members who hold exactly this scope and are not absent.
+
+    Deputies are returned only if no regular holder is present.
+    """
     here = Scope.objects.filter(match_present(on), match_right(right), territory=territory_id, theme=theme_id)
     scopes = list(here.select_related("user").order_by("user__name", "user_id", "id"))
     asked = [scope for scope in scopes if not scope.is_deputy] or scopes

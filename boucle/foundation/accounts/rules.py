@@ -73,7 +73,10 @@ def check_offer(user: queries.AnyUser, offer: ScopeOffer) -> None:
 
 
 def can_remove_scope(user: User, scope: Scope) -> bool:
-    """Return whether the user may remove the scope. Coordinators may, unless it is their own coordinator post."""
+    """Return whether the user may remove the scope.
+
+    A coordinator may remove any scope in their territory, except their own scope as coordinator.
+    """
     return can_coordinate(user, scope.territory_id) and not _is_own_coordinator_scope(user, scope)
 
 

@@ -27,7 +27,10 @@ class Attachment:
 
 
 def clean_uploads(uploads: Sequence[Any]) -> list[Attachment]:
-    """Validate a form's uploads. Raise ValidationError if any is rejected, so that nothing is saved without it."""
+    """Validate a form's uploads.
+
+    Raise ValidationError if any file is rejected, so that the form is never saved with a file missing.
+    """
     if len(uploads) > MAX_FILES:
         raise ValidationError(_("Send %(most)d files at once, at most.") % {"most": MAX_FILES})
     return [_clean_upload(upload) for upload in uploads]

@@ -1,6 +1,7 @@
-"""In-memory counters for page views and empty searches. A thread saves them, so that a GET never writes.
+"""In-memory counters of page views and zero-result searches.
 
-Keys must not identify a visitor. Do not include an IP address, a cookie or a time more precise than a day.
+A background thread saves the counts, so that a GET never writes. Keys must not identify a visitor: do not include an IP
+address, a cookie or a time more precise than a day.
 """
 
 import atexit

@@ -20,9 +20,9 @@ class DateField(forms.DateField):
 
 
 class DateTimeField(forms.DateTimeField):
-    """A datetime field that accepts the hour that occurs twice when summer time ends. Django's field rejects it.
+    """A datetime field that accepts the repeated hour at the end of summer time, which Django's field rejects.
 
-    Such a time is taken as its next occurrence or, with `is_past`, as its most recent one.
+    A time in that hour means its next occurrence. With `is_past`, it means its most recent occurrence.
     """
 
     widget = forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")

@@ -56,7 +56,10 @@ def split(text: str) -> list[str]:
 
 
 def is_same_number(written: str, e164: str, country: str) -> bool:
-    """Compare the last digits first: parsing is slow, and callers scan whole lists."""
+    """Return whether `written` is the number `e164`.
+
+    The last digits are compared first, because parsing is slow and callers scan whole lists.
+    """
     return e164[-6:] in re.sub(r"\D", "", written) and to_e164(written, country) == e164
 
 

@@ -210,7 +210,8 @@ def verify_history(contribution: Contribution) -> int | None:
 def find_history_break(contribution: Contribution, lines: Sequence[Transition]) -> int | None:
     """Return the number of the first bad transition, or None. `lines` must be ordered oldest first.
 
-    If the last transition does not lead to the current state, the one after it is reported as missing.
+    If the last transition does not lead to the current state, a transition is missing. The number that it would have
+    had is returned.
     """
     uid = str(contribution.uid)
     broken = engine.find_chain_break(

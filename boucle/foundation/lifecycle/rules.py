@@ -102,7 +102,8 @@ def check_move(
 ) -> tuple[transitions.Move, Role]:
     """Return the applicable move and the principal's role.
 
-    Raise NotAllowedError if the state or the kind rules it out, ForbiddenError if the principal has none of its roles.
+    Raise NotAllowedError if the contribution's state or kind forbids the move. Raise ForbiddenError if the principal
+    has no role that may make the move.
     """
     move = transitions.find_move(verb, State(contribution.state))
     if move is None or contribution.erased_at is not None or contribution.merged_into_id is not None:

@@ -70,7 +70,10 @@ class OutgoingEmail(models.Model):
 
     @property
     def delivery_state(self) -> DeliveryState:
-        """The status shown to staff. It is "failed" from the first error, so that they can phone without waiting."""
+        """The status shown to staff.
+
+        It is "failed" as soon as one attempt fails, so that staff can phone the recipient without waiting for retries.
+        """
         if self.sent_at is not None:
             return DeliveryState.SENT
         if self.trouble or self.next_at is None or clock.now() - self.created_at > MAX_PENDING:

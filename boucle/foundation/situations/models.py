@@ -139,7 +139,10 @@ class Situation(models.Model):
         return self.closed_at is not None
 
     def list_translations(self) -> list[tuple[str, str, list[str]]]:
-        """Return each translation's code, language name and lines. One of former instructions is left out."""
+        """Return each translation's code, language name and lines.
+
+        A translation is left out if the instructions have changed since it was written.
+        """
         current = {code: each for code, each in self.translations.items() if each["of"] == self.instructions}
         return [(code, name, current[code]["lines"]) for code, name in INSTRUCTION_LANGUAGES.items() if code in current]
 

@@ -41,7 +41,10 @@ class OutgoingSms(models.Model):
 
     @property
     def needs_call(self) -> bool:
-        """Return True from the first error, even if the message is retried, so that staff phone without waiting."""
+        """Return whether staff should phone the recipient.
+
+        This is true as soon as one attempt fails, so that staff do not wait for retries.
+        """
         if self.status == Status.QUEUED:
             return bool(self.error) or clock.now() - self.created_at > MAX_PENDING
         return self.status == Status.FAILED

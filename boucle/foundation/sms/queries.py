@@ -89,9 +89,9 @@ def has_opted_out(number: str) -> bool:
 
 
 def find_last_territory(message: IncomingSms) -> Territory | None:
-    """Return the territory that last wrote to the sender.
+    """Return the territory that last sent an SMS to this message's sender.
 
-    The gateway's number cannot tell: all territories share it.
+    The number that received the message does not identify a territory, because all territories share it.
     """
     sent = OutgoingSms.objects.filter(number=message.number, territory__isnull=False).select_related("territory").last()
     return sent.territory if sent else None

@@ -212,7 +212,10 @@ def assign_to_contact(*, tasks: Sequence[Task], contact: Contact) -> None:
 
 @transaction.atomic
 def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus, evidence: str = "") -> Task:
-    """Start or finish a task on behalf of an assigned contact. Do nothing if it has that status or is done."""
+    """Start or finish a task on behalf of an assigned contact.
+
+    Do nothing if the task is done or already has the status `target`.
+    """
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)
     if locked.standing == TaskStatus.DROPPED:

@@ -128,7 +128,10 @@ STAFF_MENU = (
 
 
 def build_staff_menu(request: HttpRequest) -> list[NavLink]:
-    """Return the groups that the user's scopes allow. Each leads to its first item, and has its items as children."""
+    """Return the menu groups that the user's scopes allow.
+
+    Each group links to its first item. A group with several items has them as its children.
+    """
     scopes = list(accounts_queries.list_scopes(request.user))
     place = _pick_coordinated_territory(request, scopes)
     is_of_page = place is not None and place == getattr(request, "territory", None)
@@ -151,7 +154,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
 
 
 def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
-    """Return the counts by route. Apart from the moderation queue, they take one query."""
+    """Return the number of waiting items for each menu route. All but the moderation queue share one query."""
     user = current_user.get_member(request)
     visible = [scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None]
     counts = count_together(

@@ -12,7 +12,10 @@ from boucle.foundation.situations.models import Situation
 
 
 def save_testimony_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save a testimony's fields. It takes its event's nature (real or exercise), so exercises stay out of open data."""
+    """Save a testimony's fields.
+
+    The testimony takes its event's nature (real or exercise), so that exercises stay out of open data.
+    """
     testimony = Testimony.objects.filter(pk=contribution.pk).first() or Testimony(contribution=contribution)
     for name in TESTIMONY_FIELDS:
         if name in content:
@@ -27,7 +30,10 @@ def save_testimony_content(contribution: Contribution, content: dict[str, Any]) 
 
 
 def save_lesson_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save a lesson's fields. A lesson from an exercise is not marked as one, because it changes the real plan."""
+    """Save a lesson's fields.
+
+    A lesson drawn from an exercise is not marked as exercise data, because it changes the real plan.
+    """
     lesson = Lesson.objects.filter(pk=contribution.pk).first() or Lesson(contribution=contribution)
     if lesson._state.adding:
         lesson.observed_on = timezone.localdate(contribution.created_at)

@@ -176,7 +176,10 @@ def _format_change(change: Change) -> str:
 
 
 def _build_timeline(room: Room) -> Section:
-    """List the log without its struck entries. Of a long log, keep only the decisions and urgent entries."""
+    """Build the timeline from the log entries that are not struck out.
+
+    If there are too many, list only the first decisions and urgent entries.
+    """
     entries, note = room.entries.filter(strike=None).order_by("happened_at", "number"), ""
     if (total := entries.count()) > MAX_TIMELINE_ENTRIES:
         entries = entries.filter(Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT))[:MAX_TIMELINE_ENTRIES]

@@ -54,7 +54,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _build_initial(activation: Activation | None) -> dict[str, str]:
-    """Start from what the plan expected, so that nobody retypes it."""
+    """Prefill the debrief's `expected` field with the tasks that came from the plan, unless the list is too long."""
     tasks = activation.situation.tasks.exclude(origin=None).order_by("id") if activation else ()
     expected = "\n".join(f"- {task.title} ({task.role})" for task in tasks)
     return {"expected": expected if len(expected) <= MAX_EXPECTED_LENGTH else ""}

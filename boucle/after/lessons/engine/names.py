@@ -1,6 +1,6 @@
 """Detect personal names, phone numbers and email addresses in a text, so that its author can mask them.
 
-Advisory only: the heuristic, based on capitals and honorifics, sometimes takes a street for a person.
+The result is only advice. Detection relies on capitals and honorifics, so a street name may be flagged as a person.
 """
 
 import re

@@ -23,7 +23,7 @@ LABEL_POSITIONS = (
 
 @dataclass(frozen=True)
 class Station:
-    """One stage on the ring. `delay` is the formatted time to the next one, and `is_stuck` marks the bottleneck."""
+    """One stage on the ring. `delay` is the formatted time to the next stage. `is_stuck` marks the bottleneck."""
 
     label: str
     count: int

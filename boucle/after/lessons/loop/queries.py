@@ -29,7 +29,11 @@ STATION_COLUMNS = ("analysed_on", "settled_on", "acted_on", "changed_on")
 
 @dataclass(frozen=True)
 class LoopStats:
-    """A territory's loop statistics. `arrived` counts each of six stages, and `delays` has the median days between."""
+    """A territory's loop statistics.
+
+    `arrived` has a count for each of the six stages. `delays` has the median number of days from each stage to the
+    next.
+    """
 
     arrived: tuple[int, int, int, int, int, int]
     delays: tuple[float | None, ...]

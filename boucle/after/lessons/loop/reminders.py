@@ -28,7 +28,10 @@ MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, 
 
 @dataclass(frozen=True)
 class StalledLesson:
-    """A lesson stuck in a stage for `days` days. `escalation_level` is how many times the stage's limit has elapsed."""
+    """A lesson that has been stuck in one stage for `days` days.
+
+    `escalation_level` counts how many times the stage's time limit has elapsed.
+    """
 
     lesson: Lesson
     days: int

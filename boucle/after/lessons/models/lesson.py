@@ -17,7 +17,8 @@ OPTIONAL_DEGREES = [0, *Degree.values]
 class Lesson(models.Model):
     """A lesson learnt. Its title and approved text are on its contribution.
 
-    Each `*_on` date is the first time it reached that stage since it was last reopened. Moves hold the full history.
+    Each `*_on` field is the date on which the lesson first reached that stage, since its last reopening. The `Move`
+    rows hold the full history.
     """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="lesson")

@@ -10,7 +10,10 @@ from boucle.foundation.situations.models import Situation
 
 
 class Testimony(models.Model):
-    """A witness's account. Its contribution holds the publishable text, and `words` the original, for staff only."""
+    """A witness's account.
+
+    The publishable text is on the contribution. The original text is in `words`, which is not public.
+    """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="testimony")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="testimonies")

@@ -98,7 +98,10 @@ def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:
 
 @transaction.atomic
 def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: date | None = None) -> Testimony:
-    """Set or lift an embargo. Setting it archives a public testimony, and lifting it does not publish it again."""
+    """Set or lift an embargo.
+
+    An embargo archives the testimony if it is public. Lifting the embargo does not publish the testimony again.
+    """
     rules.check_manage(testimony.contribution.territory_id, user)
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
     locked.is_inquired, locked.embargo_until = is_inquired, until

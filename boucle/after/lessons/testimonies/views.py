@@ -56,7 +56,7 @@ class TestimonyPages(ContributionPages):
         return _build_follow_context(own)
 
     def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
-        """Return no history, because staff record in it the reasons for an embargo."""
+        """Return an empty history, because the real history may show the reasons for an embargo."""
         return []
 
     def build_form(self, request: HttpRequest, own: Testimony) -> CorrectTestimonyForm:
@@ -124,6 +124,9 @@ def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def get_place_names(place: Territory) -> frozenset[str]:
-    """Return nearby place names and their words, which must not be flagged as personal names."""
+    """Return the names of the territory and its communes, whole and word by word.
+
+    The form must not flag these as personal names.
+    """
     member_names = territories_queries.list_communes(place).values_list("name", flat=True)
     return frozenset(word for name in (place.name, *member_names) for word in (name, *name.replace("-", " ").split()))

@@ -37,7 +37,8 @@ def propose_article(
 ) -> lifecycle_actions.ProposalResult:
     """Submit an article for moderation, and email a receipt if an address was given.
 
-    `reuse_of` is the article that it repeats, which must be public. `notebook` suggests it to that notebook's editors.
+    `reuse_of` is the public article whose practice the author reproduced. If `notebook` is given, the new article is
+    suggested to that notebook's editors.
     """
     if reuse_of is not None:
         if not reuse_of.contribution.is_public:

@@ -136,7 +136,10 @@ def parse_date(value: str) -> list[int]:
 
 
 def parse_name(name: str) -> Item:
-    """Parse `Family, Given[, Suffix]` into a CSL name. With no comma, or a final one, it is an organisation."""
+    """Parse `Family, Given[, Suffix]` into a CSL name.
+
+    A name that has no comma, or that ends with a comma, is an organisation's name.
+    """
     if name.rstrip().endswith(","):
         return {"literal": name.rstrip()[:-1].strip()}
     family, comma, rest = (part.strip() for part in name.partition(","))

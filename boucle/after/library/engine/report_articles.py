@@ -57,7 +57,10 @@ class ImportPlan:
 
 
 def assign_keys(report: ReportData) -> ReportData:
-    """Add the report's original name and its deduplication keys in place, keeping any that are already set."""
+    """Add deduplication keys to the report, its sessions and its pieces, in place. Existing keys are kept.
+
+    The keys derive from the report's original title, which is saved as `name`.
+    """
     name = str(report.setdefault("name", report["title"]))
     days = [session["date"] for session in report["sessions"]]
     report.setdefault("key", _hash_texts(name, *days))

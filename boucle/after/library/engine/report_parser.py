@@ -122,9 +122,10 @@ class ReportParser:
             self.handle_body_line(number, line)
 
     def handle_date_heading(self, line: str) -> None:
-        """Apply a date to the following sessions, or to the session whose heading it directly follows.
+        """Handle a line that holds a date.
 
-        Before the first session, the line also belongs to the preface.
+        A date directly under a session's heading dates that session. Any other date applies to the sessions that
+        follow. A date before the first session is also copied to the preface.
         """
         if self.part == "introduction" and not self.date and not any(value for _number, value in self.body):
             session = self.report.sessions[-1]
@@ -250,9 +251,9 @@ def _add_session_warnings(report: Report, session: Session) -> None:
 
 
 def _merge_duplicate_sessions(report: Report) -> list[Session]:
-    """Merge sessions with the same title into the first.
+    """Merge the sessions that have the same title.
 
-    The same title on two dates is two sessions, unless the second repeats the first's content.
+    Sessions on different dates stay separate, unless the later one repeats the content of the earlier one.
     """
     unique: list[Session] = []
     for session in report.sessions:

@@ -166,7 +166,10 @@ def _item_to_record(item: Item) -> dict[str, Any]:
 
 
 def _format_people(item: Item, role: str) -> list[str]:
-    """Format the item's names for RIS. An organisation that contains a comma gets a final one, as in EndNote."""
+    """Format the item's names for RIS.
+
+    If an organisation's name contains a comma, a trailing comma is added, as EndNote does.
+    """
     return [
         f"{each['literal']}," if "," in each.get("literal", "") else names.format_name(each)
         for each in item.get(role, [])

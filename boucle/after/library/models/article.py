@@ -96,7 +96,7 @@ def _format_display_name(name: dict[str, str]) -> str:
 
 
 class Subject(models.Model):
-    """A secondary theme of an article. These rows mirror `Article.themes` so that lists can filter on it."""
+    """A secondary theme of an article. These rows mirror `Article.themes` so that lists can filter by theme."""
 
     sheet = models.ForeignKey(Article, models.CASCADE, related_name="subjects")
     theme = models.ForeignKey(Theme, models.PROTECT, related_name="+")

@@ -34,7 +34,7 @@ class Notebook(models.Model):
 
 
 class Entry(models.Model):
-    """A contribution's place in a notebook. It is not a copy, so the notebook shows later revisions."""
+    """A contribution's place in a notebook. The content is not copied, so the notebook shows later revisions."""
 
     notebook = models.ForeignKey(Notebook, models.CASCADE, related_name="entries")
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="notebook_entries")

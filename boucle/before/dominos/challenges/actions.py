@@ -87,7 +87,8 @@ def _build_title(service: Service, figure: str) -> str:
 def answer_challenge(*, challenge: Challenge, user: User, fate: str, reason: str, value: str = "") -> Challenge:
     """Accept or decline a published challenge. If it is accepted, the proposed value replaces the figure.
 
-    Raise NotAllowedError if it is unpublished, the reason is empty, the figure is gone or the value is invalid.
+    Raise NotAllowedError if the challenge is unpublished or `reason` is empty. Also raise if the figure no longer
+    exists or the value is invalid.
     """
     inventory = challenge.service.inventory
     rules.check_manage(inventory, user)
@@ -126,7 +127,7 @@ def _change_figure(challenge: Challenge, value: str, user: User) -> None:
 
 
 def save_challenge_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Copy a revision's content to the Challenge row. Which figure is challenged is set once, on creation."""
+    """Copy a revision's content to the Challenge row. A revision cannot change which figure is challenged."""
     challenge = Challenge.objects.filter(pk=contribution.pk).first() or Challenge(contribution=contribution)
     if challenge._state.adding:
         challenge.service = Service.objects.get(inventory__slug=content["inventory"], code=content["service"])

@@ -106,7 +106,7 @@ def _parse_times(
 def _reject_overlaps(table: Longs, problems: list[Problem]) -> Flags:
     """Return a mask of the rows to keep, rejecting those that overlap an earlier cut of the same target.
 
-    A cut of a service may overlap a cut of its tranche. The service is then out while either lasts.
+    A service's own cut may overlap a cut of its tranche. The service is then down during both cuts.
     """
     valid = np.ones(len(table), bool)
     while True:

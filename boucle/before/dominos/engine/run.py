@@ -141,7 +141,7 @@ class Simulation:
     def record_causes(self, gates: Longs, services: Longs, minute: int) -> None:
         """Record the cause of each loss.
 
-        If several gates of a service shut now, the one of the earliest wave is blamed.
+        If several gates of a service shut in this minute, the cause is taken from the gate with the lowest wave.
         """
         state = self.state
         new = state.lost_at[services] == 0

@@ -17,10 +17,10 @@ ONE = np.int32(1)  # same dtype as the arrays: ten times faster
 
 
 class State:
-    """The state of a run over `copies` copies of one territory. Service or gate s of copy c is at s * copies + c.
+    """The state of a run over `copies` copies of one territory.
 
-    Interleaving keeps a service's copies adjacent in memory, which halves the run time. `lost_at` and `ready_at` store
-    the minute plus one, so that 0 means none.
+    In copy c, service or gate s has the index s * copies + c. This keeps a service's copies adjacent in memory, which
+    halves the run time. `lost_at` and `ready_at` store the minute plus one, so that 0 means "not set".
     """
 
     def __init__(
@@ -95,7 +95,10 @@ class State:
         return self.set_shut(broken[is_shut], ONE)
 
     def blame(self, edges: Longs, gates: Longs, suppliers: Longs) -> None:
-        """Record which supplier broke each newly failed gate. If several did at once, the last in `edges` is kept."""
+        """Record which supplier broke each newly failed gate.
+
+        If several suppliers of a gate failed together, the one that comes last in `edges` is recorded.
+        """
         edges = edges[~self.was_unmet[gates[edges]]]
         self.breaker[gates[edges]] = suppliers[edges]
         self.breaker_wave[gates[edges]] = self.wave[suppliers[edges]]
@@ -113,7 +116,10 @@ class State:
         return self.set_shut(gates[self.minutes_left(gates, minute) < 1], ONE)
 
     def count_missing(self, gates: Longs, change: np.int32) -> Longs:
-        """Add `change` to each gate's missing suppliers. Return the positions where supply is lost or regained."""
+        """Add `change` to each gate's count of missing suppliers.
+
+        Return the positions in `gates` of the gates that have just lost or regained supply.
+        """
         was_unmet = self.over[gates] > 0
         np.add.at(self.over, gates, change)
         return np.flatnonzero(was_unmet != (self.over[gates] > 0))

@@ -95,7 +95,7 @@ def reject_rows(
 ) -> None:
     """Mark the `is_bad` rows as invalid and add a problem for each, unless the row is already invalid.
 
-    The message may use the `column` and `value` placeholders.
+    `message` may use the placeholders `column` and `value`.
     """
     rejected = np.flatnonzero(is_valid & is_bad)
     is_valid[rejected] = False

@@ -16,9 +16,10 @@ class Step:
 
 
 def chain(losses: Losses, service: int, minute: int | None = None) -> list[Step]:
-    """Return the chain of losses from a service back to the outage that caused it, or [] if the service is up.
+    """Return the chain of losses that leads from a service's loss back to the outage, or [] if there is no loss.
 
-    It starts from the loss at `minute`, by default the first. In a cycle, a service may appear more than once.
+    The chain starts from the loss at `minute`, or from the service's first loss if `minute` is None. A service in a
+    cycle may appear more than once.
     """
     rows = losses.of(service)
     row = losses.at(service, minute) if minute is not None else rows.start if rows.start < rows.stop else NOBODY

@@ -65,7 +65,8 @@ def get_typical_values(kind: str) -> dict[str, Any]:
 def preview_rules(inventory: Inventory, chosen: Sequence[Rule]) -> list[Addition]:
     """Return the dependencies that the chosen library rules would create or update, without saving them.
 
-    A service that already has a supplier of the rule's kind is skipped, unless an older version of the rule added it.
+    A service that already has a supplier of the rule's kind gets no new dependency. A dependency that an older version
+    of the rule added is updated.
     """
     services = list(inventory.services.select_related("place"))
     by_kind: dict[str, list[Service]] = {}

@@ -74,7 +74,8 @@ town_cache_lock = Lock()
 def get_town(inventory: Inventory, *, is_whole: bool) -> Town:
     """Return the inventory compiled for the engine, from an LRU cache.
 
-    The key has the revision, and the creation time in case a primary key is reused.
+    The cache key includes the inventory's revision. It also includes the creation time, in case a primary key is
+    reused.
     """
     key = (inventory.pk, inventory.created_at, inventory.revision, is_whole)
     with town_cache_lock:

@@ -126,7 +126,8 @@ class PrivateGroup:
 def summarize_private_groups(schedule: Schedule) -> list[PrivateGroup]:
     """Total the private services by vulnerability, over the whole territory.
 
-    Groups of under five people or of a single service are suppressed, as is any total that would reveal one.
+    To protect privacy, a group is left out if it has only one service or fewer than five people. It is also left out if
+    between one and four of its people are affected. Totals are rounded to multiples of five.
     """
     if not schedule.inventory.services.filter(is_open=False).exists():
         return []

@@ -179,7 +179,10 @@ def _serialize_deadlocks(town: Town, found: list[deadlocks.Deadlock]) -> list[di
 
 @dataclass(frozen=True)
 class Results:
-    """A schedule's computations. `row` is the latest finished one, and `waiting` a newer one that is unfinished."""
+    """A schedule's computations.
+
+    `row` is the latest finished computation. `waiting` is a newer computation that has not finished.
+    """
 
     row: Computed | None
     waiting: Computed | None

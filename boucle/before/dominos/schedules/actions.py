@@ -96,7 +96,10 @@ def add_rotation(
 
 
 def _order_belgian_tranches(names: list[str]) -> list[str]:
-    """Return the tranches from 8 down to 2 (1 is kept for automatic shedding), or as given if they are not numbered."""
+    """Return the tranches from 8 down to 2. Tranche 1 is reserved for automatic shedding.
+
+    If no tranche has such a number, return `names` unchanged.
+    """
     numbered = [name for name in dominos_schedule.BELGIAN_ORDER if name in names]
     return numbered or names
 

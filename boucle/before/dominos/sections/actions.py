@@ -58,9 +58,10 @@ def copy_measure_to_plan(*, section: Section, measure: Measure, user: User, role
 
 @transaction.atomic
 def create_risk_note(*, attachment: Attachment, section: Section, user: User, risk: str, text: str) -> Contribution:
-    """Add a note about a knock-on risk to a section, once. It is published at once if the user manages the plan.
+    """Add a note about a knock-on risk to a section, unless that note already exists.
 
-    Raise NotAllowedError if the section is not public or belongs to another plan.
+    The note is published immediately if the user manages the plan. Raise NotAllowedError if the section is not public
+    or belongs to another plan.
     """
     rules.check_write(attachment.section, user)
     if section.plan_id != attachment.section.plan_id:

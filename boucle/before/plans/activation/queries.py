@@ -119,7 +119,10 @@ def find_last_activation(scenario: Scenario, before: Activation | None = None) -
 def list_changed_sections(
     plan: Plan, since: Activation | None, until: Activation | None = None
 ) -> list[ChangedSection]:
-    """Return the sections changed between two activations, or since one, in at most two queries."""
+    """Return the sections that changed between the activations `since` and `until`, in at most two queries.
+
+    Without `until`, the comparison is with the current plan.
+    """
     if since is None:
         return []
     now = until.revisions if until is not None else get_section_revisions(plan)

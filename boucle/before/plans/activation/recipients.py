@@ -52,7 +52,10 @@ def count_emails(plan: Plan, by: User) -> int:
 
 
 def find_own_plan(territory: Territory) -> Plan | None:
-    """Return the territory's plan with the largest directory. A crisis without a scenario alerts its contacts."""
+    """Return the territory's plan that has the largest directory.
+
+    A crisis that starts without a scenario alerts the contacts of this plan.
+    """
     plans = Plan.objects.filter(territory=territory).annotate(size=Count("sections__persons"))
     return plans.order_by("-size", "pk").first()
 

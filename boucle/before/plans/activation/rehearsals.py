@@ -18,10 +18,10 @@ class Rehearsal:
 
 
 def list_rehearsals(lessons: Collection[int], user: accounts_queries.AnyUser) -> list[Rehearsal]:
-    """Return the exercises testing these lessons that the user may know about, by date.
+    """Return the exercises that test these lessons, by date, leaving out those that the user may not see.
 
-    Announced exercises of public plans are visible to all. A plan's crisis staff see all of its exercises, and only
-    they get a URL. One query, plus one permission check per plan.
+    Everyone sees the announced exercises of public plans. A plan's crisis staff see all of its exercises, and only they
+    get a URL. This takes one query, plus one permission check per plan.
     """
     exercises = list(
         Exercise.objects.filter(lessons__in=lessons).select_related("plan").distinct().order_by("on", "pk")

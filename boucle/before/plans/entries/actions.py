@@ -191,9 +191,10 @@ def update_entry(
     contact: ContactDetails | None = None,
     seen: int | None = None,
 ) -> Entry:
-    """Update an entry, if anything changed. Its contact is kept if `contact` is None, and deleted if it is empty.
+    """Update an entry, if anything changed.
 
-    Raises StaleEntryError if the entry changed since the form was opened.
+    Pass `contact=None` to keep the entry's contact, or empty details to delete the contact. Raises StaleEntryError if
+    the entry changed since the form was opened.
     """
     _lock_for_edit(entry.section, user)
     entry = _reload_entry(entry)

@@ -66,8 +66,9 @@ def import_entries(
 ) -> ImportReport:
     """Import a directory, inventory or list of places.
 
-    `columns` maps columns to fields, and `variety` is the type of rows that give none; both are guessed if omitted.
-    Raises if the user cannot edit the section, the file is not a table, or the key column is missing.
+    `columns` maps the file's columns to fields. `variety` is the default type, for rows that state no type. Both are
+    guessed if omitted. Raises if the user cannot edit the section, the file is not a table, or the key column is
+    missing.
     """
     actions.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]

@@ -27,7 +27,8 @@ class PresetMessage:
 def list_preset_messages(territory: Territory) -> list[PresetMessage]:
     """Return the preset messages that a territory can use.
 
-    Those of its own and shared plans come first, drafts included, then the public ones of enclosing territories.
+    The messages of the plans that it owns or shares come first, drafts included. The public messages of enclosing
+    territories follow.
     """
     own = Q(section__plan__territory=territory) | Q(section__plan__in=territory.shared_plans.values("pk"))
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")

@@ -214,10 +214,10 @@ class Lender:
 
 
 def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
-    """Return the means pooled by neighbouring plans, in name order, then the plan's own. Contacts are left out.
+    """Return the pooled means of each neighbouring plan, then those of this plan. Contacts are left out.
 
-    The public sees public entries of public plans. Crisis staff also see the others, since pooling offers them to
-    neighbours.
+    The public sees only the public entries of public plans. Crisis staff also see private entries, because pooled means
+    are offered to neighbours.
     """
     plans = _list_neighbours(plan)
     rows = Means.objects.filter(ownership=Ownership.POOLED, section__plan__in=[plan, *plans])

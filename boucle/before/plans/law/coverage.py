@@ -62,7 +62,10 @@ class CoveredChapter:
 
 @dataclass(frozen=True)
 class ChecklistCoverage:
-    """Coverage of one checklist. If `problem` is set, the checklist or its version is unknown and the rest is empty."""
+    """Coverage of one checklist.
+
+    `problem` is set if the checklist or its version is unknown. The fields that follow it are then empty.
+    """
 
     code: str
     version: date
@@ -128,7 +131,7 @@ def _build_has_content_expression() -> Combinable:
 
 
 def _build_answer(plan: Plan, point: Any) -> Answer:
-    """Build an Answer from a row of `_list_points`. A list section with no entries covers a point partly at most."""
+    """Build an Answer from a row of `_list_points`. A list section without entries never covers a point fully."""
     contribution = point.section.contribution
     is_draft = contribution.state in DRAFT_STATES
     is_text = point.section.content == Content.TEXT

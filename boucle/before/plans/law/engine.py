@@ -177,7 +177,8 @@ def _evaluate_point(
 ) -> EvaluatedPoint:
     """Return the coverage of one point.
 
-    A point that requires a milestone is only partly covered without one, and late after its legal deadline.
+    Some points also require a milestone. Such a point is only partly covered until the milestone is recorded. After
+    that, the point is late whenever its legal deadline is overdue.
     """
     verdict = compute_verdict(answers, today)
     if verdict != Verdict.COVERED or not point.proved_by:

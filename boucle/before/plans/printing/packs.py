@@ -108,8 +108,8 @@ def _list_people_to_call(
 ) -> list[entries_queries.EntryRow]:
     """Return the directory rows of the people whom a role may need to call.
 
-    They are the people named in its instructions, the role's holders and their deputies, and the members of its
-    disciplines. The command discipline is left out, since the call chain already lists it.
+    These are the people named in the role's instructions, the role's holders, their deputies, and the members of the
+    role's disciplines. The command discipline is left out, since the call chain already lists its members.
     """
     rows = [(row, row.entry) for row in _list_rows(whole_plan.sections, "person")]
     people = [(row, entry) for row, entry in rows if isinstance(entry, Person)]

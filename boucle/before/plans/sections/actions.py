@@ -148,9 +148,10 @@ def move_section(
     keeper: User | None = None,
     is_entrusted: bool = False,
 ) -> Section:
-    """Move a section and renumber its siblings. If `is_entrusted`, also set its owner to `keeper` (possibly None).
+    """Move a section and renumber its siblings.
 
-    Raises if the new parent is the section itself, one of its descendants, or in another plan.
+    If `is_entrusted` is true, `keeper` becomes the section's owner, and None removes the owner. Raises if the new
+    parent is the section itself, one of its descendants, or in another plan.
     """
     rules.check_manage(section.plan, user)
     _validate_parent(section, parent)

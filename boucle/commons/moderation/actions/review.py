@@ -25,7 +25,11 @@ BATCH_SIZE = 500
 
 
 def _select_due(until: date) -> QuerySet[Contribution]:
-    """Select published fiches due for review by `until`. Skip closed situations and those that never expire."""
+    """Select the published fiches that are due for review by `until`.
+
+    Fiches of closed situations are skipped, and so are fiches that mirror another record. Kinds that are not archived
+    when overdue are skipped too.
+    """
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     kinds = [kind.code for kind in registry.KINDS.values() if kind.archives_when_overdue]
     contributions = Contribution.objects.filter(is_open, state=State.PUBLISHED, review_on__lte=until, kind__in=kinds)
@@ -36,8 +40,8 @@ def _select_due(until: date) -> QuerySet[Contribution]:
 def send_review_requests() -> int:
     """Email the authors of fiches due for review within a week, and return the number of fiches.
 
-    One email is sent per fiche and review date. It waits until half of the review interval has passed, because
-    intervals are short in a crisis.
+    One email is sent per fiche and review date. The email is not sent before half of the review interval has passed,
+    because in a crisis the interval may be shorter than a week.
     """
     today = clock.today()
     is_due = Q(review_on__lte=today)

@@ -144,7 +144,10 @@ class TranslatedTextsForm(TextsForm):
         return [self[f"instructions_{code}"] for code in INSTRUCTION_LANGUAGES]
 
     def get_situation_fields(self) -> queries.SituationFields:
-        """A translation that was not edited stays tied to the instructions that it was written for."""
+        """Return the situation's fields, with the translations of its instructions.
+
+        Each translation records the instructions that it translates. An unedited translation keeps its earlier record.
+        """
         translations = {}
         for code in INSTRUCTION_LANGUAGES:
             if lines := self.cleaned_data[f"instructions_{code}"]:

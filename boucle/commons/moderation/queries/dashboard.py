@@ -25,7 +25,7 @@ MIN_P90_SAMPLE = 10  # below this, the 90th percentile is a single fiche
 
 
 class StuckReason(StrEnum):
-    """Values are CSS classes of work.css."""
+    """Why an item is stuck. The values are CSS classes of work.css."""
 
     NOBODY = "nobody"
     HELD = "held"

@@ -39,7 +39,10 @@ class CommuneStats:
 
 @dataclass(frozen=True)
 class CommuneSummary:
-    """Per-commune statistics. `shown` is a sample of the largest, the recently active and a few inactive communes."""
+    """Statistics by commune.
+
+    `shown` is a sample: the largest communes, the recently active ones and a few inactive ones.
+    """
 
     shown: list[CommuneStats]
     total: int

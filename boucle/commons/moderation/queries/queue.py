@@ -127,7 +127,10 @@ def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
 
 
 def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
-    """Return the scopes whose items are assigned to the user. A deputy gets them only if the others are absent."""
+    """Return the scopes whose items are assigned to the user.
+
+    A scope held as a deputy counts only if none of its regular holders is present.
+    """
     held = [scope for scope in scopes if scope.can_decide]
     as_deputy = {scope.territory_id for scope in held if scope.is_deputy}
     staffed: set[ScopeKey] = set()

@@ -23,7 +23,10 @@ HOURS_LABEL = pgettext_lazy("facts", "hours")
 
 @dataclass(frozen=True)
 class SituationCounts:
-    """A situation's moderation counts. `decisions` includes every decision, and `delay` only each fiche's first."""
+    """A situation's moderation counts.
+
+    `decisions` counts every decision. `delay` measures only the first decision on each fiche.
+    """
 
     proposed: int
     decisions: dict[str, int]

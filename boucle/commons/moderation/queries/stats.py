@@ -60,9 +60,10 @@ def match_scope(scope: Scope, path: str = "") -> Q:
 
 
 def match_place(scope: Scope, path: str = "") -> Q:
-    """Return the territory and situation filter of a scope, for rows that reach the contribution through `path`.
+    """Return a filter on the scope's territory and situation.
 
-    `path` is a lookup prefix such as `"contribution__"`. Combine it with another filter that leaves few rows.
+    `path` is the lookup prefix that leads to the contribution, such as `"contribution__"`. For speed, combine the
+    result with another filter that leaves few rows.
     """
     in_territory = Q(**{f"{path}territory__in": select_descendant_ids(scope.territory)})
     if scope.situation is not None or not scope.is_small:

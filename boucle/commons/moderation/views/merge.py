@@ -21,7 +21,7 @@ from boucle.foundation.lifecycle.models import Contribution
 @require_http_methods(["GET", "HEAD", "POST"])
 @login_required
 def merge_items(request: HttpRequest, reference: str, other: str) -> HttpResponse:
-    """Compare two fiches and merge them. The other one's URL then redirects to the survivor."""
+    """Compare two fiches and merge them. The duplicate's URL then redirects to the fiche that is kept."""
     contribution, near = workspace.get_item_or_404(request, reference), queries.find_by_reference(other)
     if near is None or not rules.can_see(near, rules.Principal(user=current_user.get_member(request))):
         raise Http404(_("No fiche has this reference."))

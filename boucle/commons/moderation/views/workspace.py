@@ -98,7 +98,11 @@ def render_workspace(
 
 
 def _build_exercise_context(contribution: Contribution | None, *, is_start: bool) -> dict[str, bool]:
-    """The staff home lists real crises, so the ribbon ("nothing below is real") would be false there."""
+    """Return the flags that mark an exercise's item and show the exercise ribbon.
+
+    The ribbon says that nothing on the page is real. The staff home (`is_start`) lists real crises, so it gets no
+    ribbon.
+    """
     is_exercise = contribution is not None and contribution.nature in EXERCISE_NATURES
     return {"exercise": is_exercise and not is_start, "is_exercise_item": is_exercise}
 

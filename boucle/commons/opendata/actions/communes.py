@@ -11,7 +11,7 @@ class CommuneResolver:
     """Finds the code of the commune that a postal code and a name refer to, within one territory.
 
     `answers` holds the user's corrections. `unknown` collects the places that were not found. `overruled` collects the
-    (postal code, name) pairs whose postal code starts with two digits other than the named commune's.
+    (postal code, name) pairs that disagree on the first two digits of the postal code. For these, the name wins.
     """
 
     def __init__(self, territory: Territory, answers: Mapping[str, str]) -> None:

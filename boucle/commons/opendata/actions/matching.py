@@ -17,7 +17,10 @@ MAX_EARLIER_RUNS = 50  # previous imports of the territory to compare with
 
 
 class FicheMatcher:
-    """Finds the existing fiches for a batch of rows. A title listed in `run.namesakes` is not enough to match."""
+    """Finds the existing fiches for a batch of rows.
+
+    A title that several rows share (`run.namesakes`) is not enough to match a fiche.
+    """
 
     def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
         self.run = run

@@ -57,7 +57,8 @@ class Draft:
 def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Container[str] = ()) -> Draft:
     """Convert a row's cells to a draft, using the column mapping. The theme is not resolved yet.
 
-    `shared` lists the identifiers that several rows use. The title is appended to them to make each row's key unique.
+    `shared` lists the identifiers that several rows use. The row's title is appended to such an identifier, to make the
+    row's key unique.
     """
     readings: list[ParsedCell[str]] = []
     fields = _group_cells(cells, mapping, readings)

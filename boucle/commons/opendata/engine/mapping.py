@@ -60,8 +60,8 @@ def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str,
 def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
     """Map the columns that hold a person's name, phone or email to the private contact fields.
 
-    Other columns about a person are dropped. If the file has a first name column, its "name" column is taken for a
-    surname rather than a title.
+    Other columns about a person are dropped. If the file has a column of first names, the "name" column is read as a
+    surname and not as a title.
     """
     guessed = {}
     has_first_names = any(name in synonyms.FIRST_NAME_HEADERS for name in folded.values())

@@ -108,7 +108,7 @@ def _upsert_counts(table: str, keys: tuple[str, ...], counts: Mapping[Any, int])
 def list_search_facts(situation: Situation) -> list[Fact]:
     """Return a situation's search statistics in one query.
 
-    An exercise has none: public searches are unrelated to it.
+    An exercise has no statistics, because the public's searches are unrelated to the exercise.
     """
     if situation.nature not in PUBLIC_NATURES:
         return []
@@ -123,7 +123,10 @@ def list_search_facts(situation: Situation) -> list[Fact]:
 
 
 def _count_empty_searches(situation: Situation) -> dict[str, int | None]:
-    """Count the situation's zero-result searches (`all`, None if there are none) and frequent queries (`often`)."""
+    """Count the zero-result searches made during the situation.
+
+    `all` is the number of searches, or None if there were none. `often` is the number of distinct frequent queries.
+    """
     last = timezone.localdate(situation.closed_at) if situation.closed_at else clock.today()
     days = (timezone.localdate(situation.activated_at), last)
     empty_searches = EmptySearch.objects.filter(territory__outward__outside=situation.territory_id, day__range=days)

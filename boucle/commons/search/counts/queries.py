@@ -33,7 +33,7 @@ class Totals:
 
 
 def _build_base_filter(territory: Territory, situation: Situation | None = None, kind: str = "") -> Filter:
-    """Build a filter for a territory's public content or, if the situation is an exercise, for that exercise's."""
+    """Build a filter for a territory's public content. For an exercise, the filter selects the exercise's content."""
     is_isolated = situation is not None and situation.nature not in PUBLIC_NATURES
     return Filter(territory, kind=kind or parser.get_default_kind(), situation=situation if is_isolated else None)
 

@@ -60,7 +60,10 @@ def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matc
 
 
 def _keep_phrases(matches: Matches, phrases: list[str]) -> Matches:
-    """Keep the rows whose title or text has every phrase. The index holds stems without positions, so it cannot."""
+    """Keep the rows whose title or text contains every phrase.
+
+    The index cannot check phrases, because it stores stems without their positions.
+    """
     texts = Contribution.objects.filter(pk__in=[row.id for row in matches.rows]).values_list("pk", "title", "text")
     ids = {pk for pk, title, text in texts.order_by() if excerpts.has_phrases(f"{title} {text}", phrases)}
     rows = [row for row in matches.rows if row.id in ids]

@@ -92,7 +92,11 @@ def build_new_contribution(contribution: Contribution) -> NewContribution:
 
 
 def _compute_phases(contribution: Contribution) -> frozenset[str]:
-    """Return the contribution's crisis phases. They come from its kind, unless the kind has a phase filter."""
+    """Return the contribution's crisis phases.
+
+    If its kind has a phase filter, the filter decides. Otherwise the kind's own phase applies, or every phase if the
+    kind has none.
+    """
     kind = registry.get_kind(contribution.kind)
     narrow = kind.filters.get(PHASE_FILTER)
     all_phases = frozenset(PHASES)

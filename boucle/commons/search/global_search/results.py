@@ -31,9 +31,9 @@ class TextMatches:
 
 
 def find_text_matches(search_filter: GlobalFilter) -> TextMatches | None:
-    """Run the full-text query, or return None if there is none.
+    """Run the full-text query. Return None if the filter has no search text.
 
-    A chosen kind is searched separately, so that partial matches come from that kind.
+    If the user chose a kind, that kind is also searched alone, so that partial matches come from it.
     """
     if not search_filter.q:
         return None

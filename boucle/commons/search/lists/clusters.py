@@ -60,7 +60,10 @@ def list_clusters(
 
 
 def list_commune_clusters(search_filter: Filter, box: tiles.Box) -> list[Cluster]:
-    """Return a cluster at each commune's centre for the rows that have no point. Each includes one sample row."""
+    """Group the rows that have no point into one cluster per commune, placed at the commune's centre.
+
+    Each cluster includes one sample row.
+    """
     unbounded = search_filter.changed(box=None, after=None)
     left, top, right, bottom = *tiles.to_column_row(box.north, box.west), *tiles.to_column_row(box.south, box.east)
     if search_filter.q:

@@ -102,7 +102,8 @@ def add_extras_column(
 ) -> tuple[str, list[Any]]:
     """Wrap the query `inner`, adding a column that says whether each row matches the kind's own filters.
 
-    A WHERE clause could scan far past the inner query's limit when few rows match, and a column cannot.
+    A column is used instead of a WHERE clause. When few rows match, a WHERE clause could make the database scan far
+    past the inner query's limit.
     """
     extras = match_extras(search_filter)
     return f"SELECT {columns}, ({extras.sql}) FROM ({inner}) s", [*extras.parameters, *parameters]

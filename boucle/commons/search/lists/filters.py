@@ -111,7 +111,7 @@ class BaseFilter(ABC):
 
     @abstractmethod
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return querysets whose union is the rows that match `extras`. Return none if every row matches."""
+        """Return querysets that together hold the rows that match `extras`. An empty result means no restriction."""
 
     @abstractmethod
     def list_parameters(self) -> dict[str, object]:
@@ -124,7 +124,10 @@ class BaseFilter(ABC):
 
     @property
     def narrowest(self) -> Territory:
-        """The territory to search in: the chosen `place`, unless the search is around a point, else the page's."""
+        """The territory to search in.
+
+        This is the chosen `place`. If there is none, or if the search is around a point, it is the page's territory.
+        """
         return self.territory if self.place is None or self.point is not None else self.place
 
     @property

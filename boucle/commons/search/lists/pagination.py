@@ -156,7 +156,10 @@ def list_first_rows(search_filter: Filter, limit: int) -> list[ListRow]:
 
 @dataclass(frozen=True)
 class NumberedPage:
-    """The number of a page's first row, and its next and previous links with the row number added as `rang`."""
+    """The row numbering of a page.
+
+    `first` is the number of the page's first row. The `next` and `previous` links carry a row number in `rang`.
+    """
 
     first: int
     next: str

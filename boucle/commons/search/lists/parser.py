@@ -142,7 +142,11 @@ class FilterParser:
         return situation
 
     def parse_distance(self, fields: dict[str, Any]) -> dict[str, Any]:
-        """Parse the radius. It defaults to the chosen commune's size, or AROUND_ME_KM for a text search at a point."""
+        """Parse the search radius.
+
+        Around a chosen commune, the default radius covers that commune. For a text search around any other point, the
+        default is AROUND_ME_KM.
+        """
         raw, point, place = self.get_text("distance"), fields.get("point"), fields.get("place")
         if raw and point is None:
             if raw != "0":

@@ -139,7 +139,10 @@ def _fetch_area_filtered(
 
 
 def count_matching(search_filter: BaseFilter) -> int:
-    """Count the matching rows. Return COUNT_LIMIT + 1 if there are more than COUNT_LIMIT, or too many to test."""
+    """Count the matching rows, up to COUNT_LIMIT + 1.
+
+    COUNT_LIMIT + 1 is also returned if some rows match but there are too many candidates to test them all.
+    """
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)
         return int(fetch_rows(f"SELECT count(*) FROM ({inner}) capped", parameters)[0][0])

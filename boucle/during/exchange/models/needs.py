@@ -106,7 +106,8 @@ class Need(models.Model):
     def is_urgent(self) -> bool:
         """Return whether the need is an unresolved emergency.
 
-        Withdrawing it does not end the emergency, because its author may have done so under threat or in despair.
+        Withdrawing the need does not end the emergency, because the author may have withdrawn it under threat or in
+        despair.
         """
         return self.urgent_since is not None and self.stage in OPEN_STAGES
 

@@ -43,8 +43,8 @@ def submit_need(
 ) -> lifecycle_actions.ProposalResult:
     """Create a need. If the same request was already submitted, return the existing need.
 
-    `follow` builds the private page's path for the receipt, and None sends no receipt. `alarm` is any text in which the
-    form detected danger.
+    `follow` builds the path of the private page, for the receipt. If `follow` is None, no receipt is sent. `alarm` is
+    any text in which the form detected danger.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
     with transaction.atomic():
@@ -109,7 +109,7 @@ def revise_need(
 
 
 def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
-    """Flag a revised emergency again if its address changed or it had been referred to another service.
+    """Flag a revised emergency again if its address changed, or if staff had referred it to another service.
 
     Rescuers may be on their way to the wrong place, or may never have come.
     """

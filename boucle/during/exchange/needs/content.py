@@ -23,7 +23,10 @@ def get_need_content(contribution: Contribution) -> dict[str, Any]:
 
 
 def compute_deadline(day: date | None, time_of_day: time | None) -> datetime:
-    """Return a need's deadline. A day without a time gets an hour early enough for staff to act that day."""
+    """Return a need's deadline.
+
+    If only a day is given, the deadline is set early enough for staff to act on that day.
+    """
     if day is None:
         if time_of_day is None:
             return clock.now() + DEFAULT_DELAY

@@ -30,7 +30,7 @@ def find_help_phone(territory: Territory) -> str:
 def list_sensitivities(need: Need) -> list[Sensitivity]:
     """Return the sensitivities implied by the theme, the requester's answer and the text.
 
-    A dispatcher's review overrides the last two.
+    Once a dispatcher has reviewed the need, the review replaces the requester's answer and the text.
     """
     theme, cares = need.contribution.theme, set(need.reviewed_cares)
     if not need.are_cares_reviewed:
@@ -98,7 +98,7 @@ def list_auto_matchable() -> list[Need]:
 def is_auto_matchable(need: Need) -> bool:
     """Return whether a need may be matched without a dispatcher.
 
-    This is never so for a possible emergency, possible spam, or a requester involved in a report.
+    A possible emergency or possible spam always needs a dispatcher. So does a requester who is involved in a report.
     """
     rules, theme = find_rules(need.contribution.territory), need.contribution.theme_id
     if rules is None or theme is None or not rules.themes.filter(pk=theme).exists():

@@ -51,7 +51,10 @@ def _parse_expression(expression: str, country: str = "FR") -> OpeningHours:
 
 
 def list_open_spans_by_day(expression: str, monday: date, country: str = "FR") -> list[list[Span]]:
-    """Return each day's definite opening spans in the week of `monday`. An overnight span goes with its first day."""
+    """Return each day's opening spans in the week of `monday`, leaving out uncertain spans.
+
+    An overnight span is listed under the day on which it starts.
+    """
     return [
         [day_span.span for day_span in day if day_span.is_certain]
         for day in list_spans_by_day(expression, monday, country)

@@ -38,8 +38,8 @@ def normalise(expression: str) -> str:
 def _preserve_meaning(text: str, normalised: str) -> str:
     """Return the library's normalised expression, or a replacement if normalising changed the meaning.
 
-    The library drops `open` before a comment, and misreads holidays that fall on given weekdays, so such a text is kept
-    as it is. Overnight hours are reformatted so that the next day's rule does not end them at midnight.
+    The original text is kept in two cases that the library gets wrong: `open` before a comment, and holidays that fall
+    on given weekdays. Overnight hours are reformatted, so that the next day's rule does not end them at midnight.
     """
     if re.search(r'\bopen\s*"', text) or semantics.HOLIDAY_ON_WEEKDAY.search(text):
         return text

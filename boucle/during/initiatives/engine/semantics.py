@@ -97,8 +97,8 @@ def add_explicit_unknown(expression: str) -> str:
 def _rewrite_rule(rule: Rule, day_start: int) -> str:
     """Rewrite one rule for the library, so that it does not cut short the previous day's overnight hours.
 
-    `day_start` is the minute at which the latest overnight opening ends. The rule overrides earlier ones only from then
-    on.
+    `day_start` is the minute after midnight at which the latest overnight opening ends. The rewritten rule overrides
+    earlier rules only from that minute.
     """
     state = "unknown" if rule.is_uncertain else rule.state
     if rule.separator == "||" and rule.days == "24/7":  # `24/7` would end the evaluation

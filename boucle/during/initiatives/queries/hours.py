@@ -163,7 +163,7 @@ def _format_school_holidays(hours: str, day: date) -> list[str]:
 
 
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
-    """Return a single label, such as `Jour et nuit`, if all days have the same label without times. Otherwise "".
+    """Return the label that all days share, such as `Jour et nuit`. Return "" if labels differ or contain times.
 
     If every day is closed, return the text of the status badge, which gives the next opening.
     """

@@ -84,7 +84,10 @@ def format_heading(search_filter: filters.Filter) -> str:
 
 @dataclass(frozen=True)
 class Origin:
-    """Labels for the point that distances are measured from. `name` goes on the map, `after` follows a distance."""
+    """Labels for the point that distances are measured from.
+
+    `name` is shown on the map. `after` is the text shown after a distance.
+    """
 
     name: str
     after: str

@@ -11,7 +11,11 @@ ARTICLES = {"Le ": "du ", "Les ": "des ", "L’": "de L’", "L'": "de L’"}
 
 
 def format_of_place(territory: Territory) -> str:
-    """Return "of <place>". French contracts it (`d’Oullins`, `du Puy-en-Velay`), or brackets a non-commune's name."""
+    """Return "of <place>" in the active language.
+
+    French contracts the preposition: `d’Oullins`, `du Puy-en-Velay`. In French, a territory that is not a commune is
+    written in parentheses instead.
+    """
     name = territory.name
     if not (get_language() or "").startswith("fr"):
         return _("of %(place)s") % {"place": name}

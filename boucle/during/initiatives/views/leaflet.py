@@ -46,7 +46,7 @@ def download_leaflet(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def build_leaflet_response(title: str, chapters: Chapters, path: str, notes: Sequence[str] = ()) -> HttpResponse:
-    """Render the leaflet. `path` is that of the page with the current information."""
+    """Render the leaflet as a PDF. Its footer refers readers to the page at `path` for up-to-date information."""
     footer = _("As of %(day)s. Up to date at %(url)s · In danger? Call 112.")
     content = {
         "title": title,
@@ -76,7 +76,7 @@ def _serialize(contribution: Contribution) -> dict[str, Any]:
 
 
 def _format_hours(initiative: Initiative) -> str:
-    """Format this week's hours, grouping the days that have the same."""
+    """Format this week's hours, grouping the days that have the same hours."""
     days_by_hours: dict[str, list[str]] = {}
     country = initiative.contribution.territory.country
     week = hours.build_week_table(initiative.hours, clock.today(), country) if initiative.hours else []

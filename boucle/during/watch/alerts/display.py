@@ -110,7 +110,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
 
 
 def _correct_step(step: str, closed_names: Sequence[str]) -> str:
-    """Warn readers of a step that names a shelter which has closed. The published alert itself never changes."""
+    """Prefix an instruction with a warning if it names a closed shelter. The published alert itself never changes."""
     name = next((each for each in closed_names if each in step), None)
     return step if name is None else f"{_('NO LONGER VALID, %(name)s has closed:') % {'name': name}} « {step} »"
 

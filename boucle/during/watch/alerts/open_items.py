@@ -63,7 +63,7 @@ def list_item_sources() -> list[ItemSource]:
 def _build_outlasting_alert_source() -> ItemSource:
     """Build the open-item source for alerts that are still in force after their situation closed.
 
-    A closed log gets no renewal reminder, so this item replaces it.
+    The log of a closed situation gets no reminder to renew an alert. This open item serves as the reminder.
     """
     now = clock.now()
     alerts = PublicAlert.objects.filter(

@@ -60,7 +60,7 @@ def list_current(territory: Territory) -> list[PublicAlert]:
 
 
 def has_other_danger(end: PublicAlert) -> bool:
-    """Return whether another alert or real crisis is under way in the territory of the cancellation `end`."""
+    """Return whether another alert or real crisis is under way in the territory. `end` is a cancellation alert."""
     territory = end.room.situation.territory
     alerts = [each for each in list_current(territory) if each.pk != end.follows_id]
     crises = [each for each in situations_queries.list_overlapping(territory) if each.pk != end.room_id]

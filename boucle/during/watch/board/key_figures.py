@@ -1,4 +1,7 @@
-"""Compute the overview's counts of people, and list the prepared messages, register and shelters not yet used."""
+"""The overview's counts of people, and its suggested first steps.
+
+The first steps are the preset messages, welfare calls and shelters that the crisis has not used yet.
+"""
 
 from dataclasses import dataclass
 from typing import Any

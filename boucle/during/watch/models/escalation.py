@@ -28,7 +28,7 @@ class Escalation(models.Model):
     def covers(self, item: OpenItem) -> bool:
         """Return whether this escalation still applies.
 
-        It stops applying if the item has a new alarm or becomes urgent.
+        The escalation stops applying when the item becomes urgent, or gets a later `unattended_since`.
         """
         is_newer = item.unattended_since is not None and item.unattended_since > self.unattended_since
         return not is_newer and self.is_urgent >= item.is_urgent

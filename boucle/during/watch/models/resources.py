@@ -11,8 +11,8 @@ from boucle.foundation.tasks.models import Task
 class Resource(models.Model):
     """A piece of equipment or a team that a crisis can use.
 
-    A resource listed in a plan gets one row on first use, which has no room and is shared by all real crises. Resources
-    used in an exercise or added by hand belong to their room.
+    A resource listed in a plan gets its row on first use. That row has no room and is shared by all real crises. A
+    resource that is used in an exercise or added by hand belongs to one room.
     """
 
     room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="resources")

@@ -208,5 +208,5 @@ class Notice(models.Model):
 
     @cached_property
     def is_disputed(self) -> bool:
-        """Whether this is a denial whose signal has since been reopened."""
+        """Whether this notice is a denial, and its signal is no longer marked as denied."""
         return self.is_denial and self.signal is not None and self.signal.rung != VerificationLevel.DENIED

@@ -94,7 +94,7 @@ def list_open_items(
 ) -> list[ItemGroup]:
     """Return the open items grouped by kind, with the groups that contain emergencies first.
 
-    A real `situation` also gets its territory's items that are urgent, shared between crises or in no open situation.
+    A real `situation` also gets its territory's urgent items, shared items and items outside any open situation.
     Without `situation`, all real items are listed. `user` limits them to territories where that user sees every theme.
     """
     territory_ids = None if user is None else list_visible_territory_ids(user)

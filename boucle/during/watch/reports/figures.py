@@ -127,7 +127,7 @@ def compute_figures(
 
 
 def _build_figure(name: str, label: Any, value: float | None, address: str, unit: Any = "") -> Figure:
-    """Build a figure. Its `name` starts with the name of its group."""
+    """Build a figure. The part of `name` before the dot is the figure's group, as in `people.evacuated`."""
     return Figure(
         name=name,
         group=name.partition(".")[0],
@@ -141,7 +141,7 @@ def _build_figure(name: str, label: Any, value: float | None, address: str, unit
 def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     """Build the "People evacuated" figure from the count that the report's writer `declared`.
 
-    Without one, use the number of people received in shelters, marked as a lower bound.
+    If `declared` is None, use the number of people received in shelters, marked as a lower bound.
     """
     page = reverse("watch:shelters", args=[room.pk])
     if declared is not None:
@@ -228,7 +228,7 @@ def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[
 
 
 def select_fiches(room: Room) -> QuerySet[Contribution]:
-    """Select the situation's fiches, as in the public directory: no notices, residents' reports or needs.
+    """Select the situation's fiches, leaving out notices, residents' reports and needs.
 
     Residents' reports are counted as signals, and needs have their own figure.
     """

@@ -42,7 +42,8 @@ CONFIDENCES = [
 class SectionEditor:
     """Template data for editing one section.
 
-    `last` is the previous report's text if it was not carried over. `entries` are log entries suggested for it.
+    `last` is the section's text in the previous report, if that text was not carried over. `lines` are the log entries
+    suggested for the section.
     """
 
     section: Section

@@ -66,8 +66,8 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
 def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> list[Commitment]:
     """Commit units of a resource, or mark them out of service. Raises NotAllowedError if too few are available.
 
-    Returns the earlier commitments that this one may duplicate. They are those for the same task and place, or all of
-    them if the resource's quantity is unknown.
+    Returns the earlier commitments that the new one may duplicate: those for the same task and place. If the resource's
+    quantity is unknown, all its earlier commitments are returned.
     """
     rules.check_enter(room, user)
     room = actions.lock_room(room)

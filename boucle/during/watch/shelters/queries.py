@@ -70,7 +70,7 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
 
 @cache_by_revision
 def list_closed_shelter_names(territory: Territory) -> tuple[str, ...]:
-    """Return the names of the real shelters that are closed, and not open again under the same name."""
+    """Return the names of the closed shelters of real crises. A name that an open shelter also has is left out."""
     rows = list(select_real_shelters(territory).values_list("name", "closed_at"))
     return tuple({name for name, closed_at in rows if closed_at} - {name for name, closed_at in rows if not closed_at})
 
@@ -84,7 +84,7 @@ def select_shelters(room: Room) -> QuerySet[Shelter]:
 
 
 def select_unopened_refuges(room: Room) -> QuerySet[Refuge]:
-    """Select the plans' shelters that the room does not list yet, each with `is_public`."""
+    """Select the plans' shelters that the room does not list yet. Each is annotated with `is_public`."""
     opened = select_shelters(room).exclude(refuge=None).values("refuge")
     refuges = presets.select_usable_entries(Refuge, room.situation.territory).exclude(pk__in=opened)
     return refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField()))
@@ -102,7 +102,10 @@ def build_name_key(name: str) -> str:
 
 
 def find_similar_stay(household: Household) -> Household | None:
-    """Return the latest other stay with the same name or phone number, in any shelter of the room."""
+    """Return a stay with the household's name or phone number, in any of the room's shelters.
+
+    A current stay is preferred, then the stay that ended last.
+    """
     is_same = Q(name_key=household.name_key)
     if household.phone:
         is_same |= Q(phone=household.phone)

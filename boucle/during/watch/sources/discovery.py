@@ -52,7 +52,10 @@ def discover_source(user_input: str) -> DiscoveredSource:
 
 
 def _probe_mastodon(timeline: mastodon.Timeline) -> DiscoveredSource | None:
-    """Try the URL as a Mastodon timeline. Return None if the server lacks that API, since others have similar URLs."""
+    """Try the URL as a Mastodon timeline. Return None if the server does not respond as Mastodon does.
+
+    The URL alone is no proof, because other services have similar URLs.
+    """
     try:
         account = ""
         if timeline.is_account:

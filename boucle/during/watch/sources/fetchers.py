@@ -121,7 +121,10 @@ def fetch_feed(source: Source) -> FetchResult:
 
 
 def fetch_posts(source: Source) -> FetchResult:
-    """Fetch the posts after the cursor, or the latest page if there is none. An account's cursor starts with its id."""
+    """Fetch the posts that follow the source's cursor. Without a cursor, fetch the latest page.
+
+    The cursor is the id of the last post read. For an account, the account's id and a space come first.
+    """
     timeline = mastodon.Timeline(source.address, source.query)
     account, _, after = source.cursor.rpartition(" ")
     if timeline.is_account and not account:
@@ -195,7 +198,10 @@ def _fetch_listed_alerts(feed: feeds.Feed, known: Mapping[str, str], is_wanted: 
 
 
 def _fetch_linked_alerts(url: str) -> list[tuple[str, cap.Alert | None]]:
-    """Fetch the alerts at a feed's link. Returns nothing on failure, which marks the source as partial."""
+    """Fetch the alerts that a feed entry links to.
+
+    A failure returns [], which marks the poll as incomplete. A 410 (Gone) returns the URL with None as its alert.
+    """
     try:
         response = fetch_url(url)
     except FetchError as error:

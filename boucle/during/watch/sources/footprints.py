@@ -34,7 +34,10 @@ def load_footprint(territory: Territory) -> areas.Footprint:
 
 
 def _build_margin(territory: Territory, shape: base.BaseGeometry) -> base.BaseGeometry | None:
-    """Return all the land that may belong to a territory, or None if its border is loaded."""
+    """Return a shape that covers all the land that may belong to the territory.
+
+    Return None if the territory's real border is loaded.
+    """
     if Outline.objects.filter(territory=territory.pk).exists():
         return None
     communes = territories_queries.list_communes(territory).filter(lat__isnull=False)

@@ -70,7 +70,10 @@ def list_presets(territory: Territory) -> list[SourcePreset]:
 
 
 def _is_overseas(territory: Territory) -> bool:
-    """Return whether a territory is overseas, where the silence of these services would read as "no warning"."""
+    """Return whether a territory is overseas.
+
+    The official services do not cover such a territory, and their silence would be mistaken for "no warning".
+    """
     if territory.lat is not None and territory.lon is not None:
         return not (41 < territory.lat < 52 and -6 < territory.lon < 10)
     return territory.code.startswith(("97", "98", "FR-97", "FR-98", "FR-R0"))

@@ -76,10 +76,11 @@ def list_alerts_in_force(territory: Territory) -> list[LocalizedAlert]:
 
 
 def list_warnings(territory: Territory) -> list[ExternalAlert]:
-    """Return the official warnings in force, from the sources of this territory and of those in or around it.
+    """Return the official warnings in force for a territory.
 
-    Orange and red warnings come first, and among them the territory's own come before a neighbour's. An alert that
-    was received for a wider territory is listed only if its area may touch this one.
+    They come from the sources of this territory, of its ancestors and of its descendants. An ancestor's warning is
+    listed only if its area may touch this territory. Orange and red warnings come first. Among these, the territory's
+    own come before a neighbour's.
     """
     found = select_warnings(territory).order_by("is_inside", "pk")
     alerts = {(each.sender, each.subject or each.identifier): each for each in found}.values()

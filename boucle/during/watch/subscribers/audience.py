@@ -66,7 +66,7 @@ class Area:
         return self.polygon is None or bool(shapely.contains_xy(self.polygon, lon, lat))
 
     def can_locate(self, recipient: Recipient) -> bool:
-        """Return whether the subscriber's address shows if they are in the alert's area."""
+        """Return whether the subscriber's address is precise enough to compare with the alert's area."""
         if self.streets:
             return bool(self.list_streets(recipient)) or (not self.names_district and self._has_known_street(recipient))
         if not (self.circle or self.polygon):
@@ -91,7 +91,8 @@ class Area:
 class Audience:
     """The recipients and texts of an alert.
 
-    The end of an alert also goes to the areas of its earlier versions, whose people may have been told to leave.
+    A cancellation also goes to the areas of the alert's earlier versions, because people there may have been told to
+    leave.
     """
 
     def __init__(self, alert: PublicAlert) -> None:
@@ -110,9 +111,10 @@ class Audience:
 
 
 def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:
-    """Return the next subscribers of the whole site, and the id to resume from; None at the end.
+    """Return the next chunk of the whole site's subscribers, and the id to resume from (None after the last chunk).
 
-    Areas are applied in Python: with a filter on territories, each chunk would sort all of their subscribers again.
+    The caller filters by area in Python. With an SQL filter on territories, the database would sort all their
+    subscribers again for each chunk.
     """
     subscribers = AlertSubscriber.objects.filter(pk__gt=after, confirmed_at__isnull=False).order_by("pk")
     rows = list(map(Recipient._make, subscribers.values_list(*Recipient._fields)[:CHUNK_SIZE]))

@@ -42,7 +42,10 @@ class Delivery:
 
 
 def get_batch(alert_id: int) -> str:
-    """Return the alert's SMS batch name. Followed by a colon, it is also the prefix of its emails' keys."""
+    """Return the name of the alert's SMS batch.
+
+    The deduplication keys of the alert's emails start with this name and a colon.
+    """
     return f"alert:{alert_id}"
 
 
@@ -98,7 +101,7 @@ def select_subscribers(territory: Territory, search: str = "") -> QuerySet[Alert
 
 
 def count_reachable(subscribers: QuerySet[AlertSubscriber]) -> tuple[dict[str, int], int]:
-    """Return the number of subscribers by channel, and the number left out of it because they replied STOP."""
+    """Return the number of reachable subscribers by channel, and the number of subscribers who replied STOP."""
     has_opted_out = Q(channel=AlertChannel.SMS, destination__in=OptOut.objects.values("number"))
     counts = subscribers.exclude(has_opted_out).order_by().values_list("channel").annotate(Count("pk"))
     return dict(counts), subscribers.filter(has_opted_out).count()

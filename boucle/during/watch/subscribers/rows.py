@@ -1,4 +1,8 @@
-"""Read from a spreadsheet row what alerts need and the register's parser leaves in the remarks."""
+"""Read a subscriber's details from a spreadsheet row.
+
+The row comes from the parser of the register of vulnerable people. That parser leaves emails, language and consent in
+the row's remarks, and this module extracts them.
+"""
 
 import re
 from dataclasses import dataclass, field

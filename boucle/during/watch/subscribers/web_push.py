@@ -50,7 +50,10 @@ def parse_subscription(text: str) -> tuple[str, dict[str, str]]:
 
 
 def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, ttl: int) -> int:
-    """Send a push and return the HTTP status, or raise FetchError. A visitor chose the URL, so it must be public."""
+    """Send a push notification and return the HTTP status, or raise FetchError.
+
+    The endpoint comes from a visitor, so only public IP addresses are contacted.
+    """
     # Imported late: it loads aiohttp, which no web process needs.
     from py_vapid import Vapid02
     from pywebpush import WebPusher

@@ -1,4 +1,4 @@
-"""Template tags that show open items, for pages such as the staff home whose app cannot import this one."""
+"""Template tags that show open items. Apps that cannot import `watch` use them, for example on the staff home."""
 
 from typing import Any
 

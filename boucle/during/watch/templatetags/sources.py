@@ -1,4 +1,4 @@
-"""Template tag that shows official sources on the staff home, whose app cannot import this one."""
+"""Template tag that shows official sources on the staff home. That page's app cannot import `watch`."""
 
 from typing import Any
 

@@ -60,6 +60,9 @@ def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, Outgo
 
 @register.simple_tag
 def last_override_reason(room: Room, user: User) -> str:
-    """Return the user's latest reason for publishing an alert alone in this crisis, so that they need not retype it."""
+    """Return the user's latest reason, in this crisis, for publishing an alert without a second approver.
+
+    The form is prefilled with this reason.
+    """
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     return alerts.values_list("override_reason", flat=True).first() or ""

@@ -146,7 +146,7 @@ def _check_evidence(
 
 @transaction.atomic
 def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "") -> Signal:
-    """Retract the decision on a signal and its notices, and claim the signal for the user.
+    """Retract the decision on a signal, retract the signal's notices, and claim the signal for the user.
 
     Raises NotAllowedError without a reason, or if nothing was decided.
     """

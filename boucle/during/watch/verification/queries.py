@@ -60,7 +60,8 @@ def find_public_notice(signal: Signal) -> Notice | None:
 class MessageOption:
     """A message that can be selected as evidence.
 
-    The first message of a source has its number of `repeats`. The source's later messages have `is_repeat` set.
+    On a source's first message, `repeats` counts the source's other messages. Those other messages have `is_repeat`
+    set.
     """
 
     message: Message

@@ -105,7 +105,11 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
 
 
 def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> HttpResponseBase:
-    """Redirect to the notice form if the signal is or was denied, or if a public notice says the opposite."""
+    """Redirect to the notice form if the public needs to be told of the decision, and otherwise to the signal.
+
+    The public needs to be told if the signal is or was denied, or if a public notice says the opposite. A user who may
+    not publish always goes to the signal.
+    """
     signal.refresh_from_db(fields=["rung"])
     is_awaited = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
     is_awaited = is_awaited or any(contradictions.list_opposite_notices(signal, ctx.user).values())

@@ -45,7 +45,10 @@ class ZoneDraft:
 
 @transaction.atomic
 def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, role: str = "") -> Zone:
-    """Record a zone, and publish it if asked. A repeat of the form, or of a zone in force, returns that zone."""
+    """Record a zone, and publish it if `is_public` is true.
+
+    If the form was already submitted, or the same zone is already in force, the existing zone is used.
+    """
     rules.check_enter(room, user)
     if actions.lock_room(room).situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
@@ -73,7 +76,11 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
 
 
 def can_be_published(zone: Zone) -> bool:
-    """A service that is down stays with staff, because it may be a sensitive site: an alert tells the public."""
+    """Return whether a notice can be published for the zone now.
+
+    A service that is down never gets a notice, because it may be a sensitive site. Staff inform the public with an
+    alert instead.
+    """
     return zone.kind in TOPICS and zone.notice_id is None and zone.ended_at is None and not is_exercise(zone.room)
 
 
@@ -133,7 +140,7 @@ def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaig
 
 @transaction.atomic
 def create_tasks(*, impact: Impact, assignee: str, role: str = "") -> None:
-    """Give the zone's tasks to the role `assignee`. Those that exist are left as they are."""
+    """Create the zone's suggested tasks for the role `assignee`. Tasks that already exist are left unchanged."""
     _lock_open_zone(impact.zone)
     for draft in follow_up.list_task_drafts(impact, assignee):
         tasks.add_task(room=impact.zone.room, user=impact.user, draft=draft, role=role)

@@ -84,7 +84,10 @@ def count_addresses(territory: Territory, area: engine.Shape) -> Counter[str]:
 
 
 class Locator:
-    """Locate many addresses. One that spells its street exactly is looked up in memory; the geocoder gets the rest."""
+    """Locates many addresses quickly.
+
+    An address that spells its street exactly is looked up in memory. The other addresses go to the geocoder.
+    """
 
     def __init__(self, territory: Territory) -> None:
         self.streets = defaultdict(list)

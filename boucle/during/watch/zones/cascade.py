@@ -78,7 +78,7 @@ def _count_minutes(origin: datetime, moment: datetime) -> int:
 
 
 def _list_outages(town: inventory_queries.Town, zone: Zone, origin: datetime) -> list[tuple[int, int]]:
-    """Return the row of each service that the zone stops, with the minute. A closed road stops none."""
+    """Return (service row, start minute) for each service that the zone stops. A closed road stops no service."""
     rows = [town.rows[zone.service_id]] if zone.service_id in town.rows else []
     if zone.geometry and zone.kind in (ZoneKind.FLOOD, ZoneKind.EVACUATED) and town.services:
         lons, lats = np.array([(service.lon, service.lat) for service in town.services], dtype=float).T

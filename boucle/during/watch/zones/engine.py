@@ -67,7 +67,10 @@ def format_alert_polygon(shape: Shape) -> str:
 
 
 def trace_street(houses: list[tuple[int, float, float]]) -> list[list[tuple[float, float]]]:
-    """Approximate a street by lines of (lat, lon) through the houses of its fuller side, in the order of numbers."""
+    """Approximate a street by lines of (lat, lon) points.
+
+    The lines join the houses in number order, on the side of the street that has more houses.
+    """
     side = max(([house for house in houses if house[0] % 2 == parity] for parity in (0, 1)), key=len)
     runs: list[list[tuple[float, float]]] = []
     for _number, lat, lon in side:

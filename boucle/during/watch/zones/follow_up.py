@@ -22,7 +22,10 @@ ALERT_STEPS = {ZoneKind.ROAD: ["avoid"], ZoneKind.FLOOD: ["upstairs", "car"], Zo
 
 
 def get_loggable_name(service: Service) -> str:
-    """A service that is private by nature may be somebody's home, so the log and tasks give only its kind."""
+    """Return the name to use for a service in the log and in tasks.
+
+    A service that must be private may be somebody's home, so only its kind and id are given.
+    """
     return f"{service.get_kind_display()} ({service.pk})" if service.must_be_private else service.name
 
 

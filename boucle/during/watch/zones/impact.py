@@ -26,7 +26,10 @@ T = TypeVar("T")
 
 @dataclass
 class Group(Generic[T]):
-    """One kind of data, split by the zone. A `total` of 0 means that Boucle holds none, not that none is affected."""
+    """The items of one kind, such as subscribers, sorted by whether they are in the zone.
+
+    A `total` of 0 means that Boucle has no such data. It does not mean that nobody is affected.
+    """
 
     total: int = 0
     inside: list[T] = field(default_factory=list)
@@ -64,7 +67,10 @@ class Impact:
 
     @cached_property
     def communes(self) -> list[Territory]:
-        """Where the failing services are. No data says which addresses a service supplies."""
+        """The communes of the failing services.
+
+        Whole communes count as affected, because no data says which addresses a service supplies.
+        """
         places = {failure.service.place or self.territory for failure in self.cascade.failures}
         return sorted(places or [self.territory], key=lambda place: place.name)
 
@@ -103,7 +109,11 @@ class Impact:
 
     @cached_property
     def _verdict_by_territory(self) -> dict[int, bool | None]:
-        """For a service that is down. Data held by a wider territory than its communes has no known commune."""
+        """Map territory ids to whether a service outage affects them.
+
+        The affected communes map to True. The wider territories around them map to None (unknown), because data held at
+        that level does not say which commune it is in.
+        """
         around = dict.fromkeys(_select_around(self.communes))
         return around | dict.fromkeys(_select_inside(self.communes), True)
 

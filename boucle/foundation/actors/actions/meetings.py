@@ -22,7 +22,7 @@ def request_meeting(
     """Create a meeting request and email it, without disclosing either address. Idempotent on `form_key`.
 
     `answer` builds the response page's path from a secret. Raise NotAllowedError if a request between the two actors is
-    pending, or if the asker already made one that has not been purged yet.
+    pending. Also raise if the asker has asked this actor before, until that request is purged.
     """
     existing = Meeting.objects.filter(form_key=form_key, asker=asker).first()
     if existing is not None:

@@ -32,9 +32,9 @@ routes: list[FastRoute] = []
 
 
 def register_fast_route(path: str, parameter: str, view: Callable[..., HttpResponseBase]) -> None:
-    """Serve a view without middleware, which halves the time of a list.
+    """Serve a view without Django's middleware, which halves the response time of a list.
 
-    The view must mark its response public; anything else, errors included, is run again through Django.
+    The view must mark its response as public. If it does not, or if it fails, the request is run again through Django.
     """
     routes.append(FastRoute(re.compile(path), parameter, view))
 

@@ -103,7 +103,10 @@ def _parse_rules(folded: str) -> list[Rule]:
 
 
 class RuleBuilder:
-    """Groups tokens into rules. `first` is the first token's kind, which shows whether hours precede their days."""
+    """Groups tokens into rules.
+
+    `first` is the kind of the first day or time token. It shows whether the text gives the hours before their days.
+    """
 
     def __init__(self, first: str) -> None:
         self.is_hours_first = first not in DAY_KINDS

@@ -19,7 +19,10 @@ def parse_phones(cell: str, country: str = "FR") -> list[str]:
 
 
 def format_phones(cell: str, country: str = "FR", most: int = 30) -> str:
-    """Join a cell's phone numbers with commas. If that exceeds `most` characters, remove the separators in each."""
+    """Join a cell's phone numbers with commas.
+
+    If the result is longer than `most` characters, the spaces and punctuation inside the numbers are removed.
+    """
     numbers = parse_phones(cell, country)
     joined = ", ".join(numbers)
     return joined if len(joined) <= most else ", ".join(re.sub(r"[\s./()-]", "", _drop_trunk(each)) for each in numbers)

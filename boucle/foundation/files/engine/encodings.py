@@ -31,7 +31,10 @@ FROM_WINDOWS = {0xDC00 + byte: bytes([byte]).decode(WINDOWS, "replace") for byte
 
 @dataclass(frozen=True)
 class Encoding:
-    """A detected encoding. `strays` counts Windows-1252 bytes in a UTF-8 file. `line` and `word` locate the first."""
+    """A detected encoding.
+
+    `strays` counts the Windows-1252 bytes in a UTF-8 file. `line` and `word` locate the first such byte.
+    """
 
     name: str
     strays: int = 0

@@ -176,7 +176,7 @@ def _extract_single_file(file: BinaryIO) -> BinaryIO | None:
 
 
 class ExtractedFile(io.BytesIO):
-    """A file extracted from an archive. The type is a marker that keeps nested archives from being opened."""
+    """A file extracted from an archive. The reader recognises this class, and does not open nested archives."""
 
     name = ""
 

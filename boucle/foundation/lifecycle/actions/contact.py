@@ -60,7 +60,10 @@ def save_contact(
     details: ContactDetails,
     known: Contact | None = None,
 ) -> Contact | None:
-    """Save `details` in `known`, in the author's existing contact, or in a new one. Return None if they are empty."""
+    """Save `details` in a contact and return it. Return None if `details` is empty.
+
+    The contact is `known` if given. Otherwise an author's existing contact is reused, or a new contact is created.
+    """
     if not details:
         return None
     contact = known

@@ -25,7 +25,10 @@ def create_managed(*, kind: str, territory: Territory, content: dict[str, Any]) 
 
 @transaction.atomic
 def update_managed(*, contribution: Contribution, content: dict[str, Any]) -> None:
-    """Publish the content, restoring the fiche if it is archived. The transition table has no such system moves."""
+    """Publish the content, restoring the fiche if it is archived.
+
+    This bypasses the transition table, which does not let the system make these moves.
+    """
     locked = record.lock(contribution)
     step: dict[str, Any] = {"target": State.PUBLISHED, "role": Role.SYSTEM, "by": rules.SYSTEM}
     decide.mark_verified(locked)

@@ -93,7 +93,10 @@ def _insert_with_retry(contribution: Contribution, insert: Callable[[], Contribu
 
 
 def _find_replay(form_key: UUID | None) -> ProposalResult | None:
-    """Return the result of an earlier submission with this form key. It has no secret, since none is stored."""
+    """Return the result of an earlier submission with this form key, or None.
+
+    The result has no secret, because secrets are not stored.
+    """
     existing = Contribution.objects.filter(form_key=form_key).first() if form_key else None
     return ProposalResult(existing, "", False) if existing else None
 

@@ -94,7 +94,10 @@ def _record_failure(email: OutgoingEmail, failure: DeliveryFailure, wait: timede
 
 @_retry_on_database_error
 def _postpone_queue(email: OutgoingEmail, error: str) -> None:
-    """Postpone all due emails while the server is down, with this one last. No attempt is counted against it."""
+    """Postpone all due emails while the server is down.
+
+    `email`, which has just failed, goes to the back of the queue. The failure does not count as one of its attempts.
+    """
     retry_at = clock.now() + SERVER_RETRY_DELAY
     email.attempts, email.next_at, email.error = email.attempts - 1, retry_at + timedelta(seconds=1), error
     _save_outcome(email, ErrorType.CONNECTION)

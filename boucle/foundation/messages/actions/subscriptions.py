@@ -34,10 +34,11 @@ MAX_LISTED_ITEMS = 20
 def subscribe(
     *, email: str, territory: Territory, theme: Theme | None, rhythm: Frequency, language: str, search: str = ""
 ) -> Subscription | None:
-    """Create a pending subscription and email its confirmation link; None if the address has too many pending.
+    """Create a pending subscription and email its confirmation link.
 
-    `search` is a saved search's query string, followed instead of a theme. An existing subscriber is treated like a new
-    one, so that the page does not reveal who subscribes.
+    Return None if the address has too many pending subscriptions. To follow a saved search instead of a theme, pass its
+    query string as `search`. An existing subscriber is treated like a new one, so that the page does not reveal who
+    subscribes.
     """
     subscriptions = Subscription.objects.filter(contact__email__iexact=email, confirmed_at__isnull=True)
     if subscriptions.count() >= MAX_UNCONFIRMED:

@@ -78,7 +78,7 @@ def _prepare_staged_database(folder: Path, manifest: dict[str, Any]) -> None:
 
 
 def restore_secret_key(backed_up: Path) -> str:
-    """Restore the key that signed emailed links, keeping the previous one beside it."""
+    """Restore the secret key, which signs emailed links. The replaced key is kept in a `.before` file."""
     if not backed_up.exists():
         return "lacking"
     key = backed_up.read_text(encoding="utf-8")

@@ -89,7 +89,10 @@ def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
 
 
 def _prune_branch(root: Branch, chosen: set[int]) -> Branch | None:
-    """Return the whole branch if its root is chosen, else the root with its chosen children, or None if it has none."""
+    """Return the part of a theme branch that is chosen, or None if no part is.
+
+    A chosen root keeps all its children. Otherwise the root is returned with only its chosen children.
+    """
     if root.theme.pk in chosen:
         return root
     children = tuple(child for child in root.children if child.theme.pk in chosen)

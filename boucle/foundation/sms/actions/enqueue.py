@@ -32,9 +32,10 @@ def enqueue_many(
     expires_at: datetime | None = None,
     ignores_opt_out: bool = False,
 ) -> None:
-    """Queue one text for mobile numbers in E.164, each at most once per `batch`. Pass up to 1,000 at a time.
+    """Queue the same text for up to 1,000 mobile numbers, in E.164. Each number gets it at most once per `batch`.
 
-    A number that replied STOP gets a failed row instead. Set `ignores_opt_out` to send it a code that it asked for.
+    A number that replied STOP gets a failed row instead. Set `ignores_opt_out` to send a code that the number's owner
+    asked for.
     """
     text, now = prepare_text(text, territory), clock.now()
     opted_out = (

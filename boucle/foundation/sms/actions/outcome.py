@@ -91,7 +91,7 @@ def _record_failure(message: OutgoingSms, error: GatewayError, state: GatewaySta
 
 
 def pause_gateway(state: GatewayState, error: GatewayError) -> None:
-    """Record an error and a pause on the gateway's state. The caller must have locked it, and must save it."""
+    """Set an error and a pause on `state`. The caller must lock that row first and save it afterwards."""
     seconds = min(MAX_PAUSE_SECONDS, error.retry_after or PAUSE_SECONDS[error.error_type])
     state.error, state.detail = error.error_type, error.detail[:60]
     state.error_since = state.error_since or clock.now()
@@ -115,7 +115,7 @@ def resume_sending(*, lifts_limit: bool = False) -> None:
 
 
 def report_problems() -> int:
-    """Send `attention_needed` for each problem that stops the queue or soon will, and return how many there are."""
+    """Send the `attention_needed` signal for each problem that blocks the queue or is about to. Return the count."""
     state, error = queries.get_gateway_state(), queries.get_blocking_error()
     problems: list[str] = [events.NEAR_LIMIT] if queries.get_usage(state).is_near_limit else []
     is_brief = state.error_since is not None and clock.now() - state.error_since < REPORT_OUTAGE_AFTER

@@ -58,7 +58,11 @@ class Incoming:
 
 
 class GatewayError(Exception):
-    """A gateway failure. `detail` is a status code or an exception type, since the gateway's text may hold a number."""
+    """A gateway failure.
+
+    `detail` is a status code or an exception type. The gateway's own text is not used, because it may contain a phone
+    number.
+    """
 
     def __init__(self, error_type: ErrorType, detail: str = "", retry_after: int = 0) -> None:
         super().__init__(f"{error_type.label} ({detail})" if detail else str(error_type.label))
@@ -91,7 +95,11 @@ class Backend(ABC):
         return []
 
     def fetch_incoming(self) -> Iterator[Incoming]:
-        """Poll the gateway for incoming messages. Save each before reading the next: the gateway may then delete it."""
+        """Poll the gateway for incoming messages.
+
+        The caller must save each message before reading the next, because the gateway may then delete the earlier
+        message.
+        """
         return iter(())
 
     def register_webhook(self) -> bool:
@@ -101,7 +109,8 @@ class Backend(ABC):
     def classify_error(self, status: int, body: bytes) -> ErrorType:
         """Classify an error response.
 
-        An unknown error is treated as ours and retried, because a message to a wrong number is never sent again.
+        An unknown error is blamed on our configuration, so the message is retried. Blaming the phone number would drop
+        the message permanently.
         """
         return ERRORS_BY_STATUS.get(status, ErrorType.UNAVAILABLE if status >= 500 else ErrorType.CONFIGURATION)
 

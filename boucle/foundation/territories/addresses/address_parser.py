@@ -47,7 +47,10 @@ class ParsedAddress:
         return any(word in tokens.STREET_TYPES or word.isdigit() for word in self.words)
 
     def with_codes(self, known: Collection[str]) -> "ParsedAddress":
-        """Return a copy that treats four digits as a postal code only if they are in `known`. They may be a year."""
+        """Return a copy in which a four-digit number is a postal code only if it is in `known`.
+
+        Any other four-digit number stays an ordinary word, because it may be a year.
+        """
         short = {code for code in self.postal_codes if len(code) == 4}
         if not short:
             return self
@@ -104,7 +107,10 @@ def _is_suffix(follows: list[str]) -> bool:
 
 
 def _is_postal_code(match: re.Match[str], folded: str) -> bool:
-    """Return whether the digits may be a postal code. Four digits must follow a word other than a month's name."""
+    """Return whether the digits may be a postal code.
+
+    Five digits always may. Four digits may only if they follow a word, and that word is not the name of a month.
+    """
     if len(match[1]) == 5:
         return True
     before = re.findall(r"[a-z]+", folded[: match.start()])

@@ -153,7 +153,10 @@ def _find_communes(query: address_parser.ParsedAddress, inside: Territory | None
 def _iter_candidate_streets(
     keywords: list[str], hints: CommuneHints, inside: Territory | None
 ) -> Iterator[list[lookups.StreetRow]]:
-    """Yield batches of candidate streets, from the named communes and then the territory. Repeat allowing typos."""
+    """Yield batches of candidate streets, first from the named communes and then from the whole territory.
+
+    Both searches are then repeated with typos allowed.
+    """
     communes = hints.communes()
     near = lookups.list_streets(keywords, communes=communes) if communes else []
     if communes and not hints.is_in_name:

@@ -44,7 +44,7 @@ def _build_placeholders(values: Collection[Any]) -> str:
 def _build_within_condition(column: str, inside: Territory | None) -> tuple[str, list[Any]]:
     """Return SQL that keeps the rows inside a territory.
 
-    It tests each row: a region is too wide for an index to help.
+    The SQL tests each row separately, because a region has too many rows for an index to help.
     """
     if inside is None:
         return "", []

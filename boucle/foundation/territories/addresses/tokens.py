@@ -131,7 +131,10 @@ def compute_phonetic_key(word: str) -> str:
 
 
 def select_keywords(words: Sequence[str]) -> list[str]:
-    """Return a street's words without its type, such as "rue". Only the first is dropped, and never the only word."""
+    """Return a street's words without the street type, such as "rue".
+
+    Only the first street type is removed. A name that has no other word is returned whole.
+    """
     street_type = next((word for word in words if word in STREET_TYPES), "")
     keywords = list(words)
     if street_type:

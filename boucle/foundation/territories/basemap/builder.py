@@ -124,7 +124,10 @@ class Layer:
         }
 
     def clip_to_tile(self, place: tuple[int, int], coarseness: int) -> tile_svg.TileGeometry:
-        """Return the shapes clipped to one tile. Those that barely overflow it are left for the browser to clip."""
+        """Return the shapes clipped to one tile.
+
+        A shape that extends only slightly past the tile is left whole, and the browser clips it.
+        """
         chosen, corner = self.traces_of[place], np.array(place) * TILE_SIZE
         boxes = self.boxes[chosen]
         if self.is_surface and coarseness > 1:

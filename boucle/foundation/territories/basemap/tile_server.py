@@ -60,7 +60,10 @@ def _build_tile_response(path: str, accept_encoding: str, if_none_match: str) ->
 
 @cache
 def _get_uncovered_tile(zoom: int) -> tilefile.StoredTile:
-    """Return the tile for an area outside the extract. At street zooms it is hatched, so it does not look empty."""
+    """Return the tile for an area outside the extract.
+
+    At street zooms the tile is hatched, so that the area is not mistaken for empty land.
+    """
     gzipped = compress(tile_svg.render_hatched_svg(zoom)) if zoom >= COVERAGE_ZOOM else render_empty_tile(zoom)
     return tilefile.StoredTile(f"none{zoom}", gzipped)
 

@@ -22,5 +22,5 @@ DISTRICT_COMMUNES = {str(district): commune for commune, districts in DISTRICTS.
 
 
 def resolve_current_code(code: str) -> str:
-    """Return the commune that contains a former commune or a district; any other code is unchanged."""
+    """Return the current commune's code for a merged commune or a district. Any other code is returned unchanged."""
     return MERGED_INTO.get(code) or DISTRICT_COMMUNES.get(code) or code

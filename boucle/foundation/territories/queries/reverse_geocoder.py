@@ -62,9 +62,10 @@ def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territo
 
 
 def _compute_weighted_distance(territory: Territory, lat: float, lon: float) -> float:
-    """Return the distance to a commune's centre, divided by the square root of its radius to favour large communes.
+    """Return the distance to a commune's centre, divided by the square root of the commune's radius.
 
-    In France this finds the right commune for nine points in ten, against eight or nine with the plain distance.
+    This favours large communes. In France it finds the right commune for nine points in ten. The plain distance finds
+    it for eight or nine.
     """
     metres = tiles.distance_metres(lat, lon, territory.lat or 0.0, territory.lon or 0.0)
     return metres / math.sqrt(max(territory.radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES))

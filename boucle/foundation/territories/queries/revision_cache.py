@@ -29,7 +29,8 @@ cache_clearers: list[Callable[[], None]] = []
 def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]:
     """Memoize a function of a territory and hashable arguments.
 
-    Whatever changes its result must bump the revision, as changes to borders and communes do.
+    Any write that changes the function's result must bump the territory's revision. Changes to borders and communes
+    already do.
     """
 
     @lru_cache(maxsize=CACHE_SIZE)

@@ -40,7 +40,7 @@ class CodedText:
 class QuoteCandidate:
     """An answer that may be quoted, and its current quote if it has one.
 
-    `group` is empty if the group is small enough to identify the author, even for the facilitator.
+    `group` is empty if the group is small enough to identify the author. It is hidden even from the facilitator.
     """
 
     answer: Answer

@@ -70,7 +70,7 @@ class ItemForm(forms.Form):
 
 
 def _parse_selected_codes(data: QueryDict, texts: Iterable[CodedText]) -> dict[UUID, list[int]]:
-    """Map answer ids to their selected codes; an answer with no box ticked counts as unread."""
+    """Map answer ids to their selected codes. An answer with no box ticked is left out, and so counts as unread."""
     ticks: dict[UUID, list[int]] = {}
     for text in texts:
         given = data.getlist(f"codes-{text.answer.pk.hex}")

@@ -96,7 +96,10 @@ class Origin:
 
 @dataclass(frozen=True)
 class Lineage:
-    """The codes and items that an item derives from, and its children. `answers` counts the source open answers."""
+    """Where an item comes from, and which items were derived from it.
+
+    `answers` is the number of open answers behind the item.
+    """
 
     origins: tuple[Origin, ...]
     answers: int

@@ -13,7 +13,10 @@ from boucle.together.consultations.models import Item, Round
 
 @dataclass(frozen=True)
 class GroupStats:
-    """The quartiles of a stakeholder group, or of an estimate's low, best or high value. They are None if hidden."""
+    """The quartiles of a stakeholder group, or of an estimate's low, best or high value.
+
+    The figures are None if `is_hidden` is true.
+    """
 
     name: str
     n: int | None

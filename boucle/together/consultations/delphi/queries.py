@@ -155,7 +155,7 @@ def load_answers(consultation: Consultation) -> DelphiAnswers:
 def _drop_unanswered_rounds(
     rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
 ) -> dict[int, tuple[int, ...]]:
-    """Remove from each item's rounds those in which it got no answer, unless that would leave none."""
+    """For each item, drop the rounds in which nobody answered it. An item that was never answered keeps its rounds."""
     answered = {(line.item, line.round) for line in lines}
     return {
         item: tuple(number for number in numbers if (item, number) in answered) or numbers

@@ -23,7 +23,8 @@ DECISIVE_VERDICTS = (Verdict.AGREED, Verdict.REJECTED)
 class DropoutImpact:
     """The verdict that an item would get if the people who dropped out were counted.
 
-    If they are too few to stay anonymous, they are assumed to be at the opposite end of the scale (`is_worst`).
+    If the dropouts are too few to stay anonymous, their real ratings are not used. They are counted at the opposite end
+    of the scale instead, and `is_worst` is true.
     """
 
     left: int

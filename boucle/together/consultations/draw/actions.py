@@ -23,7 +23,11 @@ NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
 
 @transaction.atomic
 def queue_draw(*, consultation: Consultation, user: User, files: draw_files.DrawFiles, seed: int) -> Draw:
-    """Queue a draw, or return the existing draw with the same files and seed after restoring any purged names."""
+    """Queue a draw and return it.
+
+    If a draw with the same files and seed exists, return that draw instead. If its names were purged, they are restored
+    from the files.
+    """
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     fields = {"seed": seed, **draw_files.to_model_fields(files), "asked_by": user, "asked_at": clock.now()}

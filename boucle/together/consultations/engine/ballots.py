@@ -93,8 +93,9 @@ def _check_totals(pairs: list[tuple[str, int]], rule: Rule) -> Iterable[Violatio
 def compute_points(ballot: Ballot, rule: Rule) -> dict[str, int]:
     """Return the non-zero points that a valid ballot gives each item.
 
-    Dots and cumulative points count as entered, and an approval or knapsack choice counts as one. Rankings use
-    Pabulib's truncated Borda count: first place gets `most` points (by default the number of items), the next one less.
+    Dots and cumulative points count as entered. An approval or knapsack choice counts as one point. Rankings use
+    Pabulib's truncated Borda count. First place gets `most` points (by default the number of items), and each following
+    place gets one point fewer.
     """
     if isinstance(ballot, Mapping):
         return {item: number for item, number in ballot.items() if number}

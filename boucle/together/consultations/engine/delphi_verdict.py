@@ -95,7 +95,10 @@ def _is_low_band_consensus(stats: Summary, bands: SeventyFifteen) -> bool:
 
 
 def at_least(value: float | None, threshold: float | None) -> bool:
-    """Return whether value ≥ threshold, within tolerance. A None threshold always passes; otherwise None fails."""
+    """Return whether value ≥ threshold, within tolerance.
+
+    The result is True if `threshold` is None. Otherwise it is False if `value` is None.
+    """
     return threshold is None or (value is not None and value >= threshold - TOLERANCE)
 
 

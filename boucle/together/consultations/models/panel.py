@@ -11,8 +11,8 @@ from boucle.together.consultations.models.rounds import Round
 class Panellist(models.Model):
     """A person invited to a consultation. Their name and email are in `Contact`.
 
-    It stores dates but no times, which could link it to a ballot. In an anonymous consultation even a date would reveal
-    the round in which someone came or left, so the invitation date is stored instead.
+    The row stores dates but no times, because a time could link the person to a ballot. In an anonymous consultation
+    even a date would reveal the round in which someone came or left, so the invitation date is stored instead.
     """
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="panel")
@@ -47,7 +47,7 @@ class Panellist(models.Model):
 
 
 class PanelPass(models.Model):
-    """An additional access code for an invitation; each email has its own.
+    """An additional access code for a panellist. Each email to the panellist carries a new code.
 
     In an anonymous consultation other panellists get decoy rows at the same time, so that row counts do not reveal who
     lost an email or was reminded (see `ballots.actions.participants`).

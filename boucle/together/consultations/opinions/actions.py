@@ -58,7 +58,10 @@ def submit_statement(
 
 @transaction.atomic
 def sync_statement_item(transition_id: int) -> None:
-    """Outbox job: create or restore the item of a published statement, or withdraw that of an unpublished one."""
+    """Outbox job that keeps a statement's item in step with the statement.
+
+    If the statement is published, its item is created or restored. Otherwise its item is withdrawn.
+    """
     transition = Transition.objects.select_related("contribution").get(pk=transition_id)
     statements = Statement.objects.select_related("consultation__contribution", "contribution")
     row = statements.filter(contribution=transition.contribution_id).first()

@@ -132,7 +132,7 @@ def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.Majori
 def get_or_compute_map(consultation: Consultation) -> OpinionMap | None:
     """Return the cached map, or None if it is not ready.
 
-    If there are few votes, a missing map is computed at once, as is a stale one after the close.
+    If there are few votes, a missing map is computed immediately. So is a stale map of a closed consultation.
     """
     cached = get_cached_map(consultation.pk)
     if cached is not None and not (consultation.is_over and _is_map_stale(consultation, cached)):
@@ -181,7 +181,11 @@ def build_cache_key(consultation_id: int) -> str:
 
 @dataclass(frozen=True)
 class OwnPosition:
-    """A participant's position. `group` is -1 for none, and `shares` is how often they are resampled into each."""
+    """A participant's position on the map.
+
+    `group` is -1 if the participant is in no group. `shares` gives, for each group, the share of bootstrap resamples
+    that put the participant in it.
+    """
 
     seen: int
     group: int

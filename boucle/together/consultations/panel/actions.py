@@ -35,10 +35,11 @@ class Invitation:
 def invite_person(
     *, consultation: Consultation, user: User, details: ContactDetails, group: Group | None = None
 ) -> Invitation:
-    """Invite a person, unless the panel already has their email or, if they have none, their name in that group.
+    """Invite a person, unless they are already on the panel.
 
-    The email is sent at once if a round is open, else when the next opens. Raise NotAllowedError without a name or
-    email, or after the close.
+    A person is recognised by email address or, without an address, by name and group. The invitation is sent at once if
+    a round is open, and otherwise when the next round opens. Raise NotAllowedError if both name and email are missing,
+    or if the consultation is closed.
     """
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)

@@ -29,7 +29,10 @@ def _select_reachable(consultation: Consultation) -> QuerySet[Panellist]:
 def list_email_statuses(
     consultation: Consultation, people: list[Panellist]
 ) -> list[tuple[Panellist, OutgoingEmail | None]]:
-    """Pair each panellist with their latest email. If anonymous, use the first, since reminders reveal who is late."""
+    """Pair each panellist with the latest email sent to them.
+
+    An anonymous consultation uses the first email instead, because a reminder would reveal who has not answered.
+    """
     emails = OutgoingEmail.objects.filter(contact__in=[panellist.contact_id for panellist in people]).defer(
         "context", "once"
     )
@@ -104,7 +107,7 @@ def notify_consent_step(consultation: Consultation) -> None:
 def send_reminders(people: Iterable[Panellist], round_: Round) -> None:
     """Queue a reminder with a new access code for each person.
 
-    Someone who already opened an opinion map gets no new code, because it would count them twice.
+    Someone who has already opened an opinion map gets no new code, because a second code would count them twice.
     """
     nonrespondents = list(people)
     access_codes = participants.issue_codes(nonrespondents) if nonrespondents else {}

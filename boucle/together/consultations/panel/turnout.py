@@ -168,7 +168,10 @@ def get_display_turnout(consultation: Consultation, round_: Round | None) -> Dis
 
 
 def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayTurnoutLine]:
-    """Return the turnout lines with small counts hidden. People who belong to no line count as one more group."""
+    """Return the turnout lines with small counts hidden.
+
+    People who are in no group are treated as one more group, so that subtraction cannot reveal their count.
+    """
     lines, visible = counts.lines, {}
     for name in ("came", "sent", "left"):
         sizes = {index: getattr(line, name) for index, line in enumerate(lines)}

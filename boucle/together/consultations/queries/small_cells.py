@@ -9,8 +9,9 @@ Key = TypeVar("Key", bound=Hashable)
 def select_visible_groups(sizes: Mapping[Key, int], minimum: int) -> frozenset[Key]:
     """Return the groups that may be shown alongside a known total.
 
-    Groups under `minimum` are hidden. If the hidden ones total less than `minimum`, subtraction would reveal them, so
-    the smallest visible group is hidden too. Empty groups are treated alike, or zero could be told from one.
+    Groups under `minimum` are hidden. If the hidden groups total less than `minimum`, subtraction would reveal them, so
+    the smallest visible group is hidden too. Empty groups follow the same rule. Otherwise a reader could tell a group
+    of zero from a group of one.
     """
     visible = {key for key, size in sizes.items() if size >= minimum}
     hidden = [size for key, size in sizes.items() if key not in visible]

@@ -31,7 +31,7 @@ def can_read_results(consultation: Consultation, request: HttpRequest) -> bool:
 
 
 def has_closed_round(consultation: Consultation) -> bool:
-    """Return whether a round has closed and none is open. For a Delphi, an open round is ignored."""
+    """Return whether a round has closed. Except in a Delphi, the result is False while another round is open."""
     if consultation.method != Method.DELPHI and lookups.find_open_round(consultation) is not None:
         return False
     return consultation.rounds.filter(closed_at__isnull=False).exists()
@@ -51,7 +51,11 @@ def is_open_data(consultation: Consultation) -> bool:
 
 
 def get_published_or_404(request: HttpRequest, reference: str, *methods: Method) -> Consultation:
-    """Return the consultation. Raise Http404 for another method, ForbiddenError for hidden results or an exercise."""
+    """Return the consultation whose results are requested.
+
+    Raise Http404 if its method is not in `methods`. Raise ForbiddenError if its results are hidden or it is an
+    exercise.
+    """
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     if consultation.method not in methods:
         raise Http404

@@ -37,7 +37,7 @@ class ProposalResult:
 
 @dataclass(frozen=True)
 class ChoiceResult:
-    """The result of a choice question. `people` is the number of voters, and `blank` of those who chose no option."""
+    """The result of a choice question. `people` counts the voters, and `blank` counts those who chose no option."""
 
     item: Item
     text: str

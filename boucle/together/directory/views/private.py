@@ -1,6 +1,6 @@
 """The private page on which actors manage their profile and ties, and leave or rejoin the directory.
 
-It opens with the private link or, for an author who was signed in, with the reference.
+The URL holds the secret of the private link. An author who submitted while signed in may use the reference instead.
 """
 
 import functools

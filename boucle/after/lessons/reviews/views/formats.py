@@ -163,7 +163,8 @@ def _get_format_or_404(request: HttpRequest, slug: str, name: str) -> tuple[Terr
 def _list_readable_events(request: HttpRequest, place: Territory) -> list[Situation]:
     """Return the events whose statistics the user may read.
 
-    Each is checked separately, because a commune with no pages of its own uses those of its parent territory.
+    A user who does not manage `place` may still manage the territory of an event, such as a commune inside `place`.
+    Such a user gets only the events of the territories that they manage.
     """
     if not request.user.is_authenticated:
         return []

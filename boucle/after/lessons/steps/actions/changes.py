@@ -103,7 +103,7 @@ def record_check(
     after: float | None = None,
     on: date | None = None,
 ) -> Check:
-    """Record whether a lesson's change works. If it does the lesson becomes "verified", and otherwise "under way".
+    """Record whether a lesson's change works. The lesson becomes "verified" if so, and "under way" if not.
 
     Raise NotAllowedError if the lesson is not done, there is no evidence, or the before/after figure is incomplete.
     """

@@ -93,7 +93,8 @@ def add_task(
 ) -> Task:
     """Create a task for a decided lesson. Raise NotAllowedError if it has no assignee or no due date.
 
-    If it has no `owner`, a link to complete it is sent to `email`, or else to the role's address in the plans.
+    If the task has no `owner`, a link to complete the task is emailed. The link goes to `email` if given, and otherwise
+    to the address that the plans list for the role.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_can_add_task(locked)

@@ -154,7 +154,10 @@ class SessionPublisher:
         return self.create_article(report)
 
     def create_session(self, top: Contribution) -> None:
-        """Create the articles of the session and its pieces. If the session was erased, the pieces go under `top`."""
+        """Create the articles of the session and its pieces.
+
+        If the session's article was erased, the pieces are attached to `top`, the article of the whole report.
+        """
         created = self.create_article(self.planned.article, session=top.reference)
         if fields.get_article(created) is None:
             created = top

@@ -51,7 +51,10 @@ def add_inject(*, scenario: Scenario, user: User, form_key: UUID | None = None, 
 
 @transaction.atomic
 def update_inject(*, inject: Inject, user: User, **fields: Any) -> Inject:
-    """Update an inject. One already played is retired and replaced, so that past exercises keep its text."""
+    """Update an inject.
+
+    An inject that was already played is retired and replaced by a copy, so that past exercises keep the old text.
+    """
     rules.check_manage(inject.scenario.plan, user)
     lock_scenario(inject.scenario)
     reloaded = Inject.objects.select_related("scenario__plan").get(pk=inject.pk)
@@ -227,10 +230,10 @@ def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
 def end_activation(
     *, activation: Activation, user: User, dropped: Collection[int] = (), reason: str = ""
 ) -> Activation:
-    """End an activation, dropping the open tasks whose ids are in `dropped`; the others stay open.
+    """End an activation, unless it has already ended.
 
-    An exercise or real activation adds a milestone to the plan. No-op if already ended. Raises NotAllowedError if tasks
-    are dropped without a reason.
+    The open tasks whose ids are in `dropped` are dropped, and the others stay open. Raises NotAllowedError if tasks are
+    dropped without a reason. Ending an exercise or a real activation adds a milestone to the plan.
     """
     activation_rules.check_run(activation, user)
     locked = lock_activation(activation)

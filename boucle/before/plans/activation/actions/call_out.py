@@ -174,8 +174,9 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
 def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     """Record a "yes" or "no" SMS as the answer to its sender's latest call-out. Return True if the SMS is handled.
 
-    Any other text, except one like "thanks", clears the earlier answer so that staff phone the sender. It returns
-    False so that the crisis room also gets the SMS, which may be a call for help.
+    A courtesy such as "thanks" is handled and changes nothing. Any other text clears the earlier answer, so that staff
+    phone the sender. The function then returns False, so that the crisis room also gets the SMS: it may be a call for
+    help.
     """
     called = Recipient.objects.filter(
         activation__in=_select_running(), sms__number=message.number, sms__sent_at__gt=clock.now() - CALL_OUT_PERIOD

@@ -76,7 +76,8 @@ class NationalUploadForm(UploadForm):
 class EntryImport(ImportWizard[str]):
     """The steps of importing a list of entries.
 
-    The list holds private phone numbers, so it is never stored. Each step posts it again as CSV text.
+    The list holds private phone numbers, so the server does not store it between steps. Each step's form posts the list
+    again as CSV text.
     """
 
     section: Section

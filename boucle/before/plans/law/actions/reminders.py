@@ -1,4 +1,7 @@
-"""Email reminders of upcoming and overdue deadlines: one email per person per run, once per deadline and stage."""
+"""Email reminders of upcoming and overdue deadlines.
+
+A deadline is announced 60 days ahead, 14 days ahead and once it is late. Each run sends a person at most one email.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

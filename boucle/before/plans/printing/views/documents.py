@@ -69,7 +69,7 @@ def download_section(request: HttpRequest, reference: str, is_staff: bool = Fals
 
 @require_safe
 def download_card(request: HttpRequest, reference: str, number: int, is_staff: bool = False) -> HttpResponseBase:
-    """Download an action card as a PDF; one that is not public needs the staff URL."""
+    """Download an action card as a PDF. A private card is available only at the staff URL."""
     whole_plan, placed = _load_readable_section(request, reference, is_staff=is_staff)
     card = or_404(next((c for c in whole_plan.cards if (c.pk, c.section_id) == (number, placed.section.pk)), None))
     document = documents.build_card_document(whole_plan, placed, card)

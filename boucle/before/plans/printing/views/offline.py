@@ -62,7 +62,7 @@ def offline_copy(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 @current_user.require_sign_in
 def offline_copy_without_contacts(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Serve the offline copy without personal data. This copy stays on the device after the contacts expire."""
+    """Serve the offline copy without personal data. The device keeps it after the copy with contacts has expired."""
     plan = detail.get_plan_or_404(slug)
     whole_plan = printing_documents.load_readable_plan(request, plan, is_staff=True)
     return _render_offline_copy(request, content.strip_personal_data(whole_plan), has_people=False)

@@ -54,7 +54,10 @@ def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "",
 
 
 def request_new_consent(match: Match) -> None:
-    """Ask the volunteer to agree to a new time or place. If the requester was expecting them, ask them to wait."""
+    """Ask the volunteer to agree to a new time or place.
+
+    If both sides had already agreed, also notify the requester of the change.
+    """
     mark = str(match.need.notifications.count())
     with translation.override(match.offer.contribution.language):
         change = _("The date, time or address has changed. Do not go unless you accept again.")
@@ -121,7 +124,8 @@ def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...]
 def dismiss_after_closing(need: Need) -> None:
     """Remove a closed need's notifications to its requester from the list of calls to make.
 
-    Safety warnings are kept. If the need was referred or unmet, so is the notice that the volunteer will not come.
+    Safety warnings stay on the list. If the need ended as referred or unmet, the notice that the volunteer will not
+    come also stays.
     """
     dismiss_callbacks(need, for_helper=False)
     cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)

@@ -260,7 +260,7 @@ def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
 
 
 def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> None:
-    """Refuse alerts in a closed situation, except to update or end one that was kept in force at closing."""
+    """Refuse an alert in a closed situation, unless it updates or cancels an alert that has not expired."""
     if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
         raise NotAllowedError(_("This situation is closed: reopen it to publish a new alert."))
 

@@ -23,9 +23,10 @@ class LinearModel:
     word_cache: dict[str, np.ndarray] = field(default_factory=dict)
 
     def predict_cautiously(self, messages: Sequence[str]) -> np.ndarray:
-        """Return class probabilities like `ask`, adjusted so that emergencies are less likely to be missed.
+        """Return the probabilities of `ask`, adjusted so that emergencies are less likely to be missed.
 
-        A message with a danger word is never classed as noise, and the probability of high urgency is raised.
+        The probability of high urgency is raised for every message. A message with a danger word is never classed as
+        noise.
         """
         values = self.ask(messages)
         in_danger = np.array([vectorizer.has_danger_word(message) for message in messages], dtype=bool)

@@ -1,6 +1,6 @@
 """Parse labelled training messages from three CSV layouts.
 
-A label that a file lacks is left unknown, and that class is not trained on the file's rows.
+A file may have no labels for some classes. Its rows are not used to train those classes.
 """
 
 import re

@@ -11,9 +11,9 @@ from boucle.foundation.lifecycle.models import Contact
 
 @transaction.atomic
 def update_retention_holds() -> int:
-    """Keep the contacts of unresolved reports in closed situations from being purged, and release resolved ones.
+    """Suspend the purge of residents' contacts while their reports in closed situations are unresolved.
 
-    Returns how many contacts changed.
+    Once a report is resolved, its contact gets a purge date again. Returns how many contacts changed.
     """
     signals = Signal.objects.filter(queue.OPEN, room__situation__closed_at__isnull=False)
     unresolved = Message.objects.filter(signal__in=signals, contribution__isnull=False).values("contribution")

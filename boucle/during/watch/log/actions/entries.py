@@ -107,7 +107,8 @@ def normalize_roles(room: Room, roles: Sequence[str]) -> list[str]:
 def resolve_happened_at(entered: datetime | None, now: datetime) -> datetime:
     """Return the time of an entry's event, which defaults to now and is never in the future.
 
-    A time slightly ahead becomes now. One further ahead is moved back a day, as when 23:00 is entered at 03:00.
+    A time slightly in the future becomes now. A time further ahead is moved back a day: 23:00 entered at 03:00 means
+    last night.
     """
     if entered is None:
         return now

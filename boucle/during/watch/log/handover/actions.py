@@ -14,9 +14,10 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 @transaction.atomic
 def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> LogEntry | None:
-    """Give the user a role, ending its previous holder's `seat` (None if vacant), and log the open items.
+    """Give a role to the user, and log the items that are open at the handover.
 
-    Returns None if the user already holds the role. Raises NotAllowedError if another member took it first.
+    `seat` is the previous holder's seat, which is ended. It is None if the role is vacant. Returns None if the user
+    already holds the role. Raises NotAllowedError if another member took the role first.
     """
     locked = actions.lock_room(room)
     previous = locked.seats.select_related("user").filter(pk=seat.pk).first() if seat else None

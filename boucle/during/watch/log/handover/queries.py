@@ -84,7 +84,10 @@ def load_handover(room: Room) -> Handover:
 
 
 def select_open_entries(room: Room) -> QuerySet[LogEntry]:
-    """Return unsettled entries by priority, due date, then age. A struck-out entry settles nothing."""
+    """Return the unsettled entries, sorted by priority, then due date, then age.
+
+    An entry is unsettled again if the entry that settled it is struck out.
+    """
     settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
     lines = room.entries.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
     return lines.order_by("-priority", F("due_at").asc(nulls_last=True), "number")

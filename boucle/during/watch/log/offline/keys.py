@@ -13,5 +13,8 @@ def compute_user_fingerprint(user: User) -> str:
 
 
 def derive_encryption_key(user: User) -> str:
-    """Return the 256-bit key that encrypts queued entries, so that only this user can read them after signing out."""
+    """Return the user's 256-bit key for entries queued on a device.
+
+    Encryption keeps other users of the device from reading the entries after this user signs out.
+    """
     return base64.b64encode(salted_hmac("boucle.watch.kept", str(user.pk), algorithm="sha256").digest()).decode()

@@ -141,7 +141,7 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
 def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destination: Shelter | None = None) -> None:
     """Close the shelter and transfer its occupants to `destination`.
 
-    Without a destination they are checked out, provided that `departing` confirms their number.
+    Without a destination, the occupants are checked out. `departing` must then equal their number, as a confirmation.
     """
     rules.check_publish(shelter.room, user)
     for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):

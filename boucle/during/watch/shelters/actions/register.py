@@ -118,7 +118,10 @@ def _report_danger(household: Household, draft: HouseholdDraft) -> None:
 
 @transaction.atomic
 def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft]) -> bool:
-    """Send to the room what suggests danger in a form that has errors, and return whether there was any."""
+    """Report to the room each household that may be in danger, when form errors prevented their check-in.
+
+    Return whether any household was reported.
+    """
     alarming = [draft for draft in drafts if draft.may_be_in_danger]
     for draft in alarming:
         _send_emergency(shelter, draft, uuid5(NAMESPACE_URL, f"{shelter.pk} {draft}"))

@@ -47,7 +47,10 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
-    """Check households in and out without an account. The link works until revoked, or for a day after closing."""
+    """Check households in and out without an account.
+
+    The link stops working when it is revoked, or a day after the shelter closes.
+    """
     shelter = Shelter.objects.select_related("room__situation__territory").filter(pk=pk).first()
     if shelter is None or not register.has_valid_link(shelter) or not constant_time_compare(shelter.link_key, key):
         unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]
@@ -84,7 +87,7 @@ def _handle(request: HttpRequest, shelter: Shelter, user: User | None, render_pa
 
 
 def _read_notes(post: QueryDict) -> list[register.HouseholdDraft]:
-    """Read a form that has errors as it was typed, so that its notes can still be checked for danger."""
+    """Build drafts from the raw input of an invalid form, so that its notes can still be checked for danger."""
     typed = {name: text.clean(post.get(name, ""))[:MAX_NOTE_LENGTH] for name in ("name", "phone", "address", "needs")}
     lines = text.clean(post.get("lines", "")).splitlines()[:MAX_PAPER_LINES]
     return [

@@ -1,6 +1,6 @@
 """Track a signal's unread messages and urgency. Callers must hold the room's lock.
 
-New information reopens a signal and may raise its urgency, but only a person can lower it.
+New information reopens a signal and may raise its urgency. Only a person can lower the urgency.
 """
 
 from datetime import timedelta

@@ -25,9 +25,10 @@ MAX_INDEXED_MESSAGES = 200  # per signal, for matching later messages
 
 @transaction.atomic
 def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
-    """Merge `other` into `signal`, or the reverse if only `other` is confirmed or denied.
+    """Merge `other` into `signal`. If only `other` is confirmed or denied, merge `signal` into `other` instead.
 
-    Raises NotAllowedError if one is confirmed and the other denied, or if a colleague has claimed the absorbed one.
+    Raises NotAllowedError if one signal is confirmed and the other denied, or if a colleague has claimed the signal
+    that would disappear.
     """
     target, absorbed = lock_signal(signal, user), lock_signal(other, user)
     if target.pk == absorbed.pk or target.room_id != absorbed.room_id:

@@ -45,9 +45,10 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
 
 
 def _describe_sender(number: str, territory: Territory) -> str:
-    """Return a label for the owner of a phone number, or "" if it is unknown.
+    """Return a label for the owner of a phone number, or "" if the owner is unknown.
 
-    It is their function in the crisis team, or else the name and address in the register or the subscriber list.
+    A member of the crisis team is labelled by function and name. Anybody else is labelled by name and address, taken
+    from the register of vulnerable people or from the alert subscribers.
     """
     called = Recipient.objects.filter(sms__number=number, activation__ended_at=None).last()
     if called is not None:

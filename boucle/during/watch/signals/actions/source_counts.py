@@ -14,7 +14,11 @@ MAX_COMPARED = 200  # messages, compared pairwise
 
 
 def mark_duplicates(messages: QuerySet[Message]) -> None:
-    """Find duplicates missed at ingestion, because they were in different signals or their original was removed."""
+    """Mark each message that duplicates an earlier one among `messages`.
+
+    Ingestion misses duplicates that were in different signals. A duplicate also loses its mark when its original is
+    removed.
+    """
     originals = list(messages.filter(copies=None).defer("photo").order_by("id")[:MAX_COMPARED])
     features = [similarity_index.extract_message_features(message) for message in originals]
     for index, message in enumerate(originals):

@@ -33,9 +33,9 @@ class SignalMatch(NamedTuple):
 
 
 class SignalIndex:
-    """In-memory index from tokens to the signals of a room, which has `count` signals in all.
+    """In-memory index from tokens to the signals of a room. `count` is the number of signals in the room.
 
-    It stores how many signals contain each token and, for rare tokens, which ones.
+    The index stores how many signals contain each token. For a rare token, it also stores which signals contain it.
     """
 
     def __init__(self, count: int, frequencies: Mapping[str, int], postings: Mapping[str, Iterable[int]]) -> None:

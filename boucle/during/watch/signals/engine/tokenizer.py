@@ -69,7 +69,8 @@ def extract_features(
 def _extract_place_names(text: str) -> list[str]:
     """Return the normalised place names that follow words such as "rue" or "pont".
 
-    Capitalised words are preferred. If there are none, the first word after each such word is used.
+    The capitalised words that follow such a keyword are returned. If the text has none, the first word after each
+    keyword is returned.
     """
     content_words = [
         (folded, word.istitle()) for word in WORD.findall(text) if (folded := core_text.fold(word)) not in STOP_WORDS

@@ -78,7 +78,8 @@ def submit_observation(
 def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
     """Return the situation that should receive a report, or None.
 
-    This is the territory's current situation. Failing that, it is one elsewhere in `home` or one that just closed.
+    The first choice is the territory's current situation. Otherwise a situation in `home` or around the territory is
+    chosen. An open situation is preferred to one that has just closed.
     """
     if current := situations_queries.get_current_situation(territory):
         return current
@@ -175,7 +176,10 @@ def sync_after_transition(transition_id: int) -> None:
 
 
 def is_open_emergency(contribution: Contribution) -> bool:
-    """Return whether a report has an open urgent signal. Withdrawal does not end it: its author may be under threat."""
+    """Return whether a report belongs to an open, urgent signal.
+
+    Withdrawing the report does not end the emergency, because its author may be under threat.
+    """
     return Signal.objects.filter(queue.OPEN, queue.URGENT, messages__contribution=contribution).exists()
 
 

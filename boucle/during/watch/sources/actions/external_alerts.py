@@ -30,14 +30,17 @@ SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(reversed(CapSev
 
 
 def list_known_versions(sources: Sequence[Source]) -> dict[str, str]:
-    """Return the version of each alert URL that all these sources have fetched."""
+    """Return {URL: version} for the alerts that all these sources have already fetched in the same version."""
     known = [set(source.alerts.exclude(address="").values_list("address", "version")) for source in sources]
     return dict(set.intersection(*known)) if known else {}
 
 
 @transaction.atomic
 def reset_if_borders_changed(source: Source, footprint: areas.Footprint) -> None:
-    """Make the next fetch read every alert again if the territory's shape has changed, since some may now apply."""
+    """If the territory's shape has changed, make the next fetch read every alert again.
+
+    An alert that did not concern the old shape may concern the new one.
+    """
     digest = footprints.compute_digest(footprint)
     if digest != source.footprint_digest:
         source.footprint_digest, source.etag, source.modified = digest, "", ""
@@ -197,7 +200,10 @@ def withdraw_unlisted(*, source: Source, listed: Collection[str] | None) -> None
 
 
 def log_alert(source: Source, alert: ExternalAlert, at: datetime) -> None:
-    """Log an alert or its end in the real situations that it concerns, if they had begun by then."""
+    """Write an alert, or its end, to the log of each real situation that it concerns.
+
+    Situations that began after `at` are skipped.
+    """
     if not alert.texts or alert.severity not in LOGGED_SEVERITIES:
         return
     inside = rooms.list_open_situations().filter(territories_queries.match_within([source.territory_id]))

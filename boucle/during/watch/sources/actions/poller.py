@@ -1,7 +1,8 @@
-"""Poll watched sources in the worker: one URL at a time per thread, once for all who watch it.
+"""Poll watched sources in the worker.
 
-Messages go to the territory's latest real situation. Without one, feeds and Mastodon are not polled; official sources
-always are, because warnings precede a crisis.
+Each thread fetches one URL at a time. Sources that have the same URL share a single fetch. Messages go to the
+territory's latest real situation. Feeds and Mastodon are polled only while the territory has such a situation open.
+Official sources are always polled, because warnings come before a crisis.
 """
 
 import logging
@@ -55,7 +56,7 @@ def poll_due_sources() -> int:
 
 @transaction.atomic
 def _claim_sources() -> list[Source]:
-    """Lease the most overdue source and all others with the same URL, so that its server is requested once."""
+    """Lease the most overdue source and all the others with the same URL, so that the URL is fetched only once."""
     now = clock.now()
     first = _select_polled_sources().filter(next_at__lte=now).order_by("next_at", "id").first()
     if first is None or not Source.objects.filter(pk=first.pk, next_at=first.next_at).update(

@@ -95,7 +95,7 @@ def locate_area(area: Area, footprint: Footprint) -> bool | None:
 
 
 def is_stored_area_relevant(shape: dict[str, Any] | None, codes: Collection[str], footprint: Footprint) -> bool:
-    """Return whether a stored alert may touch the territory. An alert with neither shape nor codes always may."""
+    """Return whether a stored alert may concern the territory. Always True if the alert has no shape and no codes."""
     if shape is None or not footprint.codes.isdisjoint(codes):
         return not codes or not footprint.codes.isdisjoint(codes)
     if footprint.shape is None:
@@ -109,9 +109,11 @@ def is_stored_area_relevant(shape: dict[str, Any] | None, codes: Collection[str]
 def assess_stored_area(
     shape: dict[str, Any] | None, codes: Collection[str], description: str, footprint: Footprint, zones: Collection[str]
 ) -> Literal["here", "maybe", "neighbour"]:
-    """Return how surely a relevant alert applies. `zones` holds the normalized names of départements and provinces.
+    """Return how surely a relevant alert applies to the territory: "here", "maybe" or "neighbour".
 
-    It is "maybe" if only the margin around an unknown border touches it, and "neighbour" if it names another zone.
+    "maybe" means that the alert's shape misses the territory's shape, which is only approximate if no border is loaded.
+    "neighbour" means that the alert names another zone. `zones` holds the normalized names of départements and
+    provinces.
     """
     names = list_place_names(description)
     if shape is None or footprint.shape is None or names & footprint.names or not footprint.codes.isdisjoint(codes):
@@ -123,7 +125,10 @@ def assess_stored_area(
 
 
 def list_territory_codes(infos: Iterable[Info]) -> list[str]:
-    """Return the territory codes of the areas that have no geometry. Where there is one, it is more precise."""
+    """Return the territory codes of the areas that have no geometry.
+
+    The codes of the other areas are ignored, because a geometry is more precise than a code.
+    """
     coded = [area for info in infos for area in info.areas if _build_area_geometry(area) is None]
     return sorted(geocodes.resolve_codes(code for area in coded for code in area.codes))
 

@@ -42,8 +42,11 @@ def _parse_max_age(headers: Mapping[str, str]) -> timedelta:
 
 
 def parse_retry_after(headers: Mapping[str, str], now: datetime) -> timedelta:
-    """Return the delay from `Retry-After`, in seconds or as a date (RFC 9110), or from a nearly spent
-    `X-RateLimit-*` quota."""
+    """Return how long the server asks us to wait.
+
+    The delay comes from `Retry-After`, which holds seconds or a date (RFC 9110). Without that header, it comes from
+    `X-RateLimit-Reset` if the quota is nearly spent.
+    """
     value = headers.get("retry-after", "")
     if not value and headers.get("x-ratelimit-remaining", "").isdecimal():
         value = (

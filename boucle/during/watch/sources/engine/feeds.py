@@ -114,7 +114,10 @@ def _add_areas(entries: list[Entry], text: str) -> list[Entry]:
 
 
 def _parse_entry_date(entry: Any, zone: tzinfo) -> datetime | None:
-    """Parse an entry's date. feedparser's result is only a fallback, because it reads CET and no zone as UTC."""
+    """Parse an entry's date.
+
+    feedparser's own result is only a fallback, because it treats dates in CET and dates without a zone as UTC.
+    """
     for name in ("published", "updated", "created"):
         if name in entry and (found := timestamps.parse_timestamp(str(entry[name]), zone)):
             return found

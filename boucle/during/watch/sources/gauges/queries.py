@@ -49,7 +49,8 @@ def list_readings(source: Source) -> list[GaugeReading]:
 def find_recent_peak(station: str) -> GaugeReading | None:
     """Return the highest recent measurement.
 
-    Using the peak catches a rise between two polls, and counts a wavering level only once.
+    The peak catches a rise that happens between two polls. With the peak, a level that wavers around a threshold also
+    counts as a single rise.
     """
     readings = GaugeReading.objects.filter(source__query=station, source__is_on=True)
     return readings.filter(measured_at__gte=clock.now() - MAX_AGE).order_by("-height_mm", "-measured_at").first()

@@ -103,9 +103,10 @@ def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
 
 
 def _find_recent_notification(scenario: Scenario, match: queries.Match) -> datetime | None:
-    """Return when people were asked about this scenario, if that also covers `match`.
+    """Return when people were last notified about this scenario, or None if `match` needs a new notification.
 
-    A gauge and a warning about the same flood wake people once, but a worse colour wakes them again.
+    A gauge and a warning about the same flood cause only one notification. A warning with a worse colour causes
+    another.
     """
     waiting = queries.select_undecided().filter(queries.IS_MET, scenario=scenario)
     found = waiting.aggregate(level=Max("level"), at=Max("notified_at"))
@@ -115,7 +116,10 @@ def _find_recent_notification(scenario: Scenario, match: queries.Match) -> datet
 
 
 def _notify_duty_person(proposal: Proposal) -> None:
-    """Notify the plan's duty person by email and SMS. They may have no account, so the open item would miss them."""
+    """Notify the plan's duty person by email and SMS.
+
+    This person may have no account, and would then never see the proposal among the open items.
+    """
     plan, key = proposal.scenario.plan, f"proposal:{proposal.pk}"
     person = on_call.find_duty_person(plan)
     if person is None:
@@ -138,7 +142,10 @@ def _notify_duty_person(proposal: Proposal) -> None:
 
 @transaction.atomic
 def decline_proposals(*, scenario: Scenario, user: User, reason: str, latest_seen: int) -> None:
-    """Decline the scenario's undecided proposals. Raises NotAllowedError if one came after the id `latest_seen`."""
+    """Decline the scenario's undecided proposals.
+
+    `latest_seen` is the id of the last proposal that the page showed. Raises NotAllowedError if there is a newer one.
+    """
     plans_rules.check_manage(scenario.plan, user)
     undecided = queries.select_undecided().filter(scenario=scenario)
     if undecided.filter(pk__gt=latest_seen).exists():
@@ -190,7 +197,10 @@ def _report_gauge(trigger: Trigger, match: queries.Match) -> None:
 def _create_worsening(
     situation: Situation, cause: str, match: queries.Match, *, replaces: int = 0, was_seen: bool = False
 ) -> None:
-    """Create a row with a new id, so that a page opened before the rise cannot acknowledge it."""
+    """Create a Worsening, and delete the one whose id is `replaces`.
+
+    The row gets a new id, so that a page opened before the rise cannot acknowledge it.
+    """
     now = clock.now()
     Worsening.objects.filter(pk=replaces).delete()
     fields = {

@@ -48,7 +48,7 @@ def list_plan_warnings(plan: Plan) -> list[ExternalAlert]:
 
 
 def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[Match]:
-    """Return the worst warning of each cause that reaches the trigger's level."""
+    """Return a Match for each cause of warning that meets the trigger. Each Match describes the worst such warning."""
     matches = {}
     for warning in sorted(warnings, key=lambda each: LEVELS.get(each.severity, 0)):
         level = LEVELS.get(warning.severity, 0)
@@ -59,7 +59,11 @@ def match_warnings(trigger: Trigger, warnings: Sequence[ExternalAlert]) -> list[
 
 
 def build_match(warning: ExternalAlert, phenomenon: str = "") -> Match:
-    """Describe a warning. An uncertain one has its own cause, so that declining it never hides a certain one."""
+    """Build the Match that describes a warning.
+
+    A warning that may not apply to the territory gets a separate `cause`. Declining it then never hides a warning that
+    certainly applies.
+    """
     content = sources_queries.localize_alert(warning)
     cause = ("~" if warning.is_uncertain else "") + (phenomenon or " ".join(warning.phenomena) or content.headline)
     parts = [content.headline[:160], content.area[:100], content.sender[:60], _format_time(content.begins_at)]
@@ -67,7 +71,10 @@ def build_match(warning: ExternalAlert, phenomenon: str = "") -> Match:
 
 
 def match_gauge(trigger: Trigger) -> list[Match] | None:
-    """Return a match if the water has reached the threshold, or None if the gauge is silent and nobody can tell."""
+    """Return a list of one Match if the water has reached the threshold, and [] if it has not.
+
+    Return None if the gauge has no recent measurement.
+    """
     peak = gauges_queries.find_recent_peak(trigger.station)
     if peak is None:
         return None
@@ -97,9 +104,10 @@ def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
 
 
 def select_proposals() -> QuerySet[Any]:
-    """Return all proposals, annotated with what became of their scenario. Exercises do not count.
+    """Return all proposals, annotated with the real activations of their scenario. Exercises do not count.
 
-    `was_running` means that it was already running when it was proposed. `is_activated` also covers a later start.
+    `was_running` is true if the scenario was already running when it was proposed. `is_activated` is true if it was
+    running then or was started later.
     """
     since = OuterRef("raised_at")
     activations = Activation.objects.filter(
@@ -118,7 +126,7 @@ def select_undecided() -> QuerySet[Any]:
 
 
 def list_item_sources() -> list[ItemSource]:
-    """Return the source of open items: one per scenario, which shows the worst of its undecided proposals."""
+    """Return the open-item source for proposals. Each scenario gives one item: its worst undecided proposal."""
     order = (F("cleared_at").desc(nulls_first=True), F("ended_at").desc(nulls_first=True), "-level", "-pk")
     worst = select_undecided().filter(scenario=OuterRef("scenario")).order_by(*order).values("pk")[:1]
     return [

@@ -143,7 +143,10 @@ def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> O
 
 
 def update_call_lists() -> int:
-    """Add people whose SMS failed to the call lists, remove those it reached, and return the number of changes."""
+    """Update the call lists, and return the number of changes.
+
+    People whose SMS failed are added. People whose SMS has since been sent are removed.
+    """
     return sum(map(_update_call_list, queries.select_dispatched().select_related("room__situation__territory")))
 
 

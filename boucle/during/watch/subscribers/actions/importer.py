@@ -61,7 +61,10 @@ def _report_refusal(report: ImportReport, person: parser.ListedPerson, row: rows
 def _enrol_person(
     report: ImportReport, person: parser.ListedPerson, row: rows.Row, territory: Territory, user: User
 ) -> None:
-    """Subscribe each mobile, or else the first landline, and each email. Other landlines go on the call list."""
+    """Subscribe each of a person's mobile numbers and email addresses.
+
+    A person without a mobile is subscribed by their first landline. Their other landlines are saved for the call list.
+    """
     mobiles = list(filter(phones.is_mobile, row.numbers))
     destinations = dict.fromkeys(mobiles, AlertChannel.SMS) or dict.fromkeys(row.numbers[:1], AlertChannel.CALL)
     landlines = [number for number in row.numbers if number not in destinations]

@@ -125,7 +125,10 @@ def _select_same_destination(territory_id: int, destination: str) -> QuerySet[Al
 
 
 def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
-    """Replace the person's own earlier sign-up. Other addresses that staff enrolled with that number are kept."""
+    """Confirm a subscription, and delete the earlier ones that it replaces.
+
+    An earlier subscription is kept if staff enrolled it for a different street address.
+    """
     earlier = _select_same_destination(subscriber.territory_id, subscriber.destination).exclude(pk=subscriber.pk)
     for previous in earlier.filter(Q(enrolled_by=None) | Q(address__in=("", subscriber.address))):
         previous.calls.exclude(alert__in=subscriber.calls.values("alert")).update(subscriber=subscriber)
@@ -139,9 +142,10 @@ def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
 
 @transaction.atomic
 def enrol(details: Details, *, user: User) -> bool:
-    """Subscribe somebody who agreed with staff; return False if that number already covers that address.
+    """Subscribe somebody who gave their consent to staff. Return False if the subscription already exists.
 
-    An address is never overwritten: two people, or two homes, may share a number.
+    A known number with a new street address gets a new subscription, because two people or two homes may share a
+    number.
     """
     known = list(_select_same_destination(details.territory.pk, details.destination))
     words = text.tokenize(details.address)

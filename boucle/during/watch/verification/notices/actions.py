@@ -143,7 +143,10 @@ def archive_as_over(*, notice: Notice, user: User) -> None:
 
 
 def publish_zone_notice(*, zone: Zone, user: User, content: dict[str, Any], point: tuple[float, float] | None) -> None:
-    """Publish a zone's notice, in the caller's transaction. It needs no signal: staff state it themselves."""
+    """Publish a zone's notice, in the caller's transaction.
+
+    The notice needs no verified signal, because staff recorded the zone themselves.
+    """
     lat, lon = map(_round_degrees, point or (None, None))
     row = _propose_notice(zone.room, {**content, "lat": lat, "lon": lon}, user)
     zone.notice_id = row.pk
@@ -183,7 +186,10 @@ def archive_expired_notices() -> int:
 
 
 def archive_denials(*, situation: Situation) -> None:
-    """Archive a closed situation's denial notices, since nobody checks them any more. Disputed ones stay published."""
+    """Archive the denial notices of a closed situation, because nobody checks them any more.
+
+    A denial whose signal was reopened stays published.
+    """
     denials = Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True)
     for row in denials.filter(Q(notice__signal=None) | Q(notice__signal__rung=VerificationLevel.DENIED)):
         lifecycle_actions.archive(contribution=row, by=SYSTEM, note=_("The situation is closed."))

@@ -64,9 +64,9 @@ def format_field(name: str, value: Any) -> str | None:
 
 
 def check_verb(contribution: Contribution, verb: str) -> None:
-    """Forbid publishing or restoring a notice unless its signal is confirmed, or denied if the notice is a denial.
+    """Forbid publishing or restoring a notice that its signal does not support.
 
-    The notice of a zone in force needs no signal.
+    A denial needs a denied signal. Any other notice needs a confirmed signal, except the notice of a zone in force.
     """
     if verb not in (Verb.PUBLISH, Verb.RESTORE) or Zone.objects.filter(notice=contribution.pk, ended_at=None).exists():
         return

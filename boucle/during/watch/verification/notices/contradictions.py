@@ -16,8 +16,8 @@ MIN_SHARED_TOKENS = 2
 def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Notice, bool]:
     """Return the notices that may contradict the signal's verdict, each mapped to whether its text is similar.
 
-    Denials are included even if they are not similar, because comparing words can miss one. With `user`, only the
-    notices that they may withdraw are included.
+    Denials are included even if their text is not similar, because comparing words can miss a contradiction. With
+    `user`, only the notices that this user may withdraw are included.
     """
     is_denied = signal.rung == VerificationLevel.DENIED
     notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)
@@ -32,7 +32,11 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
 
 
 def list_denials(alert: PublicAlert) -> dict[Notice, bool]:
-    """Map each public denial in the alert's area to whether it shares the alert's words. Empty for a cancellation."""
+    """Map each public denial in the alert's area to whether this alert should reopen it.
+
+    The value is True if the denial resembles this alert and did not resemble the alert that this one updates. The
+    result is empty for a cancellation.
+    """
     if alert.type == CapMessageType.CANCEL:
         return {}
     denials = _select_overlapping(alert.room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)

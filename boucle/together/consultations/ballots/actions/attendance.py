@@ -38,7 +38,10 @@ def _mark_has_answered(panellist: Panellist) -> None:
 
 
 def get_privacy_safe_date(panellist: Panellist) -> date:
-    """Return today, or the invitation date in an anonymous consultation, where a date would reveal the round."""
+    """Return the date to record for a panellist's action, which is normally today.
+
+    In an anonymous consultation it is the invitation date, because today's date would reveal the round.
+    """
     today = clock.today()
     return (panellist.invited_on or today) if panellist.consultation.is_anonymous else today
 

@@ -25,8 +25,8 @@ class AlreadyAnsweredError(NotAllowedError):
 def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
     """Create a new access code for each panellist and return the codes by panellist id. Earlier codes remain valid.
 
-    In an anonymous consultation, other panellists get decoy rows (all of them, or a sample if only one code is issued).
-    Otherwise the one person who got a new code could be matched with the one new participant.
+    In an anonymous consultation, the other panellists get decoy rows. Without decoys, the one person who got a new code
+    could be matched with the one new participant. If only one code is issued, only a sample of the others get decoys.
     """
     people = list(panellists)
     new_codes = {panellist.pk: codes.generate_code() for panellist in people}
@@ -76,7 +76,10 @@ def merge_codes(*, code: str, former: str) -> Participant:
 
 
 def _merge_participants(participant: Participant, earlier: Participant) -> None:
-    """Move a participant's answers to the earlier one and delete it; a submitted ballot wins over a draft."""
+    """Move a participant's answers to `earlier`, then delete that participant.
+
+    If both have a ballot in the same round, a submitted ballot wins over a draft.
+    """
     if participant.votes.exists():
         raise NotAllowedError(_("You voted with both codes: each of them keeps its votes."))
     for ballot in participant.sheets.all():

@@ -114,7 +114,10 @@ def render_overview(
 
 
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
-    """Return whether an invitee has no ballot after a Delphi's first round, and so may have used another code."""
+    """Return whether an invitee is past a Delphi's first round without having submitted any ballot.
+
+    Such a person may have answered earlier with another access code.
+    """
     consultation = participant.consultation
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:
         return False

@@ -101,7 +101,8 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 def participant_home(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show what the participant has to do now.
 
-    A round with a single item redirects to it, unless there is something to read first or statements are accepted.
+    If the round has a single unanswered item, redirect to that item. The overview is still shown if it has something to
+    read first, or if the consultation accepts statements.
     """
     round_ = lookups.find_open_round(participant.consultation)
     if round_ is None or participant.consultation.has_ended or participant.consultation.method == Method.OPINIONS:

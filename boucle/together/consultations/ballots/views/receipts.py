@@ -68,7 +68,7 @@ def download_receipts(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _get_consultation_with_receipts(request: HttpRequest, reference: str) -> Consultation:
-    """Return the consultation, or raise Http404 for an opinion map, whose votes are published under pseudonyms."""
+    """Return the consultation. Raise Http404 for an opinion map, which has no receipts."""
     consultation = layout.set_page_context(request, layout.get_public_or_404(reference))
     if consultation.method == Method.OPINIONS:
         raise Http404

@@ -159,7 +159,10 @@ def _format_vote_cells(ballot: queries.CastBallot, kind: str) -> list[str]:
 
 
 def _get_voting_method_column(consultation: Consultation, box: queries.BallotBox) -> list[str]:
-    """Return the name of the paper/online column, or an empty list if either kind has too few ballots."""
+    """Return `["voting_method"]`, the column that tells paper ballots from online ones.
+
+    Return [] if there are too few paper ballots or too few online ballots to keep voters anonymous.
+    """
     return ["voting_method"] if min(box.paper_count, box.online_count) >= consultation.minimum_cell else []
 
 

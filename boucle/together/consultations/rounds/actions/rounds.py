@@ -41,8 +41,8 @@ def plan_round(
 ) -> Round:
     """Create the next round with these items, in order.
 
-    Raise NotAllowedError without items, if it ends before it begins, if one is already planned or if the rule says to
-    stop.
+    Raise NotAllowedError if there are no items, or if the round would close before it opens. Also raise if a round is
+    already planned, or if the stopping rule forbids another round.
     """
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
@@ -67,7 +67,8 @@ def plan_round(
 def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa: A002  # the model's name
     """Open a planned round and email the panel; the first round locks the rule and publishes the consultation.
 
-    Raise NotAllowedError if another round is open, it has no items, the rule says to stop, or the panel is too small.
+    Raise NotAllowedError if this round has no items, another round is open, the stopping rule forbids another round, or
+    the panel is too small.
     """
     consultation = lock_consultation(round.consultation)
     _check_facilitator_or_system(consultation, by)

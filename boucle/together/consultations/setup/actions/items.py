@@ -50,7 +50,10 @@ def import_items(
 
 @transaction.atomic
 def move_item(*, item: Item, user: User, is_up: bool) -> Item:
-    """Swap an item with its nearest neighbour that has not been asked. Raise NotAllowedError if it was asked itself."""
+    """Move an item up or down, by swapping it with the nearest item that has not been asked.
+
+    Raise NotAllowedError if the item itself has been asked.
+    """
     consultation = lock_consultation(item.consultation)
     rules.check_facilitate(consultation, user)
     check_never_asked(item)

@@ -89,7 +89,10 @@ def create_cards_from_paper(*, step: Step, user: User, text: str, lane: int = 0,
 
 @transaction.atomic
 def update_card_text(*, card: Card, text: str, author: Participant) -> Card:
-    """Change a card's text. Only its author may, and only until it is grouped or another card derives from it."""
+    """Change a card's text, on behalf of its author.
+
+    The text is frozen once the card is grouped or another card derives from it.
+    """
     locked = lock_card(card)
     rules.check_accepts_input(locked.step)
     if locked.author_id != author.pk:
@@ -133,7 +136,7 @@ def set_aside(*, card: Card, user: User, reason: str = "", is_aside: bool = True
 
 @transaction.atomic
 def group_cards(*, step: Step, user: User, cards: Iterable[Card], name: str) -> Card:
-    """Group cards under a name; if one of them is already a group, it absorbs the others."""
+    """Group cards under a name. If one of the cards is already a group, the other cards join that group."""
     rules.check_facilitate(step.workshop, user)
     rules.check_not_ended(step.workshop)
     chosen = [lock_card(card) for card in sorted(cards, key=lambda card: card.pk)]
