@@ -61,7 +61,7 @@ def compute_index_tile(tile: int | None, commune: tuple[float, float] | None) ->
 
 
 def scope_token(lane_: int, territory_id: int) -> str:
-    """Return the full-text token of a lane and territory. Its underscore keeps user queries from matching it."""
+    """Return the full-text token of a lane and territory. It starts with an underscore, so no user query matches it."""
     return f"_l{lane_}t{territory_id}"
 
 
@@ -70,7 +70,7 @@ def theme_token(theme_id: int) -> str:
 
 
 def regional_suffix(lane_: int, territory_id: int) -> str:
-    """Return the suffix that restricts a stem to one region or department, so that it matches far fewer documents."""
+    """Return the suffix that restricts a stem to one region or department. A suffixed stem matches fewer documents."""
     return f"_{lane_}r{territory_id}"
 
 

@@ -24,9 +24,9 @@ from boucle.foundation.territories.models import Territory
 
 @transaction.atomic
 def flag_danger_by_key(key: str) -> None:
-    """Flag the text that `key` identifies as an emergency, unless staff have dealt with it meanwhile.
+    """Flag a text as an emergency, unless staff have dealt with it meanwhile.
 
-    The keys come from `queries.list_recent_texts`.
+    `key` identifies the text, and comes from `queries.list_recent_texts`.
     """
     kind, pk = key.split(":")
     if kind == "need" and (need := queries.select_unflagged_needs().filter(pk=int(pk)).first()):

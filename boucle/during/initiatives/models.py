@@ -136,7 +136,8 @@ class Claim(models.Model):
 class PendingProposal(models.Model):
     """A proposal that awaits confirmation through an emailed link. It is deleted if not confirmed in time.
 
-    This replaces the proof of work for visitors without JavaScript, when their network sends many forms.
+    Visitors without JavaScript cannot compute a proof of work. When their network sends many forms, they confirm by
+    email instead.
     """
 
     secret_hash = models.CharField(max_length=64, unique=True)

@@ -135,8 +135,9 @@ def list_assignees(
 def list_escalation_chain(territory_id: int, theme_id: int | None, *, on: date | None = None) -> list[Assignment]:
     """Return the assignments that an item escalates through, in two queries. Each has a decider who is not absent.
 
-    Referents come first, closest territory first. Within a territory, the item's theme comes before its parent themes,
-    then "every theme". Coordinators come last, and only in territories where no referent has every theme.
+    Every assignment has a member who may decide and is not absent. Referents come first, starting with the closest
+    territory. Within a territory, the item's theme comes first, then its parent themes, then "every theme".
+    Coordinators come last. They are skipped in a territory where a referent already has every theme.
     """
     parents = dict(Theme.objects.values_list("id", "parent")) if theme_id else {}
     themes: list[int | None] = [*_list_theme_ancestors(theme_id, parents), None]

@@ -16,7 +16,7 @@ def is_running(name: str) -> bool:
 
 
 def start(name: str, work: Callable[[], object]) -> None:
-    """Run `work` in a new thread after the current transaction commits, so that it sees that transaction's writes."""
+    """Run `work` in a new thread. The thread starts once the current transaction commits, and so sees its writes."""
     threads[name] = threading.Thread(target=_run_and_close_connection, args=[work], name=name, daemon=True)
     transaction.on_commit(threads[name].start)
 

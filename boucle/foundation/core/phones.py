@@ -124,7 +124,7 @@ def _split_at_slashes(text: str) -> list[str]:
 
 
 def _split_at_spaces(text: str) -> list[str]:
-    """Split "04 65 71 20 02 06 39 98 20 02", but only if both sides are complete numbers."""
+    """Split two numbers separated only by a space, as in "04 65 71 20 02 06 39 98 20 02". Both must be complete."""
     if len(_keep_digits(text)) >= 18:
         for gap in re.finditer(r"\s+(?=[0+])", text[:MAX_LENGTH]):
             left, right = text[: gap.start()], text[gap.end() :]

@@ -50,7 +50,7 @@ class ActiveRequests:
                 self.idle.set()
 
     def wait_until_idle(self) -> None:
-        """Wait briefly for active requests to finish. Do nothing if the calling thread is itself handling one."""
+        """Wait briefly for active requests to finish. Do not wait if this thread is itself handling a request."""
         if not self.idle.is_set() and not getattr(self.local, "is_page", False):
             self.idle.wait(MAX_PAUSE_SECONDS)
 

@@ -122,7 +122,10 @@ def is_valid_secret(contribution: Contribution, secret: str) -> bool:
 
 
 def build_signed_secret(contribution: Contribution) -> str:
-    """Derive a secret for the private page's link in emails. It is needed because the original is not stored."""
+    """Derive a secret that opens the author's private page, for links in emails.
+
+    The original secret cannot be used, because only its hash is stored.
+    """
     return tokens.TokenSigner(f"boucle.author.{contribution.secret_hash}").sign(contribution.uid.hex)
 
 

@@ -131,7 +131,10 @@ def check_move(
 
 
 def _check_closed_situation(contribution: Contribution, verb: Verb) -> None:
-    """In a closed situation, forbid every verb but withdraw and archive. KINDS_SURVIVING_CLOSURE are exempt."""
+    """In a closed situation, forbid every verb except withdraw and archive.
+
+    The kinds in KINDS_SURVIVING_CLOSURE are exempt, unless the contribution belongs to an exercise or a test.
+    """
     survives_closure = contribution.kind in KINDS_SURVIVING_CLOSURE and contribution.nature in PUBLIC_NATURES
     if not survives_closure and verb not in {Verb.WITHDRAW, Verb.ARCHIVE}:
         raise NotAllowedError(get_closed_message())

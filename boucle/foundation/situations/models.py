@@ -131,7 +131,10 @@ class Situation(models.Model):
 
     @property
     def label(self) -> str:
-        """The name, plus the nature unless the situation is real. An exercise often has the name of a real crisis."""
+        """The name, followed by the nature unless the situation is real.
+
+        The nature is needed because an exercise is often named like a real crisis.
+        """
         return self.name if self.nature == Nature.REAL else f"{self.name} ({self.get_nature_display()})"
 
     @property

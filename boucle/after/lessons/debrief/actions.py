@@ -25,7 +25,10 @@ def save_debrief(*, situation: Situation, user: User, seen: str, is_open: bool, 
 
 @transaction.atomic
 def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
-    """Create the private lesson of one proposal, analysed with the debrief's answers; idempotent."""
+    """Turn one of the debrief's proposals into a private lesson; idempotent.
+
+    The lesson's analysis is filled in from the debrief's answers.
+    """
     debrief = queries.find_debrief(situation)
     proposal = (
         next((each for each in queries.list_proposals(debrief) if str(each.key) == key), None) if debrief else None

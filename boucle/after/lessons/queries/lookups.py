@@ -97,7 +97,10 @@ def list_lessons_from_testimony(testimony: Testimony) -> list[Lesson]:
 
 
 def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
-    """Return the latest refusal of each unpublished lesson drawn from a testimony, for its author to read."""
+    """Return the latest refusal of each refused, unpublished lesson that was drawn from a testimony.
+
+    The testimony's author may read these refusals.
+    """
     lessons_ = [
         lesson.pk
         for lesson in list_lessons_from_testimony(testimony)

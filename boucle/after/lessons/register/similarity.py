@@ -16,7 +16,10 @@ TAG_BONUS = 0.1  # for the same theme, and again for the same loop
 
 @dataclass(frozen=True)
 class SimilarLesson:
-    """A lesson and its similarity score, `share`: the overlap coefficient of word stems plus tag bonuses, up to 1."""
+    """A lesson and its similarity score, `share`, which is at most 1.
+
+    The score is the overlap coefficient of word stems, plus bonuses for shared tags.
+    """
 
     lesson: Lesson
     share: float

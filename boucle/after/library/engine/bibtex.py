@@ -62,7 +62,7 @@ def _get_raw_entry(lines: list[str], line: int) -> str:
 
 
 def _decode_entry(entry: model.Entry) -> model.Entry:
-    """Apply the middlewares to an entry that the parser skipped for its duplicate key."""
+    """Decode an entry that the parser left raw because its key is a duplicate."""
     library = Library([entry])
     for middleware in [middlewares.RemoveEnclosingMiddleware(), *_build_middlewares()]:
         library = middleware.transform(library)

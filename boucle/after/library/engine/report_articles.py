@@ -97,7 +97,7 @@ def build_import_plan(report: ReportData, placeholders: Placeholders) -> ImportP
 class ArticlePlanner:
     """Number the articles and mask the names of speakers who did not consent.
 
-    Each session is planned independently, using only the others' sizes and speaker names.
+    Each session can be planned alone. From the other sessions, only their sizes and their speakers' names are needed.
     """
 
     def __init__(self, found: ReportData, words: Placeholders) -> None:

@@ -51,7 +51,10 @@ class PendingPiece:
     is_arrow: bool
 
     def takes_bullets(self) -> bool:
-        """Return whether the next bullets belong to this piece, as they do after an arrow line ending in a colon."""
+        """Return whether the next bullets belong to this piece.
+
+        They do if the piece's first line starts with an arrow and ends with a colon.
+        """
         return self.is_arrow and self.lines[0].rstrip().endswith(":")
 
 

@@ -67,7 +67,7 @@ def _render_pdf(booklet: Booklet) -> bytes:
 
 
 def _serialize_figure(figure: Figure) -> dict[str, object]:
-    """Size the figure at 150 dpi, capped at the page's width and a third of its height."""
+    """Serialize a figure, sized at 150 dpi. It takes at most the page's width and a third of the page's height."""
     width = min(figure.width * POINTS_PER_PIXEL, MAX_IMAGE_WIDTH, MAX_IMAGE_HEIGHT * figure.width / figure.height)
     return {"file": figure.file, "alt": figure.description, "width": round(width, 1)}
 

@@ -108,7 +108,10 @@ def sample_autonomies(model: Model, seed: int, number: int) -> Ints:
 
 
 def sample_gates(model: Model, seed: int, number: int) -> tuple[Ints, Floats]:
-    """Return each gate's reserve in minutes, and the uniform variate that decides whether its backup starts."""
+    """Return two arrays with a value per gate: its reserve in minutes, and a random number from 0 to 1.
+
+    The gate's backup fails to start if that number is below the gate's failure probability.
+    """
     rng = np.random.default_rng(np.random.SeedSequence(seed, spawn_key=(number,)))
     return _triangular_quantile(model, rng.random(model.gates)), rng.random(model.gates)
 

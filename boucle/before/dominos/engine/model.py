@@ -46,11 +46,11 @@ class Services:
 
 @dataclass(frozen=True)
 class Dependencies:
-    """One row per dependency of `service` on `supplier`, both service indexes.
+    """Dependencies as parallel arrays. In each row, `service` depends on `supplier`. Both are service indexes.
 
-    `gate` indexes GATES; `need` is k in "k of n"; `group` joins the rows of one gate (-1: none). `low`, `likely` and
-    `high` are the autonomy in minutes, `failure` the probability of having none. `refill` is the minutes of supply that
-    restore an hour of autonomy (0: instant).
+    `gate` is an index into GATES, and `need` is the k of "k of n". Rows of one gate share a `group`, which is -1 for no
+    group. `low`, `likely` and `high` give the autonomy in minutes. `failure` is the probability of having no autonomy.
+    `refill` is the minutes of supply that restore an hour of autonomy, or 0 for an instant refill.
     """
 
     service: Ints
@@ -70,11 +70,12 @@ class Dependencies:
 
 @dataclass(frozen=True)
 class Model:
-    """The dependency graph in CSR form; service s has the gates `gate_from[s]:gate_from[s + 1]`.
+    """The dependency graph, in compressed sparse row (CSR) form.
 
-    A gate holds while at most `slack` suppliers are down. `suppliers[fed_from[g]:fed_from[g + 1]]` feed gate g; service
-    s feeds the gates `feeds[feeds_from[s]:feeds_from[s + 1]]`. `row` maps each entry of `suppliers` to its dependency.
-    `in_loop` flags the services in a cycle.
+    Service s has the gates `gate_from[s]:gate_from[s + 1]`. Gate g has the suppliers `suppliers[fed_from[g]:fed_from[g
+    + 1]]`, and holds while at most `slack[g]` of them are down. Service s supplies the gates
+    `feeds[feeds_from[s]:feeds_from[s + 1]]`. `row` maps each entry of `suppliers` to its dependency. `in_loop` flags
+    the services that are in a cycle.
     """
 
     services: Services

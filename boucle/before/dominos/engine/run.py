@@ -106,7 +106,10 @@ class Simulation:
         return state.mark_down(state.unique_services(services), minute)
 
     def propagate_recoveries(self, asked: Longs, minute: int) -> tuple[Longs, list[Longs]]:
-        """Restart the services in `asked` that can restart, then their dependants. Return them and the gates opened."""
+        """Restart the services in `asked` that can restart, then their dependants.
+
+        Return the restarted services and the gates that opened.
+        """
         state, returned = self.state, [EMPTY]
         opened: list[Longs] = []
         while len(asked):

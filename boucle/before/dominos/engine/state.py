@@ -150,7 +150,10 @@ class State:
         return left
 
     def compute_used(self, gates: Longs, minute: int) -> Longs:
-        """Return how much of each reserve is used, in minutes multiplied by the refill rate to keep it an integer."""
+        """Return how much of each reserve is used.
+
+        The value is in minutes multiplied by the refill rate, so that it stays an integer.
+        """
         refill = self.get_gate_values(self.refill, gates).astype(np.int64)
         rate = np.maximum(refill, 1)
         full = self.get_gate_values(self.autonomy, gates) * rate

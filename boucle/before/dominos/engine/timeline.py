@@ -42,10 +42,10 @@ def merge_outages(outages: Outages) -> Outages:
 class Losses:
     """The periods in which services are down, as parallel arrays sorted by service, then start.
 
-    `end` is NEVER if the service is not back before the `horizon`. `wave` is 0 for a direct outage. `because` is the
-    supplier whose loss broke the gate at minute `since`. If it is NOBODY, `outage` is the outage's row. With
-    `explains=False`, only `service`, `start` and `end` are filled, unsorted. With several copies, service s of copy c
-    is s * copies + c.
+    `end` is NEVER if the service is not back before the `horizon`. `because` is the supplier whose loss broke the gate
+    at minute `since`. For a direct outage, `because` is NOBODY, `wave` is 0 and `outage` is the outage's row. With
+    `explains=False`, only `service`, `start` and `end` are filled, and the rows are unsorted. With several copies,
+    service s of copy c is numbered s * copies + c.
     """
 
     services: int

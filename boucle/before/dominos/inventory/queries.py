@@ -104,7 +104,10 @@ def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
 
 
 def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Dependency]:
-    """List the dependencies between the services in `rows`, lowering a gate's `need` if too few suppliers remain."""
+    """List the dependencies between the services in `rows`.
+
+    If a gate needs more suppliers than it has in `rows`, its `need` is lowered to that number.
+    """
     dependencies = Dependency.objects.filter(service__inventory=inventory).order_by("service__code", "pk")
     remaining = [
         dependency for dependency in dependencies if dependency.service_id in rows and dependency.supplier_id in rows

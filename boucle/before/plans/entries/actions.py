@@ -169,7 +169,7 @@ def add_entries(
 def link_deputies(section: Section, titles: Mapping[int, str]) -> None:
     """Link each deputy to the person they stand in for, unless two people would stand in for each other.
 
-    `titles` maps a deputy's id to the job title of that person.
+    `titles` maps each deputy's id to the job title of the person whom the deputy replaces.
     """
     people = {person.pk: person for person in Person.objects.filter(section=section).order_by("-position")}
     functions = {" ".join(text.tokenize(person.function)): person for person in people.values()}

@@ -84,7 +84,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         """Adjust the form's fields. Subclasses override this."""
 
     def mark_conflict(self, version: int) -> None:
-        """Flag a concurrent edit and adopt its version, so that resubmitting overwrites it."""
+        """Flag an edit conflict, and update the form to `version`. Resubmitting then overwrites the other edit."""
         self.has_conflict = True
         self.data = {**self.data.dict(), "seen": str(version)}  # type: ignore[attr-defined]  # data is a QueryDict
 

@@ -37,8 +37,8 @@ class DatedMilestone:
 class ClockState:
     """The state of a legal deadline on a given day.
 
-    `due_on` is the next deadline, and `days` is the number of days left (negative if late). `from_on` is the date of
-    the milestone that started the clock, and `done_on` is when it was last satisfied.
+    `due_on` is the next deadline. `days` is the number of days left, and is negative if the deadline has passed.
+    `from_on` is the date of the milestone that started the clock. `done_on` is when the requirement was last met.
     """
 
     clock: Clock

@@ -63,9 +63,9 @@ class Point:
 class Clock:
     """A legal or recommended deadline.
 
-    `kind` selects how it is computed. "once" is due `months` after the first milestone, "again" is due `months` after
-    it was last done, and "after" is due `months` after each milestone. "fixed" is due on a calendar date. "stay" is a
-    waiting period of `months`.
+    `kind` selects how the deadline is computed. With "once", it falls `months` after the first milestone. With "again",
+    it falls `months` after the requirement was last met. With "after", it falls `months` after each milestone. With
+    "fixed", it is a calendar date. "stay" is not a deadline but a waiting period of `months`.
     """
 
     code: str

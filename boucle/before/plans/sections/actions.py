@@ -195,7 +195,8 @@ def set_points(*, section: Section, user: User, regime: str, codes: dict[str, bo
 def save_staff_text(*, section: Section, user: User, text: str, seen: int | None = None) -> StaffText:
     """Save a new version of the section's staff-only text, unless it is unchanged.
 
-    `seen` is the version number that the form showed, or 0 if there was none. Raises if it is stale.
+    `seen` is the version number that the form showed, or 0 if there was no text yet. Raises NotAllowedError if another
+    version has been saved since.
     """
     rules.check_write(section, user)
     Section.objects.select_for_update().values_list("pk").get(pk=section.pk)

@@ -42,9 +42,10 @@ def assign(*, contribution: Contribution, by: User, to: User) -> Contribution:
 
 @transaction.atomic
 def remind(*, contribution: Contribution, by: User) -> int:
-    """Email a reminder to the author of a returned fiche, or else to its referents. Return the recipient count.
+    """Email a reminder about a fiche, and return the number of recipients.
 
-    Each person gets at most one a day. Raises PermissionDenied for non-coordinators, and NotAllowedError if there is no
+    The reminder goes to the author if the fiche was returned to them, and otherwise to the assigned referents. Each
+    person gets at most one a day. Raises PermissionDenied for non-coordinators, and NotAllowedError if there is no
     recipient.
     """
     accounts_rules.check_coordinate(by, contribution.territory_id)

@@ -26,7 +26,10 @@ ScopeKey = tuple[int, int | None]  # territory, theme
 
 @dataclass(frozen=True)
 class QueueEntry:
-    """One row of the queue. `due_in` and `hold_left` are the time left until the deadline and the claim's end."""
+    """One row of the queue.
+
+    `due_in` is the time left until the deadline. `hold_left` is the time left until the claim expires.
+    """
 
     row: Contribution
     kind: Any  # lazy label
@@ -69,7 +72,11 @@ class Queue:
         return "".join(self.order[max(0, index - 1) : index]), "".join(self.order[index + 1 : index + 2])
 
     def page(self, *, shown: str = "", after: str = "", size: int = PAGE_SIZE) -> tuple[str, ...]:
-        """Return the page of references that follows `after`, else the page containing `shown`, else the first."""
+        """Return one page of references.
+
+        The page starts after the reference `after`. Failing that, it is the page that contains `shown`, or else the
+        first page.
+        """
         start = 0
         if (at := self.place(after)) is not None:
             start = at + 1

@@ -61,7 +61,10 @@ def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
 
 
 def _get_bounding_territory(contribution: Contribution) -> Territory:
-    """Return the territory within which the fiche may be moved: its situation's, or else the parent of its own."""
+    """Return the territory within which the fiche may be moved.
+
+    This is the territory of the fiche's situation. Without a situation, it is the parent of the fiche's territory.
+    """
     return (
         contribution.situation.territory
         if contribution.situation

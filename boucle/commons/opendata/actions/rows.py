@@ -90,7 +90,7 @@ class RowImporter:
     def _add_privacy_warning(self, verdict: RowResult, details: list[str]) -> RowResult:
         """Add a personal data warning to a row's result.
 
-        The data is quoted only in a dry run, as reports are stored.
+        The warning quotes the data only in a dry run, because the report of a real import is kept.
         """
         fiche = verdict.contribution
         if self.run.stage == Stage.DRY_RUNNING:

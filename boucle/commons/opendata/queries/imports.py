@@ -102,7 +102,7 @@ def format_run_notes(run: ImportRun) -> list[str]:
 
 
 def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]]:
-    """Return the file's categories, and the titles and identifiers that are ambiguous because rows share them."""
+    """Return two lists: the file's categories, and the titles and identifiers that several rows share."""
     categories: dict[str, None] = {}
     titles: Counter[str] = Counter()
     named: dict[str, int] = {}  # identifier → hash of its first title, to save memory

@@ -149,9 +149,10 @@ def _measure_distance_m(point: Point | None, contribution: Contribution) -> int 
 def list_related_results(
     contribution: Contribution, place: Territory, *, besides: str = "", limit: int = MAX_RELATED
 ) -> list[results.SearchResult]:
-    """Return the public contributions in `place` that are most similar to this one, except those of kind `besides`.
+    """Return the public contributions in `place` that are most similar to `contribution`.
 
-    Return [] if the contribution belongs to an exercise or is not indexed.
+    Contributions of the kind `besides` are left out. Return [] if `contribution` belongs to an exercise or is not
+    indexed.
     """
     if contribution.nature not in PUBLIC_NATURES:
         return []

@@ -82,7 +82,7 @@ def match_alerts(*, transition: Transition) -> int:
 
 
 def _matches_alert(alert: Alert, new: NewContribution) -> bool:
-    """Return whether the contribution has all of the alert's words and lies within its radius."""
+    """Return whether the contribution has all of the alert's words and lies within the alert's radius."""
     return engine.matches_all(alert.words, new.stems) and _is_near_alert(alert, new.tile)
 
 

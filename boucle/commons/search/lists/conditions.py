@@ -151,7 +151,10 @@ def list_area_ranges(search_filter: BaseFilter) -> Ranges | None:
 
 
 def join_ranges(ranges: Ranges) -> tuple[str, str]:
-    """Return the FROM and WHERE fragments of a join on the tile ranges. With ORs, SQLite would scan the index."""
+    """Return the FROM and WHERE fragments of a join on the tile ranges.
+
+    A join is used because SQLite would scan the whole index for ranges combined with OR.
+    """
     values = ",".join(f"({first},{last})" for first, last in ranges)
     tables = f"(VALUES {values}) r CROSS JOIN search_shelf s"
     return tables, "s.tile BETWEEN r.column1 AND r.column2"

@@ -32,8 +32,8 @@ class DeadlineForm(forms.Form):
 def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str) -> None:
     """Run a dispatcher's command. Most commands also acknowledge the need and claim it if it has no owner.
 
-    `seen` is the length of the `danger_text` that the page showed. If an urgent need's text has changed since,
-    NotAllowedError is raised so that the dispatcher reads it first.
+    `seen` is the length of the `danger_text` that the page showed. If the need is urgent and that text has changed
+    since, NotAllowedError is raised, so that the dispatcher reads the new text first.
     """
     if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:  # the callback list does not show the request
         COMMANDS[name](data, need, user)

@@ -95,7 +95,7 @@ def leave_circle(*, member: Member) -> None:
 
 @transaction.atomic
 def remove_member(*, member: Member, by: Member) -> None:
-    """Remove a member. They still know the code, so newcomers need approval from now on."""
+    """Remove a member. Joining the circle then needs approval, because the removed member still knows the code."""
     _check_moderator(member, by)
     Circle.objects.filter(pk=member.circle_id).update(needs_approval=True)
     member.delete()

@@ -51,7 +51,7 @@ def list_blocked_offer_ids(need: Need) -> set[int]:
 
 
 def is_involved_in_report(need: Need) -> bool:
-    """Return whether the requester is in a report that awaits review, or was the subject of an upheld one."""
+    """Return whether a reported match of this requester awaits review, or a report against them was upheld."""
     matches = Match.objects.filter(Q(is_reported=True) | Q(keeps_apart=True, reported_by_helper=True))
     return matches.exists() and matches.filter(need__in=list_ids_by_same_author(need.contribution)).exists()
 

@@ -281,7 +281,11 @@ class Match(models.Model):
 
     @property
     def answer_delay(self) -> timedelta:
-        """Return the time allowed to answer: half of the time left, so that somebody else can still be asked."""
+        """Return the time allowed to answer a proposal.
+
+        It is half of the time left before the need's deadline, so that somebody else can still be asked. A minimum and
+        a maximum apply.
+        """
         return min(max((self.need.due_at - self.proposed_at) / 2, MIN_ANSWER_DELAY), MAX_ANSWER_DELAY)
 
     @property

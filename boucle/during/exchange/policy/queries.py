@@ -52,7 +52,10 @@ def _infer_sensitivities(need: Need) -> set[str]:
 
 
 def get_required_trust(need: Need) -> TrustLevel:
-    """Return the verification level that a volunteer needs. Unknown sensitivities are all assumed to apply."""
+    """Return the verification level that a volunteer needs.
+
+    If the need's sensitivities are unknown, all of them are assumed to apply.
+    """
     return _get_trust_for_sensitivities(need, list(Sensitivity) if need.are_cares_unknown else list_sensitivities(need))
 
 

@@ -94,7 +94,7 @@ def _merge_intervals(ordered: Iterator[Interval]) -> Iterator[Interval]:
 
 
 def _split_at_midnight(ordered: Iterator[Interval]) -> Iterator[Interval]:
-    """Split intervals at midnight, unless they last less than a day and end by the next noon."""
+    """Split intervals at midnight. An interval stays whole if it lasts under a day and ends by the next noon."""
     for begins, ends, comment in ordered:
         while True:
             midnight = datetime.combine(begins.date() + timedelta(days=1), datetime.min.time())

@@ -87,7 +87,10 @@ def select_idle(room_id: int) -> QuerySet[Commitment]:
 
 
 def describe(commitment: Commitment, room: Room) -> str:
-    """Format a commitment's quantity, task and place. For another crisis's commitment, give only that crisis's name."""
+    """Format a commitment's quantity, task and place.
+
+    For a commitment made by another crisis, that crisis's name replaces the task and place.
+    """
     count = {"count": commitment.quantity}
     state = (_("Out of service: %(count)d") if commitment.is_out_of_service else _("Committed: %(count)d")) % count
     if commitment.room_id != room.pk:

@@ -57,7 +57,8 @@ def extract_features(
 ) -> TextFeatures:
     """Return the features by which a message is compared with others.
 
-    A message transcribed by staff gets no shingles, so that their repeated wording does not mark it as a duplicate.
+    A message transcribed by staff gets no shingles (runs of consecutive words). Staff reuse the same wording, which
+    would otherwise make different calls look like duplicates.
     """
     point = None if lat is None or lon is None else (lat, lon)
     features = tokenizer.extract_features(text, point, place=place, is_request=reading == MessageCategory.REQUEST)

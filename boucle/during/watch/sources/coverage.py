@@ -1,4 +1,7 @@
-"""Check that a territory's official warnings are being read, before a page says that there are none."""
+"""Check that a territory's sources of official warnings are being polled successfully.
+
+Pages need this check before they say that there is no warning.
+"""
 
 from dataclasses import dataclass
 from datetime import timedelta

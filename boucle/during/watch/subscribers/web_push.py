@@ -35,7 +35,7 @@ def _derive_key() -> ec.EllipticCurvePrivateKey:
 
 
 def parse_subscription(text: str) -> tuple[str, dict[str, str]]:
-    """Return the endpoint and keys of a browser's `PushSubscription`; raise ValueError if it could not be used."""
+    """Return the endpoint and keys of a browser's `PushSubscription`. Raise ValueError if it is invalid."""
     try:
         found = orjson.loads(text)
         endpoint, keys = found["endpoint"], {name: found["keys"][name] for name in ("p256dh", "auth")}

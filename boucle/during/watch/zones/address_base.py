@@ -40,7 +40,10 @@ def _list_houses(street: Street) -> list[tuple[int, float, float]]:
 
 
 def trace_streets(territory: Territory, box: tiles.Box) -> list[StreetLine]:
-    """Return the largest streets of the box, traced from their houses, for maps that have no basemap."""
+    """Return the streets in the box that have the most houses, for maps without a basemap.
+
+    Each street is drawn as a line through its houses.
+    """
     inside = _select_streets(territory).filter(lat__range=(box.south, box.north), lon__range=(box.west, box.east))
     return [
         StreetLine(str(street), street.lat, street.lon, engine.trace_street(_list_houses(street)))

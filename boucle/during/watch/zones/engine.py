@@ -38,7 +38,10 @@ def parse_drawing(text: str, *, is_line: bool) -> tuple[Shape, bool]:
 
 
 def extract_street_name(line: str) -> str:
-    """Drop the commune or the section that follows a street's name: no address would contain those words."""
+    """Return a street's name without the commune or stretch of road that follows it.
+
+    Addresses do not contain those extra words, so they would prevent a match.
+    """
     return re.split(r"[,(]| (?:entre|between|à hauteur|au niveau) ", line, flags=re.IGNORECASE)[0].strip() or line
 
 

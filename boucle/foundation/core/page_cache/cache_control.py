@@ -17,7 +17,10 @@ Response = TypeVar("Response", bound=HttpResponseBase)
 
 
 class HasRevision(Protocol):
-    """A territory's id and revision. Load it before the page's data, so that the page is at least that recent."""
+    """An object with a territory's id and revision.
+
+    Load it before the page's data, so that the page is never older than the revision under which it is cached.
+    """
 
     pk: Any
     revision: int
@@ -42,7 +45,8 @@ def mark_public(
 def mark_private(response: Response) -> Response:
     """Forbid caching and indexing of a response.
 
-    The URL may contain a secret, so the referrer is sent only to our own origin, which needs it for the CSRF check.
+    The page's URL may contain a secret, so browsers are told not to send it as a referrer to other sites. Our own site
+    still gets the referrer, which the CSRF check needs.
     """
     add_never_cache_headers(response)
     patch_vary_headers(response, ("Cookie",))

@@ -75,7 +75,10 @@ MAX_ABBREVIATION_LENGTH = 3
 
 
 def find_kind(value: str, names: Mapping[str, str]) -> str:
-    """Return the code that has an alias at the start of the text, or "". A short alias must be the whole text."""
+    """Return the code of the kind whose alias starts the text, or "".
+
+    A short alias, such as an abbreviation, counts only if it is the whole text.
+    """
     if value in names:
         return value
     words = " ".join(word.removesuffix("s") for word in text.tokenize(value))

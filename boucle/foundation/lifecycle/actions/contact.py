@@ -33,7 +33,8 @@ class ContactDetails:
 def compute_retention_date(contribution: Contribution | None) -> date:
     """Return the date until which a contact is kept.
 
-    This is 90 days after the situation's closing or next end review. Without a situation, it is 400 days from today.
+    With a situation, this is 90 days after it closed or, while it is open, 90 days after its next end review. Without a
+    situation, it is 400 days from today.
     """
     situation = contribution.situation if contribution else None
     return clock.today() + RETENTION_WITHOUT_SITUATION if situation is None else _get_retention_date(situation)

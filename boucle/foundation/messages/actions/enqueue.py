@@ -88,9 +88,10 @@ def cancel_emails(emails: QuerySet[OutgoingEmail]) -> int:
 
 
 def _get_author_recipient(contribution: Contribution, template: str = "") -> tuple[Contact | None, User | None]:
-    """Return the author as `(contact, None)`, else as `(None, user)`, or `(None, None)` if they cannot be notified.
+    """Return the author as `(contact, None)` or `(None, user)`. A contact is preferred.
 
-    For mutual aid messages, a contact with only a phone number counts, provided there is an SMS gateway.
+    Return `(None, None)` if the author cannot be notified. For mutual aid messages, a contact with only a phone number
+    can be notified, provided there is an SMS gateway.
     """
     contacts = contribution.contacts.authors().order_by("id")
     contact = contacts.with_email().first()

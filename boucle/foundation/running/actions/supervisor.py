@@ -129,7 +129,10 @@ def serve(
 
 
 def reserve_connections() -> int:
-    """Raise the open file limit, often 1,024, as far as needed and allowed. Return how many connections fit in it."""
+    """Raise the limit on open files as far as needed and allowed, and return how many connections it permits.
+
+    The default limit is often only 1,024.
+    """
     wanted = MAX_CONNECTIONS + RESERVED_FILES
     limits = resource.getrlimit(resource.RLIMIT_NOFILE)
     soft, hard = (wanted if limit == resource.RLIM_INFINITY else min(limit, wanted) for limit in limits)

@@ -71,7 +71,10 @@ def _record_incoming(incoming: Incoming) -> None:
 
 
 def record_webhook_call(*, is_accepted: bool) -> None:
-    """Record that the webhook was called, at most once a minute, since anybody can call it with a wrong token."""
+    """Record the time of a call to the webhook.
+
+    Writes are limited to one a minute, because anybody can call the webhook with a wrong token.
+    """
     field = "webhook_accepted_at" if is_accepted else "webhook_refused_at"
     last = getattr(queries.get_gateway_state(), field)
     if last is None or abs(clock.now() - last) > WEBHOOK_RECORD_INTERVAL:

@@ -59,7 +59,10 @@ def send_due() -> int:
 
 
 def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> int:
-    """Send due messages. Only those that can be sent at once are claimed, so that a new call-out does not wait."""
+    """Send due messages, and return the number of attempts.
+
+    Only as many messages are claimed as can be sent immediately, so that a new call-out never waits behind a backlog.
+    """
     deadline, count = time.monotonic() + RUN_SECONDS, 0
     in_flight: set[Future[outcome.Outcome]] = set()
     while (is_sending := time.monotonic() < deadline and outcome.can_send_now()) or in_flight:

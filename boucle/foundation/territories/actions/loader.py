@@ -158,7 +158,10 @@ def _list_search_names(place: Place) -> set[tuple[str, str]]:
 
 
 def _sync_rows(rows: QuerySet[Any], fields: tuple[str, str, str], wanted: set[Any], owners: set[int]) -> None:
-    """Insert and delete rows so that they equal `wanted`. Only rows whose first field is in `owners` are touched."""
+    """Insert and delete rows until the table matches `wanted`.
+
+    Only the rows whose first field is in `owners` are compared or deleted.
+    """
     if len(owners) <= MAX_IN_VALUES:
         rows = rows.filter(**{f"{fields[0]}__in": owners})
     existing = {row[1:]: row[0] for row in rows.values_list("pk", *fields) if row[1] in owners}

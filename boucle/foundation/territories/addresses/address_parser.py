@@ -59,7 +59,10 @@ class ParsedAddress:
         return replace(self, words=words_left or self.words, postal_codes=postal_codes)
 
     def list_commune_candidates(self) -> dict[str, tuple[str, ...]]:
-        """Return the first and last few words as possible commune names, mapping each folded name to its words."""
+        """Return the possible commune names: the first few and the last few words of the address.
+
+        The result maps each folded name to its words.
+        """
         found = {}
         for size in range(1, min(MAX_COMMUNE_WORDS, len(self.folded)) + 1):
             for candidate in (self.folded[-size:], self.folded[:size]):

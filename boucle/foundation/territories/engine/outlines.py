@@ -135,7 +135,10 @@ def _simplify_shapes(shapes: Any, tolerance: float, shared: bool) -> Any:
 
 
 def _build_svg_path(shape: base.BaseGeometry) -> str:
-    """Build an SVG path from the largest ring and any other visible one, with relative moves to keep it short."""
+    """Build an SVG path from the largest ring and from every other ring that is large enough to see.
+
+    Relative moves keep the path short.
+    """
     parts = sorted(shapely.get_parts(shape), key=lambda part: -part.area)
     rings = [ring for part in parts for ring in (part.exterior, *part.interiors)]
     seen = [ring for number, ring in enumerate(rings) if number == 0 or shapely.Polygon(ring).area >= 2]

@@ -101,7 +101,10 @@ def measure_agreement(consultation: Consultation) -> consultations_coding.Coding
 
 
 def assign_coder_letters(coding: consultations_coding.CodingAgreement, coder: User) -> Mapping[str, str]:
-    """Map each coder to a letter, "A" for the current user, so that discussion is about codes and not people."""
+    """Map each coder to a letter. The current user is "A".
+
+    Letters replace names, so that coders discuss the codes and not each other.
+    """
     others = [key for key in coding.coders if key != str(coder.pk)]
     return {key: chr(ord("A") + index) for index, key in enumerate([str(coder.pk), *others]) if key in coding.coders}
 

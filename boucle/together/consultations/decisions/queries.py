@@ -7,7 +7,7 @@ from boucle.together.consultations.models import Consultation, Decision, Item, O
 
 
 def list_decidable_items(consultation: Consultation) -> QuerySet[Item]:
-    """Return the items that were asked, except open questions, whose answers become items of their own."""
+    """Return the items that were asked. Open questions are left out, because their answers become separate items."""
     items = consultation.items.filter(asked__round__opened_at__isnull=False, is_withdrawn=False)
     return items.exclude(type=ItemType.OPEN).distinct().order_by("number")
 

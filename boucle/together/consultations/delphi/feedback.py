@@ -122,7 +122,7 @@ def get_lineage(item: Item) -> Lineage:
 
 
 def list_quotes(answers: DelphiAnswers, item: Item) -> list[PublicQuote]:
-    """Return the item's quotes whose authors consented. A quote names its author's group only if it is large."""
+    """Return the item's quotes whose authors consented. The author's group is named only if the group is large."""
     named = list_nameable_groups(answers.consultation, answers.rule.minimum_cell)
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "text")
     return [

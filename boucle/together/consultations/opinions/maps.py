@@ -35,8 +35,8 @@ SETTLE_DELAY = timedelta(minutes=1)  # after the close, no vote is still in flig
 class OpinionMap:
     """Everything that the map's page shows.
 
-    Array columns follow `statements` (item numbers) and rows follow `participants` (pseudonyms). `counts` is by (group,
-    statement), `totals` and `events` by statement.
+    Array columns follow `statements`, which holds item numbers. Array rows follow `participants`, which holds
+    pseudonyms. `counts` is indexed by group and statement. `totals` and `events` are indexed by statement.
     """
 
     last: int

@@ -198,10 +198,10 @@ def list_own_votes(participant: Participant) -> list[OwnVote]:
 
 
 def count_by_statement(consultation: Consultation, keys: list[int]) -> Counts:
-    """Return vote counts per statement, to prioritise them.
+    """Return the vote counts that decide which statements are shown first.
 
-    While results are hidden, agreements and disagreements are evened out, so that the order of statements leaks
-    nothing.
+    While results are hidden, each statement's votes are split evenly between agree and disagree. The order of
+    statements then reveals nothing about opinions.
     """
     seen_counts = _get_cached_counts(consultation.pk)
     table = np.array([seen_counts.get(key, (0, 0, 0)) for key in keys], np.int64).reshape(-1, 3)

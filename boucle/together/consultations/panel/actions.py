@@ -120,7 +120,7 @@ def remind_nonrespondents(*, round: Round, user: User) -> int:  # noqa: A002  # 
 def issue_extra_code(*, panellist: Panellist, user: User) -> Invitation:
     """Issue another access code, by email if possible; earlier codes remain valid.
 
-    It behaves the same for everybody, so it does not reveal who has answered.
+    This works the same whether or not the panellist has answered, so it does not reveal who has.
     """
     rules.check_facilitate(panellist.consultation, user)
     rules.check_not_closed(panellist.consultation)
@@ -139,7 +139,10 @@ def opt_out(*, panellist: Panellist) -> None:
 
 @transaction.atomic
 def remove_panellist(*, panellist: Panellist, user: User) -> None:
-    """Remove a panellist on the facilitator's behalf; unlike opting out, this shows next to their name."""
+    """Remove a panellist on the facilitator's behalf.
+
+    A removal is shown next to the panellist's name, even in an anonymous consultation, which hides opt-outs.
+    """
     rules.check_facilitate(panellist.consultation, user)
     opt_out(panellist=panellist)
     panellist.is_struck = True

@@ -90,9 +90,10 @@ def _count_respondents(consultation: Consultation, round_: Round | None) -> tupl
 
 
 def list_panel(consultation: Consultation, round_: Round | None) -> QuerySet[Panellist]:
-    """Return the panellists, active ones first, annotated with `has_sent` unless anonymous.
+    """Return the panellists, active ones first.
 
-    If anonymous, nothing reveals who came, answered or opted out, not even the order.
+    In an anonymous consultation, nothing in the rows or their order reveals who came, answered or opted out. Otherwise
+    each row is annotated with `has_sent`.
     """
     panellists = consultation.panel.select_related("contact", "group", "consultation")
     order = ("group__position", "group_id", "contact__name", "id")
@@ -103,7 +104,11 @@ def list_panel(consultation: Consultation, round_: Round | None) -> QuerySet[Pan
 
 
 def list_letter_recipients(consultation: Consultation) -> QuerySet[Panellist]:
-    """Return active panellists without an email. Those who answered are left out, unless that would break anonymity."""
+    """Return the panellists who have no email address and so need a paper letter.
+
+    Those who have answered or left are excluded. An anonymous consultation excludes only those who were removed, so
+    that the list does not reveal who answered.
+    """
     panellists = list_panel(consultation, None).filter(Q(contact__email="") | Q(contact=None))
     if consultation.is_anonymous:
         return panellists.filter(is_struck=False)

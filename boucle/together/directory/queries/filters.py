@@ -23,7 +23,10 @@ def _filter_by_theme(side: Side, rows: Rows, value: str) -> Rows:
 
 
 def _filter_shared(rows: Rows, value: str) -> Rows:
-    """For `donnees=1`, keep the actors who agreed to open data, except people who withdrew their consent."""
+    """For `donnees=1`, keep the actors who agreed to open data.
+
+    A person who has withdrawn their consent to be listed is left out.
+    """
     agreed = Q(actor__is_person=False) | Q(actor__agreed_at__isnull=False)
     return rows.filter(agreed, actor__is_shared=True) if value == "1" else rows
 

@@ -101,7 +101,11 @@ def check_correction_reason(lesson: Lesson, why: str) -> None:
 
 
 def check_can_mark_done(lesson: Lesson) -> None:
-    """Raise NotAllowedError unless, since any reopening, a task was done, none is open and a change was recorded."""
+    """Raise NotAllowedError unless the lesson can be marked as done.
+
+    At least one task must be done, no task may be open, and a change must be recorded. If the lesson was reopened, only
+    the work since then counts.
+    """
     check_transition(lesson, Stage.DONE)
     tasks = Task.objects.filter(origin=lesson.contribution_id)
     reopening = lesson.moves.filter(source__in=FINAL_STAGES).order_by("-number").first()

@@ -75,7 +75,7 @@ def correct_draft(
 
 @transaction.atomic
 def discard_draft(*, draft: Draft, user: User) -> None:
-    """Delete a draft. Raise while it is being published, which would leave half a report."""
+    """Delete a draft. Raise NotAllowedError if it is being published, so that no report is left half published."""
     accounts_rules.check_coordinate(user, draft.territory_id)
     locked = select_drafts().select_for_update(of=("self",)).filter(pk=draft.pk).first()
     if locked is not None and locked.is_waiting:

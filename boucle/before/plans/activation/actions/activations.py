@@ -151,7 +151,8 @@ def activate_cell(
 ) -> Activation:
     """Create a new situation's activation and tasks, and alert the crisis cell (the team that runs the crisis).
 
-    Without a scenario, no task is created and the people to alert come from the territory's plan or its members.
+    Without a scenario, no task is created. The people to alert are then the contacts of the territory's plan, or the
+    territory's members.
     """
     measures = list(queries.list_active_measures(scenario)) if scenario else []
     drafts = [_build_task_draft(measure, start) for measure in measures]

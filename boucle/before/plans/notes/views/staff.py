@@ -73,7 +73,7 @@ def _build_note_context(note: Note) -> dict[str, Any]:
 def accept_note(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Accept a note by revising the section, starting from the proposed text.
 
-    `?into=` targets another section of the plan, starting from that section's own text.
+    `?into=` selects another section of the plan to revise. The form then starts from that section's own text.
     """
     note, user = _get_answerable_note(request, reference)
     if note.fate == NoteFate.TAKEN:

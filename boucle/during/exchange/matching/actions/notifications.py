@@ -154,7 +154,10 @@ def _supersede(notifications: QuerySet[Notification]) -> None:
 
 @transaction.atomic
 def record_call(*, notification: Notification, user: User, is_reached: bool) -> None:
-    """Record a callback. Unanswered calls to a requester are counted per person, whatever their subject."""
+    """Record a callback.
+
+    Unanswered calls to a requester are added up across all the notifications that staff must phone to that person.
+    """
     need = lock_need(notification.need)
     notification.refresh_from_db()
     calls = Notification.objects.filter(pk=notification.pk)

@@ -41,7 +41,10 @@ def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
 
 
 def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
-    """Apply a plain yes or no, if the sender has exactly one open proposal and our last SMS to them was about it."""
+    """Apply a plain yes or no as the answer to a proposal, and return whether it was applied.
+
+    The sender must have exactly one open proposal, and our last SMS to them must have been about that proposal.
+    """
     answer = ANSWERS.get(" ".join(word for word in text.tokenize(message.text) if word != "merci"))
     last = OutgoingSms.objects.filter(number=message.number, sent_at__isnull=False).order_by("sent_at", "pk").last()
     if answer is None or last is None:

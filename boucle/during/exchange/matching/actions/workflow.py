@@ -25,7 +25,7 @@ BOTH_SIDES = (False, True)
 
 
 class ProposalFormError(NotAllowedError):
-    """The proposal form is invalid. The page shows it again with the dispatcher's summary."""
+    """The proposal form is invalid. The page shows the form again, keeping the summary that the dispatcher wrote."""
 
 
 @transaction.atomic

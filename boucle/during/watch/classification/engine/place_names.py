@@ -62,7 +62,7 @@ def extract_streets(message: str) -> list[str]:
 
 
 def _find_house_number(tokens: list[str], start: int, end: int) -> str:
-    """Return the number and its suffix (`bis`), before the street or, as in Belgium, after it."""
+    """Return the house number and its suffix (`bis`). In Belgium the number may follow the street's name."""
     before = HOUSE_NUMBER.search(" ".join(tokens[max(0, start - 3) : start]))
     if before or not tokens[end - 1].isalpha():
         return before[1] if before else ""

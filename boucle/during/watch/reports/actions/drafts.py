@@ -71,7 +71,10 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
 
 
 def _estimate_next_report_time(last: SituationReport | None, now: datetime) -> datetime | None:
-    """Suggest a time for the next report from the interval that the last one announced, rounded to five minutes."""
+    """Suggest a time for the next report, rounded to five minutes.
+
+    The suggestion reuses the interval that the last report announced.
+    """
     if last is None or last.next_at is None or last.signed_at is None or last.next_at <= last.signed_at:
         return None
     due_at = now + (last.next_at - last.signed_at) + FIVE_MINUTES / 2

@@ -34,7 +34,10 @@ def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
 
 
 def notify_address_change(*, signal: Signal, former: str) -> None:
-    """Send a signal's corrected address to its open tasks, since a team may be on its way to the former one."""
+    """Send a signal's corrected address to the assignees of its open tasks.
+
+    A team may already be on its way to the old address.
+    """
     if not signal.place or signal.place == former:
         return
     text = _("Address corrected: %(new)s (before: %(old)s).") % {"new": signal.place, "old": former or "?"}

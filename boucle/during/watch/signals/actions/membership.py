@@ -144,8 +144,8 @@ def correct_message(
 def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
     """Recompute the signals' titles, counts and similarity keys after their messages changed.
 
-    `former_text` is the text of a removed or edited message. If a signal's title came from it, the title and the place
-    are rebuilt.
+    `former_text` is the old text of a removed or edited message. A signal whose title came from that text gets a new
+    title and place.
     """
     for signal in signals:
         source_counts.mark_duplicates(signal.messages.all())

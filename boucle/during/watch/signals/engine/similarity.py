@@ -60,7 +60,7 @@ def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
 def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool:
     """Return whether two messages, at least one of them urgent, may come from different homes.
 
-    Only the same full address or nearly the same coordinates rule that out.
+    They count as one home only if they have the same full address or nearly the same coordinates.
     """
     if not (first.is_urgent or second.is_urgent):
         return False

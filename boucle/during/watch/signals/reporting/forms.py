@@ -27,8 +27,8 @@ MAX_TEXT_LENGTH = 4000  # of a message in the room
 class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
     """Form for a resident's report.
 
-    Invalid input is rejected only if the user answered that nobody is in danger. Otherwise the report is accepted,
-    because the user may leave without reading the errors.
+    Invalid input is rejected only if the user answered that nobody is in danger. Without that answer, the report is
+    accepted despite its errors, because the user may leave without reading them.
     """
 
     text = TextField(

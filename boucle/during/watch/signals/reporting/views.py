@@ -145,7 +145,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 def _submit_as_help_request(request: HttpRequest, form: ReportForm, context: dict[str, Any]) -> HttpResponse:
-    """Submit the report as a request for help, for the commune's own members, when no room covers it."""
+    """Submit a report that no crisis room covers as a request for help, which the commune's own members will see."""
     content = form.get_content()
     proposed = needs_actions.submit_need(
         territory=form.place,

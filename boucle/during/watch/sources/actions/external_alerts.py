@@ -184,7 +184,8 @@ def _merge_texts(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str,
 def withdraw_unlisted(*, source: Source, listed: Collection[str] | None) -> None:
     """End the alerts that have left their feed, and restore those that come back.
 
-    `listed` holds URLs and identifiers; None means that the feed has not changed since the previous poll.
+    `listed` holds the URLs and identifiers that the feed lists now. It is None if the feed has not changed since the
+    previous poll.
     """
     current = source.alerts.filter(Q(is_over=False) | Q(absences__gt=0), expires_at__gt=clock.now())
     for alert in current.select_for_update():

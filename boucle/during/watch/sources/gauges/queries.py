@@ -28,7 +28,7 @@ class Gauge:
 
 
 def list_gauges(territory: Territory) -> list[Gauge]:
-    """Return the gauges that are switched on in or around a territory, each station once."""
+    """Return the enabled gauges of a territory, its ancestors and its descendants. Each station is listed once."""
     near = Q(territories_queries.match_within([territory.pk])) | territories_queries.match_containing(territory.pk)
     latest = GaugeReading.objects.filter(source=OuterRef("pk")).order_by("-measured_at").values("pk")[:1]
     sources: QuerySet[Any] = Source.objects.filter(near, variety=SourceType.GAUGE, is_on=True)

@@ -49,7 +49,7 @@ class Details:
 def sign_up(details: Details) -> AlertSubscriber:
     """Create a subscription and send its confirmation code. Push notifications need no code.
 
-    An earlier subscription stays until the code is entered.
+    Any earlier subscription remains active until the code is entered.
     """
     pending = AlertSubscriber.objects.filter(confirmed_at=None, created_at__gt=clock.now() - queries.CODE_VALIDITY)
     if pending.filter(destination=details.destination).count() >= MAX_CODES_A_DAY:

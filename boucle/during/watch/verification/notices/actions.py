@@ -108,7 +108,7 @@ def _propose_notice(room: Room, content: dict[str, Any], user: User) -> Contribu
 
 
 def _correct_notice(notice: Notice, content: dict[str, Any], user: User) -> None:
-    """Revise a notice on behalf of its original author, so that any publisher can correct a colleague's notice."""
+    """Revise a notice. The user acts as its author, so that anyone who may publish can correct a colleague's notice."""
     row = notice.contribution
     if row.state == State.ARCHIVED:
         row = lifecycle_actions.restore(contribution=row, by=Principal(user=user))

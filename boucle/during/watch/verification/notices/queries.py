@@ -69,7 +69,7 @@ def is_over(notice: Notice) -> bool:
 def list_changes(territory: Territory, situation: Situation | None) -> list[Change]:
     """Return the notices archived in the last day, latest first.
 
-    Only those of `situation` are returned if it is given. Otherwise those of exercises are excluded.
+    If `situation` is given, only its notices are returned. Otherwise all notices are returned, except in exercises.
     """
     archivals = Transition.objects.filter(
         territories_queries.match_within([territory.pk], "contribution__territory"),

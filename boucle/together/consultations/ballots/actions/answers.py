@@ -65,7 +65,10 @@ def _admit_panellist(panellist: Panellist, code: str) -> Participant:
 
 
 def _check_not_replaced(participant: Participant, panellist: Panellist | None) -> None:
-    """Raise if the access code was replaced by a newer one, so that one invited person cannot answer twice."""
+    """Raise NotAllowedError if the access code was replaced by a newer one.
+
+    This keeps an invited person from answering twice.
+    """
     if participant.consultation.access != Access.PUBLIC and panellist is None:
         raise NotAllowedError(_("This code was replaced by another one: use the newest letter, or the newest email."))
 

@@ -114,7 +114,10 @@ def _lock_rule(consultation: Consultation) -> None:
 
 
 def _publish_consultation(consultation: Consultation, by: lifecycle_rules.Principal) -> None:
-    """Publish the consultation as the acting user, or as its facilitator if a scheduled round opened automatically."""
+    """Publish the consultation on behalf of the acting user.
+
+    If a scheduled round opened automatically, the facilitator counts as the acting user.
+    """
     if consultation.contribution.state == State.PROPOSED:
         publisher = by if by.user is not None else lifecycle_rules.Principal(user=consultation.facilitator)
         lifecycle_actions.publish(contribution=consultation.contribution, by=publisher)
