@@ -8,8 +8,9 @@ import shapely
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.during.watch.alerts.engine import areas
-from boucle.during.watch.enums import CapMessageType, CapStatus
+from boucle.during.watch.enums import CapMessageType, CapSeverity, CapStatus
 from boucle.during.watch.models import LogEntry, PublicAlert, Room
+from boucle.during.watch.sources.queries import list_warnings
 from boucle.foundation.core import clock, tiles
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
@@ -60,12 +61,14 @@ def list_current(territory: Territory) -> list[PublicAlert]:
 
 
 def has_other_danger(end: PublicAlert) -> bool:
-    """Return whether another alert or real crisis is under way in the territory. `end` is a cancellation alert."""
+    """Return whether another alert, an official warning or another real crisis is in force where `end` applies."""
     territory = end.room.situation.territory
     alerts = [each for each in list_current(territory) if each.pk != end.follows_id]
     crises = [each for each in situations_queries.list_overlapping(territory) if each.pk != end.room_id]
-    return any(each.type != CapMessageType.CANCEL for each in alerts) or any(
-        each.nature == Nature.REAL for each in crises
+    return (
+        any(each.type != CapMessageType.CANCEL for each in alerts)
+        or any(each.nature == Nature.REAL for each in crises)
+        or any(each.severity != CapSeverity.MINOR for each in list_warnings(territory))
     )
 
 

@@ -8,7 +8,7 @@ from boucle.during.watch.models.room import FieldMember, Room, Seat
 from boucle.during.watch.models.shelters import Household, RegisterAccess, Shelter
 from boucle.during.watch.models.signals import Check, Message, Notice, Observation, Signal, SimilarityKey
 from boucle.during.watch.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
-from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber
+from boucle.during.watch.models.subscribers import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, Unsubscription
 from boucle.during.watch.models.zones import Zone
 
 __all__ = [
@@ -43,6 +43,7 @@ __all__ = [
     "Source",
     "Strike",
     "Tick",
+    "Unsubscription",
     "Worsening",
     "Zone",
 ]

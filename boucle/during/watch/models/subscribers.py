@@ -98,3 +98,13 @@ class AlertCall(models.Model):
 
     def __str__(self) -> str:
         return str(self.pk)
+
+
+class Unsubscription(models.Model):
+    """A keyed hash of a number or email address that left the alerts, so that an import does not enrol it again."""
+
+    digest = models.CharField(max_length=64, unique=True)
+    at = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return str(self.pk)

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.db.models import Count, Exists, OuterRef, Q, QuerySet
@@ -20,6 +20,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 ACTIVE_TYPES = ("Alert", "Update")
+IMMINENT = timedelta(hours=6)  # a warning that begins later ranks below those in force
 MAX_WARNINGS = 50
 SEVERITY_RANKS = {severity: rank for rank, severity in enumerate(CapSeverity.values)}  # most severe first
 
@@ -98,9 +99,17 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
     return list(near[:MAX_WARNINGS])
 
 
-def _rank_warning(alert: ExternalAlert) -> tuple[bool, bool, int, float, int]:
+def _rank_warning(alert: ExternalAlert) -> tuple[bool, bool, bool, int, float, int]:
     rank = SEVERITY_RANKS.get(alert.severity, len(SEVERITY_RANKS))
-    return rank > SEVERITY_RANKS[CapSeverity.SEVERE], alert.is_nearby, rank, -alert.sent_at.timestamp(), alert.pk
+    is_later = localize_alert(alert).begins_at > clock.now() + IMMINENT
+    return (
+        rank > SEVERITY_RANKS[CapSeverity.SEVERE],
+        alert.is_nearby,
+        is_later,
+        rank,
+        -alert.sent_at.timestamp(),
+        alert.pk,
+    )
 
 
 def select_warnings(territory: Territory) -> QuerySet[Any]:

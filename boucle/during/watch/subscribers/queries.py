@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.crypto import salted_hmac
 
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
+from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert, Unsubscription
 from boucle.foundation.core import clock, phones, tokens
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.models import OutgoingEmail
@@ -128,3 +128,13 @@ def build_manage_path(subscriber_id: int) -> str:
 def find_subscriber(signer: tokens.TokenSigner, token: str) -> AlertSubscriber | None:
     pk = signer.unsign(token)
     return AlertSubscriber.objects.select_related("territory").filter(pk=pk).first() if pk else None
+
+
+def hash_destination(destination: str) -> str:
+    return salted_hmac("boucle.unsubscription", destination.lower(), algorithm="sha256").hexdigest()
+
+
+def has_unsubscribed(destination: str) -> bool:
+    """Return whether this number or email address left the alerts, and has not signed up or been enrolled since."""
+    has_left = Unsubscription.objects.filter(digest=hash_destination(destination)).exists()
+    return has_left and not AlertSubscriber.objects.filter(destination=destination, confirmed_at__isnull=False).exists()

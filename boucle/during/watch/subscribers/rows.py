@@ -24,6 +24,8 @@ REFUSAL = re.compile(
     r"|\bne (plus|pas) (contacter|alerter|inscrire|envoyer)$|\b(desinscri|desabonn|unsubscrib|uitgeschreven)"
     r"|\brefus\w* (\w+ ){0,2}?(alert|sms|inscri)|^(stop|refus|refuse|ne (veut|souhaite) plus)$"
 )
+SMS_ONLY = re.compile(r"(?!.*\balert).*\b(sms|textos?)\b.*")
+OTHER_SUBJECT = re.compile(r"^(?!.*\balert).*\b(bulletin|journal|magazine|papier|newsletter)\b")
 YES, NO = ("oui", "o", "x", "1", "vrai", "true", "yes", "ja"), ("non", "n", "0", "faux", "false", "no", "nee")
 LANGUAGE_NAMES = {
     "fr": "french frans", "nl": "neerlandais flamand dutch vlaams", "de": "allemand german duits",
@@ -51,7 +53,11 @@ def parse_row(person: parser.ListedPerson, country: str) -> Row:
     for line in person.remarks.splitlines():  # "column: value", or only the value if its column has no header
         header, _colon, value = (part.strip() for part in line.partition(":")) if ":" in line else ("", "", line)
         column = _normalize(header)
-        if _is_refusal(column, _normalize(value)):
+        is_refusal = _is_refusal(column, _normalize(value))
+        landlines = [number for number in row.numbers if not phones.is_mobile(number)]
+        if is_refusal and landlines and SMS_ONLY.fullmatch(_normalize(line)):
+            row.numbers = landlines
+        elif is_refusal:
             row.refusal = line
         elif not parser.THIRD_PARTY.search(column):
             _parse_cell(row, column, value, country)
@@ -65,7 +71,8 @@ def _normalize(cell: str) -> str:
 def _is_refusal(column: str, value: str) -> bool:
     if OPT_OUT_COLUMN.search(column):
         return value in YES or (value[:1].isdigit() and value not in NO)  # a tick, or the date of the request
-    return bool(REFUSAL.search(value)) or (bool(CONSENT_COLUMN.search(column)) and value in NO)
+    is_worded = bool(REFUSAL.search(value)) and not OTHER_SUBJECT.search(value)
+    return is_worded or (bool(CONSENT_COLUMN.search(column)) and value in NO)
 
 
 def _parse_cell(row: Row, column: str, value: str, country: str) -> None:

@@ -13,6 +13,7 @@ from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import Proposal, Source
 from boucle.during.watch.open_items import queries as open_items
 from boucle.during.watch.open_items.actions import escalation
+from boucle.during.watch.sources.engine import awareness
 from boucle.during.watch.sources.proposals import actions
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
@@ -237,3 +238,7 @@ def test_a_gauge_and_a_warning_make_one_item_and_one_sms(
         assert len(set_level(river, level)) == 1 and Proposal.objects.count() == 2
         sms_jobs.send_all_due()
         assert len(gateway.sent) == count
+
+
+def test_a_warning_has_the_phenomena_of_both_its_type_and_its_name():
+    assert awareness.parse_phenomena("10; Rain", "Vigilance orange pluie-inondation") == ("rain", "flood")

@@ -7,9 +7,10 @@ from django.conf import settings
 from django.core import mail
 
 from boucle.during.watch.alerts import exports
+from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.models import AlertSubscriber, PublicAlert
+from boucle.during.watch.models import AlertSubscriber, ExternalAlert, PublicAlert
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.subscribers import audience, queries
 from boucle.during.watch.subscribers.actions import dispatch
@@ -243,3 +244,9 @@ def test_the_public_page_gives_no_all_clear_during_another_crisis(crew, client):
     assert "reprendre" in client.get("/t/bron/alerts/").text
     situations.situation(crew.room.situation.territory, by=crew.mayor)
     assert "reprendre" not in client.get("/t/bron/alerts/").text
+
+
+def test_the_end_of_an_alert_does_not_give_the_all_clear_during_an_official_warning(crew, monkeypatch):
+    monkeypatch.setattr(alerts_queries, "list_warnings", lambda territory: [ExternalAlert(severity="Extreme")])
+    end = publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
+    assert "reprendre" not in str(end.texts)

@@ -125,3 +125,14 @@ def test_an_import_accounts_for_each_row_and_can_be_repeated(crew, client):
         report = client.post(STAFF_URL, data).context["report"]
         assert (report.added, report.known) == expected and "Luce Essai" in report.warnings[0]
     assert list_confirmed("destination") == [("+33639980002",), ("anne@example.org",), ("+33465710003",)]
+
+
+def test_an_import_never_enrols_again_somebody_who_left(crew, client):
+    rows = "Nom;Téléphone;Remarque\nAnne Essai;06 39 98 00 02;\nPaul Essai;04 65 71 00 03;ne veut pas de SMS\n"
+    client.force_login(crew.mayor)
+    for _ in range(2):
+        data = {"do": "import", "have_agreed": "on", "list": SimpleUploadedFile("liste.csv", rows.encode())}
+        report = client.post(STAFF_URL, data).context["report"]
+        assert ("+33465710003",) in list_confirmed("destination")
+        subscriptions.unsubscribe(AlertSubscriber.objects.filter(destination="+33639980002"))
+    assert (report.added, report.known) == (0, 1) and "Anne Essai" in report.skipped[0]

@@ -34,8 +34,8 @@ def parse_level(value: str) -> int:
 
 
 def parse_phenomena(value: str, event: str) -> tuple[str, ...]:
-    """Return the phenomena of `13; rain-flood`, or else those that the event's name mentions."""
+    """Return the phenomena of a type such as `13; rain-flood`, and those that the event's name mentions."""
     number = re.match(r"\s*(\d{1,2})\b", value)
-    if number and int(number[1]) in PHENOMENA:
-        return PHENOMENA[int(number[1])]
-    return tuple(name for name, pattern in KEYWORDS.items() if re.search(rf"\b(?:{pattern})\b", text.fold(event)))
+    coded = PHENOMENA.get(int(number[1]), ()) if number else ()
+    named = [name for name, pattern in KEYWORDS.items() if re.search(rf"\b(?:{pattern})\b", text.fold(event))]
+    return tuple(dict.fromkeys([*coded, *named]))

@@ -39,7 +39,9 @@ def import_subscribers(*, territory: Territory, user: User, file: BinaryIO, name
             continue
         template = _("%(name)s (%(source)s): %(problem)s.")
         report.warnings += [template % {**vars(person), "problem": problem} for problem in row.problems]
-        if row.numbers or row.emails:
+        if any(map(queries.has_unsubscribed, [*row.numbers, *row.emails])):
+            _report_skipped(report, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
+        elif row.numbers or row.emails:
             _enrol_person(report, person, row, territory, user)
         else:
             _report_skipped(report, person, _("no usable phone number or email address"))

@@ -11,7 +11,7 @@ from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.models import AlertSubscriber
+from boucle.during.watch.models import AlertSubscriber, Unsubscription
 from boucle.during.watch.subscribers import queries
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.accounts.models import User
@@ -26,6 +26,7 @@ from boucle.foundation.sms.actions import enqueue, receive
 from boucle.foundation.territories.models import Territory
 
 MAX_CODES_A_DAY = 5  # to one number or address
+UNSUBSCRIPTION_RETENTION = timedelta(days=3 * 365)
 MAX_WRONG_CODES = 5
 MAX_UNCONFIRMED_SMS = 500  # a day, on the whole site: a robot must not spend the credit that alerts need
 CODE_SMS_VALIDITY = timedelta(hours=1)
@@ -172,7 +173,17 @@ def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
     return count
 
 
+@transaction.atomic
+def unsubscribe(subscribers: QuerySet[AlertSubscriber]) -> None:
+    for destination in subscribers.values_list("destination", flat=True):
+        Unsubscription.objects.update_or_create(
+            digest=queries.hash_destination(destination), defaults={"at": clock.now()}
+        )
+    remove_subscribers(subscribers)
+
+
 def purge_unconfirmed() -> int:
+    Unsubscription.objects.filter(at__lt=clock.now() - UNSUBSCRIPTION_RETENTION).delete()
     return remove_subscribers(
         AlertSubscriber.objects.filter(confirmed_at=None, created_at__lt=clock.now() - queries.CODE_VALIDITY)
     )

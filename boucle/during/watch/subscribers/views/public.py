@@ -92,7 +92,7 @@ def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
     if subscriber is not None:
         layout.set_nearest_page_context(request, subscriber.territory)
         if request.method == "POST":
-            subscriptions.remove_subscribers(
+            subscriptions.unsubscribe(
                 AlertSubscriber.objects.filter(territory=subscriber.territory_id, destination=subscriber.destination)
             )
             subscriber = None

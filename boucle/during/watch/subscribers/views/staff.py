@@ -40,7 +40,7 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_page_context(request, territory, None)
     action, subscribers = request.POST.get("do"), queries.select_subscribers(territory)
     if action == "remove":
-        subscriptions.remove_subscribers(subscribers.filter(pk=get_post_int(request, "subscriber")))
+        subscriptions.unsubscribe(subscribers.filter(pk=get_post_int(request, "subscriber")))
         messages.success(request, _("This subscription is deleted."))
         return redirect("watch:subscribers", slug)
     form = EnrolForm(request.POST if action == "enrol" else None, territory=territory)
