@@ -213,6 +213,15 @@ def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
     assert Contact.objects.get().phone == "voir sa fille"
 
 
+def test_a_deputy_is_linked_by_name_and_an_unknown_principal_is_reported(db: None) -> None:
+    section = plan_entries.section(Content.DIRECTORY)
+    text = "Nom;Fonction;Remplace\nBéa Roux;Logistique;\nCarl Petit;Adjoint;ROUX Bea\nGil Morel;Police;Inconnu\n"
+    for is_trial in (True, False):
+        (note,) = run_import(section, text, is_trial=is_trial).notes
+        assert "Police" in note and "Inconnu" in note and Person.objects.exists() is not is_trial
+    assert Person.objects.get(function="Adjoint").stands_in_for.function == "Logistique"
+
+
 def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     text = (

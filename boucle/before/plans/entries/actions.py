@@ -166,20 +166,23 @@ def add_entries(
     return created
 
 
-def link_deputies(section: Section, titles: Mapping[int, str]) -> None:
-    """Link each deputy to the person they stand in for, unless two people would stand in for each other.
+def link_deputies(section: Section, principals: Mapping[int, str]) -> list[Person]:
+    """Link each deputy to the person they stand in for, and return the deputies who could not be linked.
 
-    `titles` maps each deputy's id to the job title of the person whom the deputy replaces.
+    `principals` maps each deputy's id to the job title or the name of the person whom the deputy replaces.
+    Two people cannot stand in for each other.
     """
-    people = {person.pk: person for person in Person.objects.filter(section=section).order_by("-position")}
-    functions = {" ".join(text.tokenize(person.function)): person for person in people.values()}
-    linked = []
-    for pk, function in titles.items():
-        chosen = functions.get(" ".join(text.tokenize(function)))
+    people = Person.objects.filter(section=section).select_related("contact").order_by("-position")
+    by_id = {person.pk: person for person in people}
+    by_label = {frozenset(text.tokenize(person.contact.name)): person for person in people if person.contact}
+    by_label |= {frozenset(text.tokenize(person.function)): person for person in people}
+    for pk, label in principals.items():
+        chosen = by_label.get(frozenset(text.tokenize(label)))
         if chosen is not None and chosen.pk != pk and chosen.stands_in_for_id != pk:
-            people[pk].stands_in_for = chosen
-            linked.append(people[pk])
-    Person.objects.bulk_update(linked, ["stands_in_for"])
+            by_id[pk].stands_in_for = chosen
+    deputies = [by_id[pk] for pk in principals]
+    Person.objects.bulk_update(deputies, ["stands_in_for"])
+    return [deputy for deputy in deputies if deputy.stands_in_for_id is None]
 
 
 @transaction.atomic

@@ -80,12 +80,20 @@ def import_entries(
     row_importer = RowImporter(section, type_, mapping, rows, variety)
     report.variety = row_importer.cells.variety
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
-    if not is_trial:
+    if not is_trial or any(row_importer.deputies):  # a preview links deputies too, to name those who fail
         created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
-        if any(row_importer.deputies):
-            functions = {entry.pk: title for entry, title in zip(created, row_importer.deputies, strict=True) if title}
-            actions.link_deputies(section, functions)
+        principals = {entry.pk: label for entry, label in zip(created, row_importer.deputies, strict=True) if label}
+        if principals:
+            report.notes += _link_deputies(section, principals)
+        transaction.set_rollback(is_trial)
     return report
+
+
+def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]:
+    """Link the deputies and return a warning for each failure."""
+    warning = _("“%(deputy)s” could not be set as the deputy of “%(principal)s”. Choose whom they replace by hand.")
+    unlinked = actions.link_deputies(section, principals)
+    return [warning % {"deputy": deputy, "principal": principals[deputy.pk][:120]} for deputy in unlinked]
 
 
 def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str], list[str]]:
@@ -122,7 +130,7 @@ class RowImporter:
             if _has_choices(base_field)
         }
         self.cells = RowParser(section.content, columns, rows, choices, variety)
-        self.deputies: list[str] = []  # job title that each imported row stands in for
+        self.deputies: list[str] = []  # whom each imported row stands in for
         entries = type_.model._default_manager.filter(section=section)
         related = ("contact",) if type_.has_contact else ()
         self.seen = {self.get_key(entry) for entry in entries.select_related(*related)}

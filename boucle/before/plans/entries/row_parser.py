@@ -22,7 +22,7 @@ TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKE
 
 @dataclass
 class ParsedRow:
-    """Form data for one imported row. `deputy_of` is the job title that this person stands in for."""
+    """Form data for one imported row. `deputy_of` is the job title or name of the person whom it replaces."""
 
     data: dict[str, str]
     notes: list[str] = field(default_factory=list)
