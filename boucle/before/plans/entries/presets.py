@@ -49,7 +49,11 @@ def list_preset_messages(territory: Territory) -> list[PresetMessage]:
 
 
 def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
-    """Select the entries of the plans in or shared with the territory, and the public ones of its ancestors."""
+    """Select the plan entries that a territory may use, published or not.
+
+    It may use every entry of the plans that it contains or that were shared with it. From the plans of a wider
+    territory, it may use public entries only.
+    """
     inside = Within.objects.filter(outside=territory).values("inside")
     own = Plan.objects.filter(Q(territory__in=inside) | Q(pk__in=territory.shared_plans.values("pk")))
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")

@@ -33,8 +33,9 @@ class ContactDetails:
 def compute_retention_date(contribution: Contribution | None) -> date:
     """Return the date until which a contact is kept.
 
-    With a situation, this is 90 days after it closed or, while it is open, 90 days after its next end review. Without a
-    situation, it is 400 days from today.
+    - Closed situation: 90 days after the closing.
+    - Open situation: 90 days after the day on which staff must next decide whether to close it (`end_review_on`).
+    - No situation: 400 days from today.
     """
     situation = contribution.situation if contribution else None
     return clock.today() + RETENTION_WITHOUT_SITUATION if situation is None else _get_retention_date(situation)

@@ -1,6 +1,7 @@
 """Email reminders of upcoming and overdue deadlines.
 
-A deadline is announced 60 days ahead, 14 days ahead and once it is late. Each run sends a person at most one email.
+A legal deadline is announced 60 days ahead, 14 days ahead and once it is late. An exercise is announced only ahead,
+and a section review only when late. Each run sends a person at most one email.
 """
 
 from collections import defaultdict
