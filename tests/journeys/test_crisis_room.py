@@ -55,7 +55,7 @@ def test_four_roles_play_from_the_first_signal_to_the_second_report(browser: Bro
             page.context.set_default_timeout(PATIENCE)
             sign_in(page, live_server, User.objects.get(email=member.email))
             page.goto("/account/")
-            page.get_by_role("link", name="Salle de crise").first.click()
+            page.get_by_role("link", name="Crises").first.click()
         play_evening(Evening(*windows, reach_minute, check_page))
     facts = {str(fact.what): fact.figure for fact in registry.list_facts(exercise.get().situation)}
     assert (facts["Signaux confirmés"], facts["Signaux démentis"]) == (1, 1)
@@ -82,7 +82,7 @@ def play_evening(evening: Evening) -> None:
     follow(evening.mayor, "Vue d’ensemble")
     expect(evening.mayor.locator(".spot-road, .spot-task")).to_have_count(2)
     evening.look(evening.mayor)
-    follow(evening.mayor, "Où est passé le temps")
+    follow(evening.mayor, "Débriefing")
     expect(evening.mayor.locator("main")).to_contain_text("silence")
     evening.look(evening.mayor)
     follow(evening.mayor, "Préparer le débriefing")
@@ -94,7 +94,7 @@ def play_evening(evening: Evening) -> None:
 
 def follow(page: Page, *links: str) -> None:
     for words in links:
-        page.locator("main").get_by_role("link", name=words).first.click()
+        page.locator("main, .staff-menu").get_by_role("link", name=words).first.click()
         page.wait_for_load_state()
 
 
@@ -132,7 +132,7 @@ def close_road(evening: Evening) -> None:
 
 def send_alert(evening: Evening) -> None:
     writer, mayor = evening.press, evening.mayor
-    follow(writer, "Alertes", "Écrire une alerte")
+    follow(writer, "Communication", "Écrire une alerte")
     writer.locator("[name=event]").select_option("flood")
     writer.locator("[name=ready]").first.check()
     evening.look(writer)
@@ -149,7 +149,7 @@ def send_alert(evening: Evening) -> None:
 
 def sign_report(evening: Evening, sentence: str) -> None:
     writer, mayor = evening.press, evening.mayor
-    follow(writer, "Points de situation")
+    follow(writer, "Communication", "Points de situation")
     press(writer, "Commencer le")
     evening.look(writer)
     press(writer, "demander la signature", changed=sentence)

@@ -47,7 +47,7 @@ def sign_in(page: Page, user: User) -> None:
     page.fill("input[name=password]", accounts.PASSWORD)
     page.locator("main form").first.get_by_role("button").first.click()
     page.wait_for_url("**/moderation/")
-    expect(page.get_by_role("heading", level=1)).to_have_text("En attente de ma décision")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Mon accueil")
 
 
 def state(row: Contribution) -> str:

@@ -280,7 +280,7 @@ def test_forty_tasks_are_read_in_as_many_queries_as_four() -> None:
     measures = [one for _ in range(10) for one in plan_active_factories.measured(plan)]
     many = plan_active_factories.activation(plan_active_factories.scenario(plan, measures=measures))
     assert len(plan_active_factories.tasks(many)) == 40
-    assert asked(many) == asked(few) <= 46  # 16 of them look for a real crisis beside the exercise
+    assert asked(many) == asked(few) <= 50  # 16 of them look for a real crisis beside the exercise
 
 
 def test_the_board_of_four_tasks_is_light(activation: Activation) -> None:

@@ -195,8 +195,8 @@ def test_the_whole_closing_by_the_pages(made: Situation, signed_in: SignedIn) ->
     client = signed_in(accounts.coordinator(made.territory))
     assert client.get(page(made, "situation_close")).status_code == 200
     answer = client.post(page(made, "situation_close"), {"step": "close", "fiches": [stored.pk]}, follow=True)
-    text = answer.content.decode()
-    assert answer.redirect_chain == [(page(made), 302)]
+    text = client.get(page(made)).content.decode()
+    assert answer.redirect_chain == [(f"/room/{made.pk}/debrief/", 302)]
     assert "Closed and archived" in text
     assert "archive.csv" in text
     for name in ("situation", "situation_close"):

@@ -238,8 +238,8 @@ def test_query_count_does_not_grow_with_kinds(some: Territory, django_assert_max
         library.article(territory=some, title=f"Eau {number}")
     search.work()
     banner.list_banner_alerts(Territory.objects.get(pk=some.pk))  # the layout loads them once per revision
-    by_words = {"?q=eau": 11, "?q=eau&vue=dates&tri=pertinence": 9, "?q=eau+clé+introuvable": 14}
-    of_one_kind = {"?q=eau&quoi=sheet": 12, "?q=eau+clé+introuvable&quoi=sheet": 17}
+    by_words = {"?q=eau": 12, "?q=eau&vue=dates&tri=pertinence": 10, "?q=eau+clé+introuvable": 15}
+    of_one_kind = {"?q=eau&quoi=sheet": 13, "?q=eau+clé+introuvable&quoi=sheet": 18}
     for query, most in {"": 7, "?vue=dates": 10, **by_words, **of_one_kind}.items():
         with django_assert_max_num_queries(most):
             read(some, query)

@@ -180,10 +180,10 @@ def test_a_message_above_the_helpers_level_is_withheld(
     for response in (Client().post(path, data), staff.post(f"{staff_path(need)}do/", data)):
         page = response.content.decode()
         assert response.status_code == 422 and f"{text}</textarea>" in page and "pas assez vérifié" in page
-    assert not Note.objects.exists() and not need.notifications.filter(event=Event.NOTE).exists()
+    assert Note.objects.get().is_withheld and not need.notifications.filter(event=Event.NOTE).exists()
     volunteers_actions.set_trust(offer=match.offer, user=user, trust=level)
     read(Client(), path, **data)
-    assert Note.objects.get().text == text
+    assert Note.objects.get(is_withheld=False).text == text
 
 
 def test_a_withheld_emergency_reaches_staff(place: Territory) -> None:
@@ -191,4 +191,4 @@ def test_a_withheld_emergency_reaches_staff(place: Territory) -> None:
     match = exchange_factories.agreed(need, exchange_factories.offer(place)[0])
     data = {"match": match.pk, "do": "write", "text": "Ma fille de 4 ans est inconsciente et ne respire plus"}
     page = Client().post(f"/neighbours/need/{secret}/match/", data).content.decode()
-    assert "112" in page and exchange_factories.items("need")[0].is_urgent and not Note.objects.exists()
+    assert "112" in page and exchange_factories.items("need")[0].is_urgent and Note.objects.get().is_withheld

@@ -123,7 +123,7 @@ def test_an_alarming_message_reaches_staff_even_after_the_match(place: Territory
         workflow.record_outcome(match=match, is_helper=False, happened=True)
     assert CALL_NOW in read(Client(), f"/neighbours/offer/{secret}/match/", match=match.pk, do=do, text=GRAVE)
     assert exchange_factories.items("need", unattended=True)[0].is_urgent
-    assert Note.objects.exists() == (do == "write" and not is_over)
+    assert Note.objects.filter(is_withheld=False).exists() == (do == "write" and not is_over)
 
 
 def test_neighbours_cannot_close_an_urgent_need(place: Territory) -> None:

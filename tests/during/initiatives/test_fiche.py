@@ -217,7 +217,7 @@ def test_a_fiche_takes_a_fixed_number_of_queries(
     lyon: Territory, client: Client, django_assert_max_num_queries: DjangoAssertNumQueries
 ) -> None:
     row = initiatives_factories.published(lyon)
-    with django_assert_max_num_queries(13):  # including related content and active alerts
+    with django_assert_max_num_queries(14):  # including related content and active alerts
         page(client, row)
     initiatives_factories.several(lyon, 5)
     lifecycle_actions.verify(contribution=row, by=rules.Principal(user=accounts.coordinator(lyon)))

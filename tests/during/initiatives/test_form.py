@@ -183,7 +183,7 @@ def test_a_situation_opens_its_own_themes(lyon: Territory) -> None:
     situation = contributions_factories.situation(lyon)
     situation.themes.add(contributions_factories.theme("manger"))
     filled = forms.InitiativeForm(build_form_data(theme="chaleur"), territory=lyon, situation=situation)
-    assert [slug for slug, _ in filled.fields["theme"].choices] == ["manger"]
+    assert [slug for slug, _ in filled.fields["theme"].choices] == ["", "manger"]
     assert list(filled.errors) == ["theme"]
 
 

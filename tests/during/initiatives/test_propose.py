@@ -46,7 +46,7 @@ def test_a_failed_search_prefills_the_form(lyon: Territory, client: Client) -> N
     html = client.get(PROPOSE, {"q": "recharge de vélo\x00", "ou": "Bron", "theme": "recharge"}).content.decode()
     assert 'value="recharge de vélo"' in html
     assert 'value="Bron"' in html
-    assert re.search(r'value="recharge"[^>]*checked', html)
+    assert re.search(r'value="recharge"[^>]*selected', html)
 
 
 def test_sending_gives_a_reference_and_a_private_link_that_works(lyon: Territory, client: Client) -> None:

@@ -18,7 +18,7 @@ from tests.factories.watch import Crew
 
 CAP = "{urn:oasis:names:tc:emergency:cap:1.2}"
 ATOM = "{http://www.w3.org/2005/Atom}"
-PUBLIC_QUERIES, ROOM_QUERIES = 7, 13
+PUBLIC_QUERIES, ROOM_QUERIES = 8, 15
 
 
 @scenes.scene

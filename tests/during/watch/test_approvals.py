@@ -103,7 +103,10 @@ def test_a_writer_signs_their_own_report_with_a_logged_reason(crew: Crew, client
     url = reverse("watch:sign_report", args=[crew.room.pk, report.uid])
     client.post(url, {"version": report.version})
     assert not SituationReport.objects.exclude(signed_at=None).exists()
+    watch.signal(crew.room, "Un arbre barre la route")
     client.post(url, {"version": report.version, "override_reason": REASON})
+    signed = SituationReport.objects.get()
+    assert signed.override_reason == REASON and signed.figures != report.figures
     assert crew.room.entries.get(kind=EntryKind.DECISION).reason == REASON
     assert list_items() == []
     with pytest.raises(DatabaseError), transaction.atomic():

@@ -69,7 +69,7 @@ def test_wall_query_count_does_not_grow_with_signals(
         MessageDraft(f"Arbre tombé au numéro {n}", Origin.PHONE, lat=45.73, lon=4.9 + n / 1000) for n in range(count)
     ]
     ingest_messages(room=crew.room, drafts=drafts)
-    with django_assert_max_num_queries(78):
+    with django_assert_max_num_queries(80):
         read_board(client, crew)
 
 

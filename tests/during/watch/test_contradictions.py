@@ -1,6 +1,7 @@
 """The site never says both that something is true and that it is false, and corrects what it has emailed."""
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from django.core import mail
@@ -130,3 +131,14 @@ def test_a_denial_that_comes_true_after_closing_is_taken_back(crew, client, is_d
     actions.confirm_signal(signal=signal or receive(crew, witness), user=crew.mayor, evidence=SEEN)
     page = client.get(reverse("watch:notice", args=[denial.contribution.reference]))
     assert page.context["is_wrong"] and "encore valable" not in page.text + client.get("/t/bron/checked/").text
+
+
+def test_a_published_zone_reopens_the_denial_that_it_contradicts(crew, client):
+    rumour = receive(crew, "On dit que le quai Bas est inondé", Origin.RESIDENT)
+    deny(crew, rumour)
+    content = {"title": "Le quai Bas est au sec", "said": "Le quai Bas est inondé"}
+    denial = notices_actions.publish_notice(signal=rumour, user=crew.mayor, content=content)
+    client.force_login(crew.mayor)
+    zone = {"kind": "flood", "streets": "quai Bas", "publish": 1, "form_key": uuid4()}
+    client.post(reverse("watch:map", args=[crew.room.pk]), zone)
+    assert Signal.objects.get(pk=denial.signal_id).rung == VerificationLevel.REPORTED

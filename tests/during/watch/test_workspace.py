@@ -9,6 +9,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans.models import Activation
+from boucle.during.watch.alerts import initial_data
 from boucle.during.watch.models import FieldMember, LogEntry, Room
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
@@ -176,3 +177,14 @@ def test_a_type_button_never_ends_an_emergency(crew):
     )
     signal.refresh_from_db()
     assert signal.is_open and "C’est une urgence" in page.text
+
+
+def test_a_second_crisis_has_its_own_hazard_and_shows_what_waits_in_the_first(crew):
+    watch.signal(crew.room, "Mon voisin est coincé dans sa cave")
+    territory = crew.room.situation.territory
+    with an_hour_later():
+        room = start(crew.mayor, territory, event="accident-industriel").url
+    client = client_for(crew.mayor)
+    room_id = int(re.search(r"\d+", room)[0])
+    assert "dans une autre crise" in client.get(reverse("watch:signals", args=[room_id])).text
+    assert initial_data.build_blank_initial(Room.objects.get(pk=room_id))["event"] == "industry"

@@ -18,7 +18,7 @@ def test_it_shows_what_the_doctor_finds_with_what_to_do() -> None:
     findings = list(diagnostics.run_diagnostics())
     assert all(finding.what in page for finding in findings if finding.level != "ok")
     assert insert_no_break_spaces("Lancez : boucle territories load, puis boucle territories open CODE") in page
-    assert "État du site" in client.get("/account/").content.decode()
+    assert "État du site" in client.get("/account/people/").content.decode()
 
 
 def test_others_do_not_see_it() -> None:

@@ -111,7 +111,7 @@ class AlertForm(forms.Form):
         self.place = place
         self.main, *self.others = phrases.list_languages(place.country)
         language = initial_data.get_preset_language()
-        self.set_choices("event", phrases.list_presets("events", language))
+        self.set_choices("event", [("", "—"), *phrases.list_presets("events", language)])
         is_end = phrases.ALL_CLEAR in (self.initial.get("ready") or ())
         steps = [step for step in phrases.list_presets("steps", language) if is_end or step[0] != phrases.ALL_CLEAR]
         self.set_choices("ready", steps)

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.entries.presets import PresetMessage
+from boucle.before.plans.models import Scenario
 from boucle.during.watch.alerts.engine import areas, phrases
 from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.during.watch.models import PublicAlert, Room
@@ -36,10 +37,19 @@ def compute_expiry(hours: int) -> datetime:
     return end.replace(minute=0, second=0, microsecond=0) + timedelta(hours=bool(end.minute))
 
 
+def find_hazard(room: Room) -> str:
+    """Return the hazard of the crisis's scenario, or else the one that its name mentions, or else ""."""
+    hazard = Scenario.objects.filter(activations__situation=room.pk).values_list("hazard", flat=True).first()
+    events = phrases.list_presets("events", get_preset_language())
+    named = (code for code, label in events if code != phrases.OTHER_EVENT and fold(label) in fold(room.situation.name))
+    return hazard or next(named, "")
+
+
 def build_blank_initial(room: Room) -> dict[str, Any]:
     country = room.situation.territory.country
     return {
         "uid": ids.uuid7(),
+        "event": find_hazard(room),
         "expires_at": compute_expiry(DEFAULT_HOURS),
         "communes": [commune.code for commune in room.situation.communes.all()],
         "languages": list(phrases.COUNTRY_LANGUAGES.get(country, phrases.DEFAULT_LANGUAGES)[1:]),
@@ -81,7 +91,7 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
     initial = build_blank_initial(room)
     return {
         **initial,
-        "event": message.hazard or phrases.OTHER_EVENT,
+        "event": message.hazard or initial["event"] or phrases.OTHER_EVENT,
         f"headline{suffix}": " ".join(sentences[:HEADLINE_SENTENCES]),
         f"steps{suffix}": "\n".join(sentences[HEADLINE_SENTENCES:]),
         "languages": list({*initial["languages"], *([] if is_main else [language])}),

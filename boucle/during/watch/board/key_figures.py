@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.board import count_roll_call
 from boucle.before.plans.entries.presets import PresetMessage
-from boucle.before.plans.models import Recipient, Refuge, Scenario
+from boucle.before.plans.models import Recipient, Refuge
 from boucle.during.exchange.enums import SAFE_OUTCOMES
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
 from boucle.during.watch.alerts import initial_data
@@ -69,11 +69,7 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
 
 def get_first_steps(room: Room) -> FirstSteps:
     messages = [] if PublicAlert.objects.filter(room=room).exists() else initial_data.list_preset_messages(room)
-    hazard = (
-        Scenario.objects.filter(activations__situation=room.pk).values_list("hazard", flat=True).first()
-        if messages
-        else ""
-    )
+    hazard = initial_data.find_hazard(room) if messages else ""
     fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
     has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
     registered = RegisteredPerson.objects.filter(territory=room.situation.territory_id)

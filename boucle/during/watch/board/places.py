@@ -16,18 +16,21 @@ from boucle.commons.search.lists import clusters
 from boucle.during.exchange.board import queries as board_queries
 from boucle.during.watch.enums import MessageCategory, Topic, VerificationLevel
 from boucle.during.watch.models import Notice, Room, Signal, Zone
+from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.signals import queue
 from boucle.during.watch.zones import address_base, engine
 from boucle.foundation.core import tiles
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_within
 
 WIDTH, HEIGHT = 480, 400
 MAX_SIGNALS, MAX_HELP_POINTS = 40, 300
@@ -84,7 +87,7 @@ class Map:
 
 
 def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
-    zones = [_locate_zone(zone) for zone in room.zones.filter(ended_at=None).select_related("service")]
+    zones = [_locate_zone(zone) for zone in _select_zones(room)]
     return [
         *filter(None, zones),
         *_list_signal_places(room),
@@ -92,6 +95,16 @@ def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
         *_list_shelter_places(room),
         *_list_need_places(room, needs),
     ]
+
+
+def _select_zones(room: Room) -> QuerySet[Zone]:
+    """Select the room's zones in force and, in a real crisis, those of the territory's other real crises."""
+    is_shared = Q(
+        match_within([room.situation.territory_id], "room__situation__territory"),
+        room__situation__nature__in=PUBLIC_NATURES,
+    )
+    is_shown = Q(room=room) if is_exercise(room) else is_shared
+    return Zone.objects.filter(is_shown, ended_at=None).select_related("service")
 
 
 def _locate_zone(zone: Zone) -> Place | None:
@@ -110,7 +123,7 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
     """Return what the map cannot show. Long lists end with a link to the page that holds the rest."""
     items = [
         UnlocatedItem(zone.get_kind_display(), zone.title, reverse("watch:zone", args=[room.pk, zone.pk]))
-        for zone in room.zones.filter(ended_at=None).select_related("service")
+        for zone in _select_zones(room)
         if _locate_zone(zone) is None
     ]
     for shelter in room.shelters.filter(closed_at=None, lat=None):

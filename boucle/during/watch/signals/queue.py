@@ -10,9 +10,12 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models import Message, Observation, Room, Signal
+from boucle.during.watch.queries import is_exercise
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.territories.queries import match_within
 
 MAX_SHOWN = 50  # messages on the page of a signal
 UNREAD_ORDER = ("-is_urgent", "-id")
@@ -167,3 +170,12 @@ def list_message_rows(signal: Signal) -> list[MessageRow]:
 def _list_contacts(message: Message) -> list[Contact]:
     submitted = list(message.contribution.contacts.all()) if message.contribution else []
     return [*submitted, *([message.contact] if message.contact else [])]
+
+
+def count_waiting_elsewhere(room: Room) -> int:
+    """Count the urgent or unread signals of the other real rooms of the same territory."""
+    if is_exercise(room):
+        return 0
+    path = "room__situation__territory"
+    others = Signal.objects.filter(OPEN, URGENT | UNREAD, match_within([room.situation.territory_id], path))
+    return others.filter(room__situation__nature__in=PUBLIC_NATURES).exclude(room=room).count()

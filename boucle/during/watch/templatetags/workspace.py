@@ -37,7 +37,7 @@ def start_buttons(user: User) -> dict[str, Any]:
 @register.inclusion_tag("watch/workspace/field_contacts.html")
 def field_contacts(contact: Contact) -> dict[str, Any]:
     member = FieldMember.objects.filter(contact=contact).select_related("room__situation__territory").first()
-    if member is None or member.room.situation.is_closed:
+    if member is None:
         return {}
     return {
         "member": member,

@@ -50,7 +50,6 @@ SECTIONS = (
             Page(_("Overview"), "watch:board", (f"{WATCH}.board.views", f"{WATCH}.open_items")),
             Page(_("Operational map"), "watch:map", (f"{WATCH}.zones",)),
             Page(_("Handover"), "watch:handover", (f"{WATCH}.log.handover",)),
-            Page(_("Debrief"), "watch:debrief", ("boucle.after.lessons.debrief",)),
             Page(
                 _("End of the crisis"),
                 "moderation:situation_close",
@@ -58,6 +57,7 @@ SECTIONS = (
                 ("territory", "slug"),
                 is_for_coordinators=True,
             ),
+            Page(_("Debrief"), "watch:debrief", ("boucle.after.lessons.debrief",)),
         ),
     ),
     Section(

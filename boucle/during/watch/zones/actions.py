@@ -21,6 +21,7 @@ from boucle.during.watch.enums import Channel, Direction, Topic, ZoneKind
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room, Zone
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.verification import actions as verification_actions
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.during.watch.workspace.actions import tasks
 from boucle.during.watch.zones import engine, follow_up
@@ -101,6 +102,7 @@ def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
         communes = alerts_queries.list_communes_in_polygon(territory, engine.add_margin(shape).convex_hull)
         content["territory"] = (communes[0] if len(communes) == 1 else territory).code
     notices_actions.publish_zone_notice(zone=zone, user=user, content=content, point=point)
+    verification_actions.reopen_denials_of_zone(zone)
     _log_publication(zone, _("Told to everybody: “%(title)s”.") % {"title": zone.title}, user, role)
 
 

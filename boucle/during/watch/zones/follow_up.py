@@ -8,7 +8,6 @@ from django.utils.translation import gettext as _
 
 from boucle.before.dominos.models import Service
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
-from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.enums import ZoneKind
 from boucle.during.watch.zones import engine
 from boucle.during.watch.zones.impact import Impact
@@ -67,7 +66,7 @@ def build_alert_initial(impact: Impact) -> dict[str, Any]:
     if zone.kind == ZoneKind.OUTAGE:
         return {"communes": [place.code for place in impact.communes if place.level == Level.COMMUNE]}
     return {
-        "event": "flood" if zone.kind == ZoneKind.FLOOD else phrases.OTHER_EVENT,
+        **({"event": "flood"} if zone.kind == ZoneKind.FLOOD else {}),
         "headline": zone.title,
         "ready": ALERT_STEPS[ZoneKind(zone.kind)],
         "communes": [],

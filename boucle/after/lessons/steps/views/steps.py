@@ -38,6 +38,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories import queries as territories_queries
 
 END_OF_DAY = time(18)
 Labels = tuple[Any, Any, Any]  # a page's title, introduction and button
@@ -52,7 +53,8 @@ def _handle_step_form(
     if form_actions.run_form_action(form, lambda: action(lesson=lesson, user=user, **form.cleaned_data)):
         messages.success(request, _("It is written."))
         return redirect(url)
-    context = {"lesson": lesson, "place": lesson.contribution.territory, **extra_context}
+    place = territories_queries.find_nearest_open(lesson.contribution.territory)
+    context = {"lesson": lesson, "place": place, **extra_context}
     return base.render_form(request, form, base.FormPage(*labels, back=url), context, "step")
 
 

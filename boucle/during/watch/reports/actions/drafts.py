@@ -136,11 +136,16 @@ def _request_signature(report: SituationReport) -> None:
 def refresh_figures(*, report: SituationReport, user: User) -> SituationReport:
     """Recompute the figures up to now; the texts are unchanged."""
     locked = lock_draft(report, user)
-    locked.to_at = clock.now()
-    computed = figures.compute_figures(locked.room, user, locked.from_at, locked.to_at, locked.evacuated)
-    locked.figures = figures.serialize_figures(computed)
+    recount(locked, user)
     save_draft(locked)
     return locked
+
+
+def recount(report: SituationReport, user: User) -> None:
+    """Set the figures and the end of the period to now, without saving."""
+    report.to_at = clock.now()
+    computed = figures.compute_figures(report.room, user, report.from_at, report.to_at, report.evacuated)
+    report.figures = figures.serialize_figures(computed)
 
 
 def lock_draft(report: SituationReport, user: User) -> SituationReport:

@@ -35,6 +35,7 @@ def sign_report(
     _check_sign(locked, user)
     if locked.version != version:
         raise NotAllowedError(_("Somebody wrote in this report since you read it. Read it again, then sign."))
+    drafts.recount(locked, user)  # the draft may be hours old
     room = locked.room
     room.last_report += 1
     room.save(update_fields=["last_report"])

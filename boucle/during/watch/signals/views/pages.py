@@ -39,6 +39,7 @@ def _build_queue_context(request: HttpRequest, inside: RoomContext) -> dict[str,
     query_string = filters.to_query_string()
     return {
         "queue": page,
+        "elsewhere": queue.count_waiting_elsewhere(inside.room),
         "last_message": last_message,
         "max_unread": queue.MAX_UNREAD_IN_ROW,
         "filters": filters,

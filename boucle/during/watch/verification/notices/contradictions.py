@@ -4,10 +4,11 @@ from django.db.models import Q, QuerySet
 
 from boucle.during.watch import rules
 from boucle.during.watch.enums import CapMessageType, VerificationLevel
-from boucle.during.watch.models import Notice, PublicAlert, Signal
+from boucle.during.watch.models import Notice, PublicAlert, Signal, Zone
 from boucle.during.watch.signals import suggestions
 from boucle.during.watch.signals.engine import tokenizer
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.text import fold
 from boucle.foundation.situations.models import Situation
 
 MIN_SHARED_TOKENS = 2
@@ -43,6 +44,17 @@ def list_denials(alert: PublicAlert) -> dict[Notice, bool]:
     # A denial that already resembled the earlier alert was reopened then, so a renewal does not reopen it.
     return {
         each: _resembles(each, alert) and not (alert.follows and _resembles(each, alert.follows)) for each in denials
+    }
+
+
+def list_zone_denials(zone: Zone) -> dict[Notice, bool]:
+    """Map each public denial in the zone's territory to whether it resembles the zone or names one of its streets."""
+    denials = _select_overlapping(zone.room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
+    texts = {each: f"{each.said} {each.contribution.title}" for each in denials}
+    return {
+        each: _count_shared(zone.title, words) >= MIN_SHARED_TOKENS
+        or any(fold(street) in fold(words) for street in zone.streets)
+        for each, words in texts.items()
     }
 
 
