@@ -17,8 +17,9 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
-from tests.factories import accounts, plan_active, plans, watch
+from tests.factories import accounts, contributions, plan_active, plans, watch
 
 
 @scenes.scene
@@ -68,6 +69,14 @@ def test_a_scenario_gives_its_tasks_and_each_step_is_logged(db):
     for verb in ("begin", "finish", "reopen"):
         client_for(user).post(f"/tasks/{task.uid}/move/", {"do": verb})
     assert read_log(task.situation_id).count(task.title) == 4
+
+
+def test_a_scenario_without_measures_starts_a_real_crisis(db):
+    plan = plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron")))
+    scenario = plan_active.scenario(plan)
+    scenario.measures.clear()
+    start(accounts.coordinator(plan.territory), plan.territory, event=f"scenario-{scenario.pk}")
+    assert Activation.objects.get().scenario == scenario and not Task.objects.exists()
 
 
 def test_the_second_person_to_start_a_crisis_is_asked_whether_it_is_the_same(crew):

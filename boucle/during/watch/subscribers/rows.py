@@ -23,6 +23,10 @@ REFUSAL = re.compile(
     r"\bne (veu|souhaite|desire)\w* (plus|pas) (\w+ ){0,4}?(recevoir|alert|sms|message|inscri|contact|appel|preven)"
     r"|\bne (plus|pas) (contacter|alerter|inscrire|envoyer)$|\b(desinscri|desabonn|unsubscrib|uitgeschreven)"
     r"|\brefus\w* (\w+ ){0,2}?(alert|sms|inscri)|^(stop|refus|refuse|ne (veut|souhaite) plus)$"
+    r"|\ba (retirer|supprimer|rayer) de la liste\b|^pas d accord$"
+)
+CALLS_ONLY = re.compile(  # a refusal of calls that leaves SMS welcome
+    r"(?!.*\b(alert|ni\b)).*\bappel\w*.*\b(fixe|(sms|textos?) (uniquement|seulement)|(uniquement|seulement) (par )?sms)"
 )
 SMS_ONLY = re.compile(r"(?!.*\balert).*\b(sms|textos?)\b.*")
 OTHER_SUBJECT = re.compile(r"^(?!.*\balert).*\b(bulletin|journal|magazine|papier|newsletter)\b")
@@ -55,7 +59,9 @@ def parse_row(person: parser.ListedPerson, country: str) -> Row:
         column = _normalize(header)
         is_refusal = _is_refusal(column, _normalize(value))
         landlines = [number for number in row.numbers if not phones.is_mobile(number)]
-        if is_refusal and landlines and SMS_ONLY.fullmatch(_normalize(line)):
+        if is_refusal and row.numbers != landlines and CALLS_ONLY.match(_normalize(line)):
+            row.numbers = [number for number in row.numbers if number not in landlines]
+        elif is_refusal and landlines and SMS_ONLY.fullmatch(_normalize(line)):
             row.numbers = landlines
         elif is_refusal:
             row.refusal = line

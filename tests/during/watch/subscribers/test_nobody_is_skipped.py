@@ -79,6 +79,18 @@ def test_the_import_reads_languages_and_reports_refusals_and_typos(crew):
         assert expected in warning
 
 
+def test_refusing_calls_keeps_the_mobile_and_a_house_number_column_is_read(crew):
+    run_import(
+        crew,
+        "Naam;Straat;Huisnummer;Portable;Remarque\n"
+        "Anne;rue Basse;3;0639980001;ne veut pas d'appel, SMS uniquement\n"
+        "Luce;rue Basse;5;0639980002;ne souhaite pas être appelée sur le fixe\n"
+        "Paul;rue Basse;7;0639980003;à retirer de la liste\n"
+        "Jean;rue Basse;9;0639980004;ne veut pas d'appel ni de SMS\n",
+    )
+    assert sorted(AlertSubscriber.objects.values_list("address", flat=True)) == ["3 rue Basse", "5 rue Basse"]
+
+
 def test_a_file_without_headers_keeps_its_addresses(crew):
     run_import(crew, "Anne Essai;3 rue Basse;0639980001\nPaul Essai;4 rue Haute;0639980002\n")
     assert list(AlertSubscriber.objects.values_list("address", flat=True)) == ["3 rue Basse", "4 rue Haute"]

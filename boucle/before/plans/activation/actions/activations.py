@@ -120,8 +120,8 @@ def activate_scenario(
     """Open a situation, create one task per measure of the scenario, and alert the plan's contacts.
 
     Task deadlines count from `starts_at`, which defaults to now. With `plays_alone`, an exercise's injects play
-    automatically. Idempotent on `form_key`. Raises NotAllowedError if the scenario has no measures, or if `nature` or
-    `starts_at` is invalid.
+    automatically. Idempotent on `form_key`. Raises NotAllowedError if an exercise's scenario has no measures, or if
+    `nature` or `starts_at` is invalid.
     """
     plan = scenario.plan
     rules.check_manage(plan, user)
@@ -131,7 +131,7 @@ def activate_scenario(
         return result
     start = starts_at or clock.now()
     _validate_activation(nature, start)
-    if not queries.list_active_measures(scenario).exists():
+    if nature != Nature.REAL and not queries.list_active_measures(scenario).exists():  # a real crisis cannot wait
         raise NotAllowedError(_("This scenario holds no measure: choose what is to be done first."))
     situation = moderation_situation.activate(
         territory=plan.territory,
