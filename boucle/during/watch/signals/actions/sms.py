@@ -10,6 +10,7 @@ from boucle.during.exchange.register import sms as register_sms
 from boucle.during.watch import actions
 from boucle.during.watch.enums import Origin
 from boucle.during.watch.models import AlertSubscriber
+from boucle.during.watch.signals import senders
 from boucle.during.watch.signals.actions import calls
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.during.watch.signals.reporting import actions as reporting_actions
@@ -23,9 +24,9 @@ from boucle.foundation.territories.models import Territory
 
 
 def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Route an SMS to the territory that last wrote to its sender, or else to the site's newest crisis."""
+    """Route an SMS to the territory that last wrote to its sender or knows them, or else to the newest crisis."""
     text = message.text or _("An SMS without text.")
-    territory = sms_queries.find_last_territory(message)
+    territory = sms_queries.find_last_territory(message) or senders.find_territory(message.number)
     situation = situations_queries.get_current_situation(territory) if territory else list_open_situations().first()
     if situation is not None:
         situation = (
@@ -40,7 +41,7 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
         return True
     territory = territory or territories_queries.list_open_territories().first()
     if territory is not None:
-        _submit_for_review(territory, message.number, text)
+        _submit_for_review(territories_queries.find_nearest_open(territory), message.number, text)
     return territory is not None
 
 
@@ -55,7 +56,8 @@ def _describe_sender(number: str, territory: Territory) -> str:
         return " ".join(filter(None, [str(called), called.contact.name if called.contact else ""]))[:80]
     if person := register_sms.identify_sender(number=number, territory=territory):
         return ", ".join(filter(None, [person.contact.name[:30], person.contact.street]))[:80]
-    subscriber = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False).last()
+    subscribers = AlertSubscriber.objects.filter(territories_queries.match_within([territory.pk]), destination=number)
+    subscriber = subscribers.exclude(confirmed_at=None).last()
     return ", ".join(filter(None, [subscriber.name[:30], subscriber.address]))[:80] if subscriber else ""
 
 

@@ -1,0 +1,27 @@
+"""Find the territory that knows the sender of an SMS."""
+
+from collections.abc import Iterator
+
+from boucle.before.plans.models import Person
+from boucle.during.exchange.models import RegisteredPerson
+from boucle.during.watch.models import AlertSubscriber
+from boucle.foundation.core import phones
+from boucle.foundation.territories.models import Territory
+
+
+def find_territory(number: str) -> Territory | None:
+    """Return the territory whose alert subscribers, register of vulnerable people or plan directory has the number."""
+    subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
+    if subscriber := subscribers.select_related("territory").last():
+        return subscriber.territory
+    matches = (pk for pk, country, written in _list_numbers() if phones.is_same_number(written, number, country))
+    return Territory.objects.filter(pk=next(matches, None)).first()
+
+
+def _list_numbers() -> Iterator[tuple[int, str, str]]:
+    """Yield (territory id, country, number as written)."""
+    for pk, country, numbers in RegisteredPerson.objects.values_list("territory", "territory__country", "phones"):
+        yield from ((pk, country, each) for each in numbers)
+    columns = ("section__plan__territory", "section__plan__territory__country", "contact__phone", "public_phone")
+    for pk, country, *cells in Person.objects.values_list(*columns):
+        yield from ((pk, country, each) for cell in cells for each in phones.split(cell or ""))
