@@ -1,6 +1,7 @@
 """The room's wall dashboard."""
 
 from functools import lru_cache
+from threading import Lock
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
@@ -23,6 +24,7 @@ from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.core import clock, ids
 
 FRAGMENT_CACHE_SECONDS = 2  # a dashboard reloads again if its last event is this recent
+FRAGMENT_LOCK = Lock()  # else every thread renders the same fragment when the cache expires
 
 
 @require_safe
@@ -33,7 +35,8 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     room = ctx.room
     needs = tuple(queries.list_unmet_needs(room, ctx.user))
     if "part" in request.GET:
-        html = render_live_fragment(room, needs, get_language(), clock.now().timestamp() // FRAGMENT_CACHE_SECONDS)
+        with FRAGMENT_LOCK:
+            html = render_live_fragment(room, needs, get_language(), clock.now().timestamp() // FRAGMENT_CACHE_SECONDS)
         if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
             html = render_to_string("watch/open_items/real_crisis.html", build_real_crisis_warning(ctx.user)) + html
         return HttpResponse(html)
