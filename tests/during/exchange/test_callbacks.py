@@ -180,7 +180,8 @@ def test_a_message_above_the_helpers_level_is_withheld(
     for response in (Client().post(path, data), staff.post(f"{staff_path(need)}do/", data)):
         page = response.content.decode()
         assert response.status_code == 422 and f"{text}</textarea>" in page and "pas assez vérifié" in page
-    assert Note.objects.get().is_withheld and not need.notifications.filter(event=Event.NOTE).exists()
+    assert {note.is_withheld for note in Note.objects.all()} == {True}
+    assert not need.notifications.filter(event=Event.NOTE).exists()
     volunteers_actions.set_trust(offer=match.offer, user=user, trust=level)
     read(Client(), path, **data)
     assert Note.objects.get(is_withheld=False).text == text

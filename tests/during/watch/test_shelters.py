@@ -6,16 +6,21 @@ from uuid import uuid4
 import pytest
 from django.core.management import call_command
 from django.test import Client
+from django.urls import reverse
 
 from boucle.before.plans.enums import Content
 from boucle.commons.moderation.actions import close, review
+from boucle.during.exchange.calls import actions as calls_actions
+from boucle.during.exchange.models import RegisteredPerson
+from boucle.during.exchange.register import actions as register_actions
+from boucle.during.exchange.register.parser import ListedPerson
 from boucle.during.watch import actions
 from boucle.during.watch.board import debrief
 from boucle.during.watch.closure.actions import situation as closure
 from boucle.during.watch.enums import Urgency
 from boucle.during.watch.models import Commitment, Household, PublicAlert, RegisterAccess, Shelter
 from boucle.during.watch.open_items.queries import list_open_items
-from boucle.during.watch.reports import figures
+from boucle.during.watch.reports import figures, people
 from boucle.during.watch.reports.actions import drafts, emails
 from boucle.during.watch.reports.exports import edxl, pdf
 from boucle.during.watch.shelters.actions import register
@@ -268,3 +273,38 @@ def test_the_first_screen_names_a_second_crisis_below_the_alert(crew):
     another_room(crew)
     page = Client().get("/").text
     assert page.index("Tempête", page.index("<main")) < page.index("/neighbours/ask/")
+
+
+def test_a_registered_person_in_a_shelter_is_pointed_out_but_not_marked_safe(crew, mayor):
+    territory = crew.room.situation.territory
+    listed = [
+        ListedPerson("Yvonne Le Gall", "", ("0465710011",), "oxygène"),
+        ListedPerson("Paul Roy", "", ("0465710012",)),
+    ]
+    register_actions.import_people(territory=territory, user=crew.mayor, people=listed)
+    registered = list(RegisteredPerson.objects.all())
+    campaign = calls_actions.start_campaign(
+        territory=territory, user=crew.mayor, name="Crue", script="", people=registered
+    )
+    page = arrive(mayor, open_typed(mayor, crew.room), "Mme Le Gall", phone="04 65 71 00 11").text
+    assert reverse("exchange:registered_person", args=[territory.slug, registered[0].pk]) in page
+    hints = [
+        "avant d’envoyer une équipe" in mayor.get(reverse("exchange:one_call", args=[each.pk])).text
+        for each in campaign.callees.order_by("pk")
+    ]
+    assert hints == [True, False]
+    assert mayor.get(reverse("exchange:campaign", args=[campaign.pk])).text.count("avant d’envoyer une équipe") == 1
+    counts = people.count_people(crew.room)
+    assert (counts.not_reached, counts.maybe_sheltered) == (2, 1)
+
+
+def test_unmet_needs_count_an_alarming_note_once_and_guesses_apart(crew, mayor):
+    arrive(mayor, open_typed(mayor, crew.room), needs="Insuline restée à la maison", is_urgent="on")
+    guess, emergency = (
+        watch.signal(crew.room, "Faut-il sortir les poubelles ?"),
+        watch.signal(crew.room, "Odeur de gaz"),
+    )
+    crew.room.signals.filter(pk=guess.pk).update(reading="request", urgency=Urgency.LOW)
+    crew.room.signals.filter(pk=emergency.pk).update(reading="damage", urgency=Urgency.HIGH)
+    counts = people.count_people(crew.room)
+    assert (counts.unmet_needs, counts.unsorted_requests) == (2, 1)

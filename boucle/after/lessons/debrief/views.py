@@ -14,13 +14,15 @@ from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
 from boucle.before.plans.models import Activation, Debrief
 from boucle.during.watch.board.debrief import build_delay_context
+from boucle.during.watch.models import Room, SituationReport
+from boucle.during.watch.reports import sections
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
 
-MAX_EXPECTED_LENGTH = 4000
+MAX_INITIAL_LENGTH = 4000
 RENDERERS = {
     "pdf": (exports.render_pdf, "application/pdf"),
     "odt": (exports.render_odt, "application/vnd.oasis.opendocument.text"),
@@ -34,7 +36,8 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     situation, debrief = ctx.room.situation, queries.find_debrief(ctx.room.situation)
     activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()
-    form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=_build_initial(activation))
+    initial = _build_initial(ctx.room, activation)
+    form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=initial)
     if request.method == "POST":
         accounts_rules.check_coordinate(ctx.user, situation.territory_id)
     if form_actions.run_form_action(
@@ -53,11 +56,15 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_room(request, ctx, "lessons/debrief/debrief.html", context, status=form_actions.get_form_status(form))
 
 
-def _build_initial(activation: Activation | None) -> dict[str, str]:
-    """Prefill the debrief's `expected` field with the tasks that came from the plan, unless the list is too long."""
+def _build_initial(room: Room, activation: Activation | None) -> dict[str, str]:
+    """Prefill `expected` with the plan's tasks and `happened` with the signed reports. A text too long stays empty."""
     tasks = activation.situation.tasks.exclude(origin=None).order_by("id") if activation else ()
-    expected = "\n".join(f"- {task.title} ({task.role})" for task in tasks)
-    return {"expected": expected if len(expected) <= MAX_EXPECTED_LENGTH else ""}
+    reports = SituationReport.objects.filter(room=room).exclude(signed_at=None).order_by("number")
+    texts = {
+        "expected": "\n".join(f"- {task.title} ({task.role})" for task in tasks),
+        "happened": "\n\n".join(filter(None, (sections.load_texts(each)["changed"].text for each in reports))),
+    }
+    return {name: text for name, text in texts.items() if len(text) <= MAX_INITIAL_LENGTH}
 
 
 def _build_lesson_context(situation: Situation, debrief: Debrief | None) -> dict[str, Any]:

@@ -159,7 +159,13 @@ def _build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]
     yield _build_figure(
         "people.not_reached", _("Vulnerable people not reached or not yet safe"), counts.not_reached, calls
     )
+    if counts.maybe_sheltered:
+        label = _("Of these, perhaps in a shelter (same name or phone number)")
+        yield _build_figure("people.maybe_sheltered", label, counts.maybe_sheltered, calls)
     yield _build_figure("people.unmet", _("Unmet needs (open requests)"), counts.unmet_needs, items)
+    if counts.unsorted_requests:
+        label = _("Unsorted messages that may also be requests")
+        yield _build_figure("people.unsorted", label, counts.unsorted_requests, items)
 
 
 def build_open_item_figures(room: Room) -> Iterator[Figure]:

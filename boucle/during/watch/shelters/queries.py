@@ -4,6 +4,7 @@ import re
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
+from uuid import UUID
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, F, OuterRef, Q, QuerySet, Sum, Value
 from django.db.models.functions import Replace
@@ -122,6 +123,11 @@ def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household
     stays = Household.objects.alias(digits=Replace("phone", Value(" ")))
     found = stays.filter(matches, shelter__in=shelters, is_superseded=False).exclude(name="")
     return found.select_related("shelter").order_by(F("left_at").desc(nulls_first=True), "name_key", "id")
+
+
+def build_message_id(key: UUID) -> str:
+    """Return the `external_id` of the message that an alarming check-in note sends to the room."""
+    return f"shelter:{key}"
 
 
 def count_received(room: Room) -> int | None:

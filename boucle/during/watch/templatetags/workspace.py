@@ -1,12 +1,15 @@
 """Template tags that show parts of the crisis workspace on the pages of other apps."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from django import template
 from django.forms import BaseForm
 
+from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.watch import actions
-from boucle.during.watch.models import FieldMember, PublicAlert, Room
+from boucle.during.watch.models import FieldMember, Household, PublicAlert, Room
+from boucle.during.watch.shelters import vulnerable
 from boucle.during.watch.workspace import queries
 from boucle.during.watch.workspace.forms import TaskForm
 from boucle.foundation.accounts import queries as accounts_queries
@@ -56,6 +59,13 @@ def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, Outgo
         sms.number: sms for sms in OutgoingSms.objects.filter(batch__startswith=f"given:{task.uid}:").order_by("pk")
     }
     return [(each, sent.get(phones.find_mobile(each.phone, task.territory.country))) for each in contacts]
+
+
+@register.inclusion_tag("watch/shelters/callees.html")
+def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> dict[str, dict[Callee, Household]]:
+    """Point out the callees on a page who are still to be reached but seem to be in a shelter."""
+    callees = [shown] if isinstance(shown, Callee) else shown
+    return {"stays": vulnerable.find_current_stays((each for each in callees if not each.is_safe), campaign.territory)}
 
 
 @register.simple_tag

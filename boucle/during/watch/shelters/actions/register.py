@@ -138,7 +138,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
     message = ingest.MessageDraft(
         text=f"{draft.needs or _('Somebody may be in danger.')}\n({shelter.name})",
         origin=Origin.FIELD,
-        external_id=f"shelter:{key}",
+        external_id=queries.build_message_id(key),
         place=draft.address[:200],
         contact=contact,
         is_urgent=True,

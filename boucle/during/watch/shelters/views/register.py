@@ -14,16 +14,20 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
+from boucle.during.exchange.models import RegisteredPerson
 from boucle.during.watch.models import Household, Shelter
-from boucle.during.watch.shelters import exports, queries
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.shelters import exports, queries, vulnerable
 from boucle.during.watch.shelters.actions import register
 from boucle.during.watch.shelters.forms import MAX_PAPER_LINES, HouseholdForm, PaperForm, SearchForm
 from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.queries import match_within
 
 PAGE_SIZE = 30
 MAX_NOTE_LENGTH = 4000
@@ -110,11 +114,21 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
     doubts = list(stays.exclude(similar_to=None).select_related("similar_to__shelter")[:PAGE_SIZE])
     register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
     return {
+        "registered": _match_register(shelter, list(page), user),
         "search": search,
         "page": page,
         "doubts": doubts,
         "alternatives": queries.list_alternatives(shelter) if shelter.is_full or shelter.closed_at else [],
     }
+
+
+def _match_register(shelter: Shelter, stays: list[Household], user: User | None) -> dict[RegisteredPerson, Household]:
+    """Find the households that seem to be in the register of vulnerable people, for coordinators only."""
+    territory = shelter.room.situation.territory
+    if not stays or user is None or is_exercise(shelter.room) or not accounts_rules.can_coordinate(user, territory.pk):
+        return {}
+    people = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
+    return vulnerable.match_stays(people.select_related("contact", "territory"), stays, territory.country)
 
 
 def _save_household(

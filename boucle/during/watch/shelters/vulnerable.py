@@ -1,0 +1,32 @@
+"""Match the register of vulnerable people with shelter registers.
+
+A match on a name or phone number is only a hint: it never marks anybody as safe.
+"""
+
+from collections.abc import Iterable
+from typing import TypeVar
+
+from boucle.during.exchange.models import Callee, RegisteredPerson
+from boucle.during.watch.models import Household
+from boucle.during.watch.shelters.queries import build_name_key, select_real_shelters
+from boucle.foundation.core import phones
+from boucle.foundation.territories.models import Territory
+
+Person = TypeVar("Person", Callee, RegisteredPerson)
+
+
+def match_stays(people: Iterable[Person], stays: Iterable[Household], country: str) -> dict[Person, Household]:
+    """Map each person to a stay with the same name or phone number. People without one are left out."""
+    index = {key: stay for stay in stays for key in (stay.name_key, *phones.list_numbers(stay.phone, country)) if key}
+    matches = {}
+    for person in people if index else ():
+        keys = (build_name_key(person.contact.name), *(phones.to_e164(each, country) for each in person.phones))
+        if stay := next((index[key] for key in keys if key in index), None):
+            matches[person] = stay
+    return matches
+
+
+def find_current_stays(callees: Iterable[Callee], territory: Territory) -> dict[Callee, Household]:
+    """Map each callee who seems to be in one of the territory's real shelters to that stay."""
+    stays = Household.objects.filter(shelter__in=select_real_shelters(territory), left_at=None, is_superseded=False)
+    return match_stays(callees, stays.select_related("shelter"), territory.country)
