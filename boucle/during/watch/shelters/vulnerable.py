@@ -12,17 +12,21 @@ from boucle.during.watch.shelters.queries import build_name_key, select_real_she
 from boucle.foundation.core import phones
 from boucle.foundation.territories.models import Territory
 
-Person = TypeVar("Person", Callee, RegisteredPerson)
+Person = TypeVar("Person", bound=Callee | RegisteredPerson)
 
 
 def match_stays(people: Iterable[Person], stays: Iterable[Household], country: str) -> dict[Person, Household]:
     """Map each person to a stay with the same name or phone number. People without one are left out."""
-    index = {key: stay for stay in stays for key in (stay.name_key, *phones.list_numbers(stay.phone, country)) if key}
+    index: dict[str, Household] = {}
+    for stay in stays:
+        index |= dict.fromkeys(filter(None, [stay.name_key, *phones.list_numbers(stay.phone, country)]), stay)
+    if not index:
+        return {}
     matches = {}
-    for person in people if index else ():
-        keys = (build_name_key(person.contact.name), *(phones.to_e164(each, country) for each in person.phones))
-        if stay := next((index[key] for key in keys if key in index), None):
-            matches[person] = stay
+    for person in people:
+        keys = [build_name_key(person.contact.name), *(phones.to_e164(each, country) for each in person.phones)]
+        if known := [key for key in keys if key in index]:
+            matches[person] = index[known[0]]
     return matches
 
 

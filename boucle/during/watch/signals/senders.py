@@ -14,8 +14,8 @@ def find_territory(number: str) -> Territory | None:
     subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
     if subscriber := subscribers.select_related("territory").last():
         return subscriber.territory
-    matches = (pk for pk, country, written in _list_numbers() if phones.is_same_number(written, number, country))
-    return Territory.objects.filter(pk=next(matches, None)).first()
+    matches = [pk for pk, country, written in _list_numbers() if phones.is_same_number(written, number, country)]
+    return Territory.objects.filter(pk__in=matches).first()
 
 
 def _list_numbers() -> Iterator[tuple[int, str, str]]:
