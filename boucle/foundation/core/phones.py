@@ -162,6 +162,8 @@ def _parse(text: str, country: str) -> PhoneNumber | None:
     readings = [_parse_complete(text, country or "FR")]
     if not digits.startswith("0") and "+" not in text and len(digits) > (9 if digits.startswith("32") else 10):
         readings.insert(0, _parse_complete(f"+{digits}", "FR"))  # a spreadsheet or a gateway dropped the plus
+    if country == "BE" and re.fullmatch(r"0[67]\d{8}", digits):  # a French mobile: no Belgian number looks like this
+        readings = [_parse_complete(text, "FR")]
     found = [number for number in readings if number is not None]
     return next(filter(phonenumbers.is_valid_number, found), found[0] if found else None)
 

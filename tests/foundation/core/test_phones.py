@@ -100,3 +100,8 @@ def test_a_number_is_displayed_as_it_is_dialled():
 )
 def test_latin_text_fits_the_gsm_alphabet_and_other_scripts_are_kept(text, expected):
     assert sms.transliterate(text) == expected
+
+
+def test_a_french_mobile_is_recognised_in_a_belgian_town():
+    assert phones.find_mobile("06 39 98 00 02", "BE") == "+33639980002"
+    assert phones.to_e164("063 99 80 00", "BE") == "+3263998000"
