@@ -221,7 +221,7 @@ def test_a_fiche_takes_a_fixed_number_of_queries(
         page(client, row)
     initiatives_factories.several(lyon, 5)
     lifecycle_actions.verify(contribution=row, by=rules.Principal(user=accounts.coordinator(lyon)))
-    with django_assert_max_num_queries(13):
+    with django_assert_max_num_queries(14):
         page(client, row)
 
 

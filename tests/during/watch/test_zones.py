@@ -7,7 +7,9 @@ from django.urls import reverse
 
 from boucle.before.plans.enums import Content
 from boucle.commons.moderation.actions import close
-from boucle.during.exchange.models import Campaign, RegisterAccess
+from boucle.during.exchange.calls import actions as calls_actions
+from boucle.during.exchange.enums import Outcome
+from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.exchange.register.parser import ListedPerson
 from boucle.during.watch.closure import queries as closure_queries
@@ -125,6 +127,20 @@ def test_a_drawing_finds_people_sites_subscribers_and_failures_and_acts_on_them(
     client.logout()
     public = client.get(reverse("watch:notice", args=[zone.notice.contribution.reference])).text
     assert 'class="zone flood"' in public and "spot-" not in public
+
+
+def test_a_zone_calls_again_only_those_who_were_safe(client, crew):
+    register(crew)
+    territory, people = crew.room.situation.territory, RegisteredPerson.objects.all()
+    first = calls_actions.start_campaign(territory=territory, user=crew.mayor, name="Tous", script="", people=people)
+    post_zone(client, crew, streets="rue du Moulin")
+    act(client, Zone.objects.get(), call=1)
+    assert Campaign.objects.get() == first
+    calls_actions.record_call(callee=first.callees.get(contact__name__startswith="Ana"), outcome=Outcome.FINE)
+    act(client, Zone.objects.get(), call=1)
+    assert list_names(Campaign.objects.exclude(pk=first.pk).get().callees.all()) == ["Ana"]
+    figure = client.get(reverse("watch:board", args=[crew.room.pk])).context["figures"][0]
+    assert (figure.count, figure.total) == (0, len(people))
 
 
 def test_a_named_street_matches_written_addresses_without_an_address_base(client, crew):

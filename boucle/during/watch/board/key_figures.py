@@ -6,7 +6,7 @@ The first steps are the preset messages, welfare calls and shelters that the cri
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Count, Q
+from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -44,8 +44,9 @@ class FirstSteps:
 
 def list_key_figures(room: Room) -> list[KeyFigure]:
     roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
-    callees = Callee.objects.filter(campaign__situation=room.pk)
-    calls = callees.aggregate(total=Count("pk"), safe=Count("pk", filter=Q(outcome__in=SAFE_OUTCOMES)))
+    callees = Callee.objects.filter(campaign__situation=room.pk).order_by("campaign_id")
+    outcomes = dict(callees.values_list("contact", "outcome"))  # each person once, by their latest campaign
+    safe = sum(outcome in SAFE_OUTCOMES for outcome in outcomes.values())
     campaigns = reverse("exchange:campaigns", args=[room.situation.territory.slug])
     figures = [
         KeyFigure(
@@ -54,7 +55,7 @@ def list_key_figures(room: Room) -> list[KeyFigure]:
             _("of the crisis cell available"),
             reverse("watch:tasks", args=[room.pk]),
         ),
-        KeyFigure(calls["safe"], calls["total"], _("vulnerable people safe or taken care of"), campaigns),
+        KeyFigure(safe, len(outcomes), _("vulnerable people safe or taken care of"), campaigns),
     ]
     return [figure for figure in figures if figure.total] + _list_shelter_figures(room)
 

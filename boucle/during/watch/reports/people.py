@@ -29,7 +29,7 @@ class PeopleCounts:
 def count_people(room: Room) -> PeopleCounts:
     stays = Household.objects.filter(shelter__in=select_shelters(room))
     totals = stays.aggregate(total=Count("pk"), present=Sum("size", filter=Q(left_at=None), default=0))
-    callees = Callee.objects.filter(campaign__situation=room.pk).select_related("contact").order_by("campaign")
+    callees = Callee.objects.filter(campaign__situation=room.pk).select_related("contact").order_by("campaign_id")
     latest = {each.contact_id: each for each in callees}  # a person in several campaigns counts once
     waiting = [each for each in latest.values() if not each.is_safe]
     unmet, unsorted = _count_requests(room, stays)

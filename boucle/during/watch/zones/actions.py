@@ -12,8 +12,8 @@ from django.utils.translation import gettext as _
 
 from boucle.before.dominos.models import Service
 from boucle.during.exchange.calls import actions as calls_actions
-from boucle.during.exchange.enums import Access
-from boucle.during.exchange.models import Campaign
+from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
+from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.watch import actions, rules
 from boucle.during.watch.alerts import queries as alerts_queries
@@ -127,7 +127,10 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
 
 @transaction.atomic
 def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaign:
-    """Start welfare calls to the zone's registered people, or add the missing ones to its running campaign."""
+    """Start welfare calls to the zone's registered people, or add the missing ones to its running campaign.
+
+    Somebody still to be reached in another campaign of the crisis stays there, with their notes.
+    """
     zone, people = impact.zone, impact.people.inside + (impact.people.unlocated if with_unlocated else [])
     situation = _lock_open_zone(zone).situation
     if is_exercise(zone.room):
@@ -135,6 +138,11 @@ def start_calls(*, impact: Impact, script: str, with_unlocated: bool) -> Campaig
     if not people:
         raise NotAllowedError(_("Nobody of the register is known to be in this zone."))
     name = f"{Truncator(zone.title).chars(105)} ({zone.pk})"
+    running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
+    pending = {each.contact_id: each for each in running.exclude(outcome__in=SAFE_OUTCOMES)}
+    if all(person.contact_id in pending for person in people):
+        return pending[people[0].contact_id].campaign
+    people = [person for person in people if person.contact_id not in pending]
     return calls_actions.start_campaign(
         territory=situation.territory, user=impact.user, name=name, script=script, people=people, situation=situation
     )

@@ -39,6 +39,7 @@ def test_an_area_is_drawn_on_the_map(page, client, live_server):
     for x, y in ((0.4, 0.4), (0.6, 0.4), (0.5, 0.6), (0.3, 0.7)):
         drawing.click(position={"x": box["width"] * x, "y": box["height"] * y})
     page.get_by_role("button", name="Retirer le dernier sommet").click()
+    page.locator("[name=event]").select_option("flood")
     page.locator("[name=ready]").first.check()
     page.locator("form.alert-form > .actions button").click()
     page.get_by_role("heading", name="Destinataires").wait_for()
