@@ -21,6 +21,7 @@ class WatchConfig(AppConfig):
         from boucle.during.watch.log import receivers
         from boucle.during.watch.signals import injects
         from boucle.during.watch.signals.actions import dispatch, sms
+        from boucle.during.watch.workspace.actions import evidence
         from boucle.during.watch.workspace.actions import tasks as workspace_tasks
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.situations.events import action_recorded
@@ -32,6 +33,7 @@ class WatchConfig(AppConfig):
         registry.register_facts("watch", debrief.list_facts)
         inject_played.connect(injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
+        events.everybody_called.connect(evidence.note_calls)
         danger_noted.connect(dispatch.ingest_task_note)
         unsolicited_received.connect(sms.ingest_sms)
         task_changed.connect(receivers.log_task_step)

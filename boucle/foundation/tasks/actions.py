@@ -142,6 +142,15 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
 
 
 @transaction.atomic
+def add_evidence(*, task: Task, evidence: str) -> None:
+    """Append to the evidence of an open task, without changing its status."""
+    locked = _lock_task(task)
+    if locked.is_open and evidence not in locked.evidence:
+        locked.evidence = _clean_field("evidence", " ; ".join(filter(None, [locked.evidence, evidence])))
+        locked.save(update_fields=["evidence"])
+
+
+@transaction.atomic
 def drop_task(*, task: Task, by: User, reason: str) -> Task:
     """Drop a task, with a required reason; idempotent. Fail if it is done."""
     locked = _lock_task(task)
@@ -152,7 +161,7 @@ def drop_task(*, task: Task, by: User, reason: str) -> Task:
     locked.reason = _clean_field("reason", reason)
     if not locked.reason:
         raise NotAllowedError(_("Say why it is dropped."))
-    locked.ended_at, locked.ended_by = clock.now(), by
+    locked.ended_at, locked.ended_by, locked.evidence = clock.now(), by, ""
     return _set_status(locked, TaskStatus.DROPPED, by, locked.reason)
 
 
@@ -224,7 +233,7 @@ def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus
         return locked
     cleaned_evidence = _clean_field("evidence", evidence)
     if target == TaskStatus.DONE:
-        locked.evidence, locked.ended_at = cleaned_evidence, clock.now()
+        locked.evidence, locked.ended_at = cleaned_evidence or locked.evidence, clock.now()
     return _set_status(locked, target, None, cleaned_evidence)
 
 

@@ -36,7 +36,7 @@ class Task(models.Model):
     due_at = models.DateTimeField(null=True, blank=True)
     is_rescue = models.BooleanField(default=False)  # given for an emergency: listed before any deadline
     standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)
-    evidence = models.CharField(max_length=1000, blank=True)  # text or URL
+    evidence = models.CharField(max_length=1000, blank=True)  # text or URL; if open, a sign that it is done
     reason = models.CharField(max_length=500, blank=True)  # why it was dropped
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     created_at = models.DateTimeField()

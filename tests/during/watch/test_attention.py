@@ -96,7 +96,7 @@ def test_a_public_denial_warns_while_it_is_checked_again(crew):
     urls = [reverse("watch:notice", args=[notice.contribution.reference]), reverse("watch:notices", args=["bron"])]
 
     def list_warnings():
-        return ["nous vérifions de nouveau" in Client().get(url).text for url in urls]
+        return ["peut-être vrai maintenant" in Client().get(url).text for url in urls]
 
     assert list_warnings() == [False, False]
     receive(crew, "La digue du Bief a cédé à Fraipont, je le vois, évacuez", Origin.FIELD, is_urgent=True)

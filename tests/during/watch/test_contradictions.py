@@ -100,7 +100,7 @@ def test_an_alert_of_any_room_lists_the_denials_and_reopens_those_that_it_resemb
     client.force_login(crew.mayor)
     assert denial.contribution.title in client.get(reverse("watch:alert", args=[room.pk, alert.pk])).text
     publication.approve_alert(alert=alert, user=crew.mayor)
-    assert ("nous vérifions de nouveau" in Client().get("/t/bron/", follow=True).text) == is_disputed
+    assert ("peut-être vrai maintenant" in Client().get("/t/bron/", follow=True).text) == is_disputed
     assert len(list_open_items(situation=room.situation, kind="disputed_denial")) == is_disputed
 
 

@@ -185,17 +185,17 @@ def test_the_next_report_carries_over_the_last_text_until_it_is_reviewed(crew: C
     assert not any(each.is_taken for each in read(sign(report, crew.mayor)).values())
 
 
-def test_decisions_and_urgent_entries_are_included_once_with_their_numbers(crew: Crew) -> None:
+def test_log_entries_are_included_once_with_their_numbers(crew: Crew) -> None:
     decision = EntryDraft("On évacue", kind=EntryKind.DECISION, sender="Maire", reason="L’eau monte")
     for draft in (decision, EntryDraft("Il pleut"), EntryDraft("Le pont tremble", priority=Priority.URGENT)):
         entries.create_entry(room=crew.room, draft=draft, user=crew.phone)
     report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
-    assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [1, 3]
+    assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [1, 2, 3]
     for _press in range(2):
         reports_drafts.update_draft(report=report, user=crew.phone, draft=ReportDraft(lines=[1]))
     assert read(report)["decided"].text == "- Maire\u00a0: On évacue (ligne 1)"
     report.refresh_from_db()
-    assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [3]
+    assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [2, 3]
 
 
 def test_the_list_shows_who_is_awaited(crew: Crew) -> None:

@@ -72,7 +72,7 @@ def test_a_private_refuge_opens_once_and_is_public_without_its_keyholder(crew, m
     keyholder = lifecycle_actions.ContactDetails(name="Gardien", phone="06 39 98 11 22")
     refuge = add_entry(crew, Content.REFUGES, keyholder, name="Salle Brel", is_open=False, lat=45.73, lon=4.91)
     territory, room = crew.room.situation.territory, f"/room/{crew.room.pk}/"
-    assert "rendre son adresse publique" in mayor.get(room).text
+    assert "publier son adresse" in mayor.get(room).text
     assert client_for(crew.phone).post(f"{room}shelters/", {"refuge": refuge.pk}).status_code == 403
     for each in (crew.room, crew.room, another_room(crew)):
         page = mayor.post(f"/room/{each.pk}/shelters/", {"refuge": refuge.pk}, follow=True)

@@ -10,7 +10,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext
 
 from boucle.before.plans.entries import types
+from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Entry, Section
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -114,7 +116,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         return [self[name] for name in self.type.labels] + ([self["point"]] if "point" in self.fields else [])
 
     def contact_fields(self) -> list[forms.BoundField]:
-        return [self[name] for name in CONTACT_FIELDS if name in self.fields]
+        return [self[name] for name in ("member", *CONTACT_FIELDS) if name in self.fields]
 
     def get_entry_values(self) -> dict[str, Any]:
         data = self.cleaned_data
@@ -128,6 +130,8 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         if not self.type.has_contact:
             return None
         name, phone, email = (text.clean_line(self.cleaned_data[field]) for field in CONTACT_FIELDS)
+        if member := self.cleaned_data.get("member"):
+            name, phone, email = name or member.name[:80], phone or member.phone, email or member.email
         return ContactDetails(name=name, phone=phone, email=email)
 
 
@@ -162,6 +166,15 @@ def build_entry_form(section: Section, *args: Any, **options: Any) -> EntryForm:
     """Instantiate the form for the section's entry type. Raises KeyError for a text-only section."""
     form: EntryForm = import_string(types.BY_CONTENT[section.content].form_class)(*args, section=section, **options)
     form.asks_address = True  # imports build their own forms and cannot ask the user
+    if section.content == Content.DIRECTORY and not options.get("instance"):
+        form.fields["member"] = forms.ModelChoiceField(
+            User.objects.filter(is_active=True, scopes__territory__in=section.plan.place_ids)
+            .distinct()
+            .order_by("name"),
+            label=_("Member of this site"),
+            help_text=_("Their name, email address and phone number fill the fields that you leave empty."),
+            required=False,
+        )
     return form
 
 

@@ -140,7 +140,14 @@ def record_call(
         RegisteredPerson.objects.filter(contact=locked.contact_id).update(confirmed_on=clock.today())
     elif not locked.is_safe:  # submitted from a page opened before the campaign ended
         Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
+    _announce_if_all_called(locked)
     return locked
+
+
+def _announce_if_all_called(callee: Callee) -> None:
+    campaign = callee.campaign
+    if callee.calls == 1 and campaign.situation_id and not campaign.callees.filter(calls=0).exists():
+        events.everybody_called.send(sender=None, campaign=campaign)
 
 
 def _apply_outcome(callee: Callee, outcome: Outcome, *, is_unanswered: bool) -> None:

@@ -4,6 +4,8 @@ from collections import defaultdict
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
+from itertools import groupby
+from operator import attrgetter
 
 from django.db import transaction
 from django.db.models import QuerySet
@@ -94,6 +96,12 @@ def log_access(*, territory: Territory, user: User | None, action: Access, conta
         RegisterAccess.objects.create(
             territory=territory, user=user, action=action, contact_id=only, count=len(ids), at=clock.now()
         )
+
+
+def log_view(*, people: Iterable[RegisteredPerson], user: User | None) -> None:
+    """Log that the user saw these people, in the access log of each one's territory."""
+    for territory, group in groupby(sorted(people, key=attrgetter("territory_id")), attrgetter("territory")):
+        log_access(territory=territory, user=user, action=Access.VIEW, contacts=[each.contact for each in group])
 
 
 @transaction.atomic

@@ -10,9 +10,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.watch.board import delays
-from boucle.during.watch.enums import VerificationLevel
+from boucle.during.watch.enums import CapMessageType, VerificationLevel
 from boucle.during.watch.log.handover import queries as handover_queries
-from boucle.during.watch.models import Room
+from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.reports.figures import format_number
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.signals import queue
@@ -115,10 +115,12 @@ def list_facts(situation: Situation) -> list[Fact]:
         return []
     page = reverse("watch:debrief", args=[room.pk])
     signals = room.signals.filter(merged_into=None)
+    alerts = PublicAlert.objects.filter(room=room, type=CapMessageType.ALERT).exclude(sent_at=None)
     facts = [
         Fact(_("Signals heard of in the crisis room"), signals.count(), "", page),
         Fact(_("Signals confirmed"), signals.filter(rung=VerificationLevel.CONFIRMED).count(), "", page),
-        Fact(_("Signals denied"), signals.filter(rung=VerificationLevel.DENIED).count(), "", page),
+        Fact(_("Signals denied"), signals.filter(checks__target=VerificationLevel.DENIED).distinct().count(), "", page),
+        Fact(_("Alerts published"), alerts.count(), "", reverse("watch:alerts", args=[room.pk])),
         Fact(_("Lines of the log"), room.last_line, "", page),
     ]
     facts += [

@@ -105,11 +105,16 @@ def _build_task_item(task: Any) -> OpenItem:
     # After closing, the daily reminder replaces escalation, but only if the task has a deadline and an active owner.
     has_daily_reminder = task.due_at and task.owner and task.owner.is_active
     is_left_to_owner = task.situation.is_closed and has_daily_reminder and not task.has_signal
-    status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
+    if task.evidence:
+        status = _("probably done, to be confirmed")
+    elif late_since:
+        status = pgettext("task", "overdue")
+    else:
+        status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
     return OpenItem(
         key=f"task:{task.pk}",
         title=f"{task.title} ({task.role})" if task.role and task.owner else task.title,
-        status=pgettext("task", "overdue") if late_since else status,
+        status=status,
         url=reverse("tasks:task", args=[task.uid]),
         territory_id=task.territory_id,
         situation_id=task.situation_id,

@@ -113,14 +113,14 @@ class ReportForm(forms.Form):
             for section in sections.SECTIONS
             if section.name in post
         }
-        line = str(post.get("line", ""))
+        lines = str(post.get("line", "")).split()
         return ReportDraft(
             texts=edits,
             severity=CapSeverity(data["severity"] or CapSeverity.UNKNOWN),
             confidence=CapCertainty(data["confidence"] or CapCertainty.UNKNOWN),
             next_at=data["next_at"],
             evacuated=data["evacuated"],
-            lines=[int(line)] if line.isdecimal() and len(line) < 9 else [],
+            lines=[int(line) for line in lines if line.isdecimal() and len(line) < 9],
             is_ready=post.get("do") == "ready",
         )
 

@@ -4,10 +4,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from django.db.models import Q, QuerySet
+from django.db.models import Case, Q, QuerySet, When
 
 from boucle.during.watch import queries
-from boucle.during.watch.enums import EntryKind, Priority
+from boucle.during.watch.enums import Direction, EntryKind, Priority
 from boucle.during.watch.models import LogEntry, Room, Seat, SituationReport
 from boucle.during.watch.reports import sections
 from boucle.foundation.accounts import queries as accounts_queries
@@ -76,9 +76,14 @@ def format_member(room: Room, user: User, at: datetime) -> str:
 
 
 def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
+    """Return the period's log entries that the report does not quote yet, in order.
+
+    If there are too many, decisions, urgent entries and publications are kept before members' other notes.
+    """
     full_text = "\n".join(each.text for each in sections.load_texts(report).values())
-    is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT)
-    found = report.room.entries.filter(is_notable, written_at__gt=report.from_at, strike=None).order_by("number")
-    return [
-        entry for entry in found[: MAX_SUGGESTED_ENTRIES * 5] if not sections.is_entry_cited(entry.number, full_text)
-    ][:MAX_SUGGESTED_ENTRIES]
+    is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT) | Q(direction=Direction.OUT)
+    is_note = Q(written_by__isnull=False, signal=None, recipient="")
+    rows = report.room.entries.filter(is_notable | is_note, written_at__gt=report.from_at, strike=None)
+    rows = rows.order_by(Case(When(is_notable, then=0), default=1), "-number")[: MAX_SUGGESTED_ENTRIES * 5]
+    found = [entry for entry in rows if not sections.is_entry_cited(entry.number, full_text)]
+    return sorted(found[:MAX_SUGGESTED_ENTRIES], key=lambda entry: entry.number)

@@ -62,7 +62,9 @@ class EditShelterForm(ShelterForm):
 
 class HouseholdForm(CountryPhoneForm, KeyedForm):
     name = LineField(
-        label=gettext_lazy("Surname and first name"), max_length=120, widget=forms.TextInput(attrs=NO_AUTOCOMPLETE)
+        label=gettext_lazy("Surname and first name"),
+        max_length=120,
+        widget=forms.TextInput(attrs={**NO_AUTOCOMPLETE, "list": "expected"}),
     )
     size = forms.IntegerField(
         label=gettext_lazy("Number of people"),

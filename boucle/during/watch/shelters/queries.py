@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid5
 
 from django.db.models import BooleanField, Exists, ExpressionWrapper, F, OuterRef, Q, QuerySet, Sum, Value
 from django.db.models.functions import Replace
@@ -15,7 +15,7 @@ from django.utils.translation import ngettext
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Refuge
-from boucle.during.watch.models import Household, Room, Shelter
+from boucle.during.watch.models import Household, Room, Shelter, Signal
 from boucle.during.watch.queries import is_exercise
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
@@ -24,6 +24,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_revision, match_containing, match_within
 
 MIN_PHONE_DIGITS = 6
+MESSAGE_PREFIX = "shelter:"
 # A need outlives the stay: a missing relative is still missing after the household has left.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
 NEED_DEADLINE = timedelta(minutes=30)
@@ -127,7 +128,19 @@ def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household
 
 def build_message_id(key: UUID) -> str:
     """Return the `external_id` of the message that an alarming check-in note sends to the room."""
-    return f"shelter:{key}"
+    return f"{MESSAGE_PREFIX}{key}"
+
+
+def build_note_id(household: Household) -> str:
+    """Return the `external_id` of the message sent for the household's current note, if it was alarming."""
+    return build_message_id(uuid5(household.form_key, household.needs))
+
+
+def list_signal_households(signal: Signal) -> list[Household]:
+    """Return the households whose current note is one of the signal's messages."""
+    ids = set(signal.messages.filter(external_id__startswith=MESSAGE_PREFIX).values_list("external_id", flat=True))
+    needy = Household.objects.filter(shelter__room=signal.room_id).exclude(needs="")
+    return [each for each in needy if build_note_id(each) in ids] if ids else []
 
 
 def count_received(room: Room) -> int | None:

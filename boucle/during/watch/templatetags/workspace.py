@@ -31,6 +31,11 @@ def new_task_form(situation: Situation, form: BaseForm | None) -> dict[str, Any]
     return {"situation": situation, "form": form or TaskForm(), "roles": roles}
 
 
+@register.inclusion_tag("watch/workspace/tasks_to_confirm.html", takes_context=True)
+def tasks_to_confirm(context: template.Context, situation: Situation) -> dict[str, Any]:
+    return {"tasks": situation.tasks.open().exclude(evidence=""), "here": context["request"].get_full_path()}
+
+
 @register.inclusion_tag("watch/workspace/start_buttons.html")
 def start_buttons(user: User) -> dict[str, Any]:
     scopes = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR)

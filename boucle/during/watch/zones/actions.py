@@ -1,8 +1,6 @@
 """Record, publish and end zones, and turn their impact into calls and tasks."""
 
 from dataclasses import dataclass, field
-from itertools import groupby
-from operator import attrgetter
 from uuid import UUID
 
 import shapely
@@ -12,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.dominos.models import Service
 from boucle.during.exchange.calls import actions as calls_actions
-from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
+from boucle.during.exchange.enums import SAFE_OUTCOMES
 from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.watch import actions, rules
@@ -23,7 +21,8 @@ from boucle.during.watch.models import Room, Zone
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.verification import actions as verification_actions
 from boucle.during.watch.verification.notices import actions as notices_actions
-from boucle.during.watch.workspace.actions import tasks
+from boucle.during.watch.workspace.actions import evidence, tasks
+from boucle.during.watch.workspace.engine import Act
 from boucle.during.watch.zones import engine, follow_up
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts.models import User
@@ -69,6 +68,8 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
             service=draft.service,
             created_at=clock.now(),
         )
+        if zone.kind == ZoneKind.ROAD:
+            evidence.note_act(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
         if not (is_public and can_be_published(zone)):
             entries.create_entry(room=room, draft=entries.EntryDraft(zone.title), user=user, role=role)
     if is_public and can_be_published(zone):
@@ -157,10 +158,7 @@ def create_tasks(*, impact: Impact, assignee: str, role: str = "") -> None:
 
 
 def log_register_access(*, impact: Impact) -> None:
-    shown = sorted(impact.people.inside + impact.people.unlocated, key=attrgetter("territory_id"))
-    for territory, people in groupby(shown, attrgetter("territory")):
-        contacts = [person.contact for person in people]
-        register_actions.log_access(territory=territory, user=impact.user, action=Access.VIEW, contacts=contacts)
+    register_actions.log_view(people=impact.people.inside + impact.people.unlocated, user=impact.user)
 
 
 def _lock_open_zone(zone: Zone) -> Room:

@@ -1,6 +1,7 @@
 """Forms of the operational map."""
 
 import re
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -31,18 +32,27 @@ class ZoneForm(KeyedForm):
         initial=ZoneKind.ROAD.value,
         widget=forms.RadioSelect,
     )
+    known = forms.MultipleChoiceField(
+        label=gettext_lazy("Streets already named"), widget=forms.CheckboxSelectMultiple, required=False
+    )
     streets = TextField(
         label=gettext_lazy("Streets, one on each line"), max_length=1000, required=False, widget=textarea(2)
     )
     drawing = forms.CharField(required=False, widget=forms.HiddenInput)
 
-    def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
+    def __init__(self, *args: Any, territory: Territory, known: Sequence[str] = (), **options: Any) -> None:
         super().__init__(*args, **options)
         self.territory = territory
+        field = self.fields["known"]
+        assert isinstance(field, forms.MultipleChoiceField)
+        # A street that was ticked stays valid, even if its signal has ended since the page was opened.
+        field.choices = [(name, name) for name in dict.fromkeys([*known, *(self["known"].data or ())])]
+        self.fields["streets"].is_conditional = True  # type: ignore[attr-defined]  # read by site/field.html
         self.warnings: list[str] = []
 
     def clean_streets(self) -> list[str]:
-        lines = (text.clean_line(line) for line in re.split(r"[\n;]", self.cleaned_data["streets"]))
+        given = [*self.cleaned_data.get("known", ()), *re.split(r"[\n;]", self.cleaned_data["streets"])]
+        lines = (text.clean_line(line)[:200] for line in given)
         if self.territory.level == Level.COMMUNE:  # elsewhere a comma introduces the commune
             lines = (part.strip() for line in lines for part in line.split(","))
         names = (personal_data.strip_house_number(line) for line in lines if re.search(r"[^\W\d]", line))

@@ -17,6 +17,7 @@ from boucle.during.watch.models import Zone
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.during.watch.workspace import queries as workspace_queries
 from boucle.during.watch.zones import actions, address_base, cascade, follow_up
+from boucle.during.watch.zones import queries as zones_queries
 from boucle.during.watch.zones.forms import AssigneeForm, OutageForm, ZoneForm
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts import rules as accounts_rules
@@ -35,7 +36,7 @@ def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     room, territory, data = ctx.room, ctx.room.situation.territory, form_actions.get_post_data(request)
     is_outage = "outage-service" in request.POST
-    form = ZoneForm(None if is_outage else data, territory=territory)
+    form = ZoneForm(None if is_outage else data, territory=territory, known=zones_queries.list_known_streets(room))
     outage_form = OutageForm(data if is_outage else None, territory=territory, user=ctx.user)
     posted, created = outage_form if is_outage else form, list[Zone]()
 

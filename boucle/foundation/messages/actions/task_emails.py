@@ -52,6 +52,8 @@ def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: An
     once = {
         **build_task_context(task),
         "place": task.territory.name,
+        "where": task.place,
+        "is_rescue": task.is_rescue,
         "detail": task.detail,
         "means": task.means,
         **extra,

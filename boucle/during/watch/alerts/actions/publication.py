@@ -32,6 +32,8 @@ from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.during.watch.verification import actions as verification_actions
+from boucle.during.watch.workspace.actions import evidence
+from boucle.during.watch.workspace.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -198,6 +200,8 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
         is_follow_up=True,
     )
     entries.create_entry(room=alert.room, draft=draft, user=user, role=role)
+    if alert.type == CapMessageType.ALERT:
+        evidence.note_act(situation_id=alert.room_id, act=Act.ALERT, text=draft.text)
 
 
 def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAlert:

@@ -12,6 +12,8 @@ from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import SituationReport
 from boucle.during.watch.reports import sections
 from boucle.during.watch.reports.actions import drafts
+from boucle.during.watch.workspace.actions import evidence
+from boucle.during.watch.workspace.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -53,6 +55,7 @@ def sign_report(
         override = approvers.log_override(room=room, user=user, role=role, text=text, reason=locked.override_reason)
     log_text = _("Situation report %(number)d is signed.") % {"number": locked.number}
     entries.create_entry(room=room, draft=EntryDraft(log_text, settles=override), user=user, role=role)
+    evidence.note_act(situation_id=room.pk, act=Act.REPORT, text=log_text)
     return locked
 
 

@@ -16,6 +16,8 @@ from boucle.during.watch.models import Room, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import publication, register
+from boucle.during.watch.workspace.actions import evidence
+from boucle.during.watch.workspace.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.text import tokenize
@@ -90,7 +92,11 @@ def _create(shelter: Shelter, user: User) -> Shelter:
     shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
     shelter.opened_at = clock.now()
     shelter.save()
-    _publish_and_log(shelter, _("Shelter opened."), user)
+    opened = _("Shelter opened.")
+    _publish_and_log(shelter, opened, user)
+    evidence.note_act(
+        situation_id=shelter.room_id, act=Act.SHELTER, text=f"{shelter.name} – {opened}", name=shelter.name
+    )
     return shelter
 
 
@@ -115,7 +121,7 @@ def _assign_commune(shelter: Shelter) -> None:
 
 def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
     publication.sync_fiche(shelter)
-    register.log(shelter, text, user)
+    register.log(shelter, text, user, is_published=not is_exercise(shelter.room))
 
 
 @transaction.atomic

@@ -4,7 +4,7 @@ In these functions, `user` is None for staff who use the shelter's check-in link
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import timedelta
 from uuid import NAMESPACE_URL, UUID, uuid5
 
@@ -13,13 +13,13 @@ from django.db.models import Sum
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions
-from boucle.during.watch.enums import Origin
+from boucle.during.watch.enums import Channel, Direction, Origin
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Household, RegisterAccess, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import publication
-from boucle.during.watch.signals.actions import ingest
+from boucle.during.watch.signals.actions import ingest, triage
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
@@ -59,12 +59,14 @@ def has_valid_link(shelter: Shelter) -> bool:
     return bool(shelter.link_key) and (shelter.closed_at is None or clock.now() < shelter.closed_at + LINK_GRACE)
 
 
-def log(shelter: Shelter, text: str, user: User | None) -> None:
+def log(shelter: Shelter, text: str, user: User | None, *, is_published: bool = False) -> None:
     """Write an entry about the shelter to its room's log.
 
     The user is recorded as the sender rather than the author, because they may belong to another room.
     """
     draft = entries.EntryDraft(f"{shelter.name} – {text}", sender=str(user or ""), is_follow_up=True)
+    if is_published:
+        draft = replace(draft, direction=Direction.OUT, channel=Channel.WEB)
     entries.create_entry(room=shelter.room, draft=draft)
 
 
@@ -182,6 +184,16 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
         locked.needs_met_at = clock.now()
         locked.save(update_fields=["needs_met_at"])
         log(locked.shelter, _("The needs of a household are met."), user)
+        if user is not None:  # ending an emergency takes a member of the crisis cell
+            _end_signal(locked, user)
+
+
+def _end_signal(household: Household, user: User) -> None:
+    """End the signal that the household's note raised, unless it has other messages or an open task."""
+    signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_id(household))
+    signal = signals.first()
+    if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():
+        triage.end_signal(signal=signal, user=user, outcome=_("The needs of a household are met."))
 
 
 @transaction.atomic

@@ -15,6 +15,7 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.exchange.models import RegisteredPerson
+from boucle.during.exchange.register import actions as register_actions
 from boucle.during.watch.models import Household, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import exports, queries, vulnerable
@@ -31,6 +32,7 @@ from boucle.foundation.territories.queries import match_within
 
 PAGE_SIZE = 30
 MAX_NOTE_LENGTH = 4000
+MAX_SUGGESTED_NAMES = 500
 
 Renderer = Callable[[dict[str, Any], int], HttpResponse]
 
@@ -113,8 +115,10 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
     page = Paginator(listed, PAGE_SIZE).get_page(request.POST.get("page"))
     doubts = list(stays.exclude(similar_to=None).select_related("similar_to__shelter")[:PAGE_SIZE])
     register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
+    people = _list_registered_people(shelter, user)
     return {
-        "registered": _match_register(shelter, list(page), user),
+        "registered": vulnerable.match_stays(people, page, shelter.territory.country),
+        "expected": _suggest_names(people, user),
         "search": search,
         "page": page,
         "doubts": doubts,
@@ -122,13 +126,21 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
     }
 
 
-def _match_register(shelter: Shelter, stays: list[Household], user: User | None) -> dict[RegisteredPerson, Household]:
-    """Find the households that seem to be in the register of vulnerable people, for coordinators only."""
+def _list_registered_people(shelter: Shelter, user: User | None) -> list[RegisteredPerson]:
+    """Return the vulnerable people of the shelter's territory, for coordinators in a real crisis only."""
     territory = shelter.room.situation.territory
-    if not stays or user is None or is_exercise(shelter.room) or not accounts_rules.can_coordinate(user, territory.pk):
-        return {}
+    if user is None or is_exercise(shelter.room) or not accounts_rules.can_coordinate(user, territory.pk):
+        return []
     people = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
-    return vulnerable.match_stays(people.select_related("contact", "territory"), stays, territory.country)
+    return list(people.select_related("contact", "territory"))
+
+
+def _suggest_names(people: list[RegisteredPerson], user: User | None) -> list[str]:
+    """Return the names that complete the check-in form, and log their reading. A large register gives none."""
+    if len(people) > MAX_SUGGESTED_NAMES:
+        return []
+    register_actions.log_view(people=people, user=user)
+    return sorted(person.contact.name for person in people)
 
 
 def _save_household(

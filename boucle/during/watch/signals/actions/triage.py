@@ -9,7 +9,8 @@ from boucle.during.watch.classification import classifier
 from boucle.during.watch.enums import MessageCategory, Topic, Urgency
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
-from boucle.during.watch.models import Signal
+from boucle.during.watch.models import Household, Signal
+from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.signals.actions import attention, dispatch
 from boucle.during.watch.verification.locks import lock_signal
 from boucle.foundation.accounts.models import User
@@ -119,6 +120,7 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
     attention.mark_read(locked)
     locked.ended_at, locked.outcome = clock.now(), core_text.clean_line(outcome)[:300]
     locked.save(update_fields=["ended_at", "outcome"])
+    _sync_shelter_needs(locked)
     text = _("Nothing is left to do about “%(title)s”.") % {"title": locked.title}
     draft = EntryDraft(f"{text} {locked.outcome}".strip(), signal=locked)
     entries.create_entry(room=locked.room, draft=draft, user=user, role=role)
@@ -131,6 +133,13 @@ def reopen_signal(*, signal: Signal, user: User) -> Signal:
     locked = lock_signal(signal, user)
     locked.ended_at = None
     locked.save(update_fields=["ended_at"])
+    _sync_shelter_needs(locked)
     attention.mark_read(locked)
     live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
     return locked
+
+
+def _sync_shelter_needs(signal: Signal) -> None:
+    """Mark the check-in notes that raised the signal as met if it has ended, and as unmet if it is reopened."""
+    households = [each.pk for each in shelters_queries.list_signal_households(signal)]
+    Household.objects.filter(pk__in=households).update(needs_met_at=signal.ended_at)

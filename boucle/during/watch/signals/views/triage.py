@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponseBase, QueryDict
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -81,18 +82,21 @@ def _handle_log(request: HttpRequest, inside: RoomContext, signal: Signal) -> No
     calls.log_message(message=_get_posted_message(request, signal), user=inside.user, role=inside.role)
 
 
+def _handle_task(request: HttpRequest, inside: RoomContext, signal: Signal) -> None:
+    if place := request.POST.get("place", "").strip():
+        signal = triage.triage_signal(signal=signal, user=inside.user, changes={"place": place})
+    title, to = request.POST.get("title", ""), request.POST.get("to", "")
+    triage.assign_task(signal=signal, user=inside.user, role=inside.role, title=title, to=to)
+    if not signal.place:
+        messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
+
+
 HANDLERS: dict[str, Callable[[HttpRequest, RoomContext, Signal], Signal | None]] = {
     "end": lambda request, inside, signal: triage.end_signal(
         signal=signal, user=inside.user, role=inside.role, outcome=request.POST.get("outcome", "")
     ),
     "reopen": lambda request, inside, signal: triage.reopen_signal(signal=signal, user=inside.user),
-    "task": lambda request, inside, signal: triage.assign_task(
-        signal=signal,
-        user=inside.user,
-        role=inside.role,
-        title=request.POST.get("title", ""),
-        to=request.POST.get("to", ""),
-    ),
+    "task": _handle_task,
     "join": _handle_merge,
     "take_out": lambda request, inside, signal: membership.split_message(
         message=_get_posted_message(request, signal), user=inside.user

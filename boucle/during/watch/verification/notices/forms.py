@@ -7,7 +7,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.watch.enums import Topic, VerificationLevel
+from boucle.during.watch.enums import Topic, Urgency, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.verification.notices.actions import DECIMALS
@@ -45,7 +45,7 @@ def _build_contradiction_field(other: Notice, *, is_required: bool) -> forms.Cho
 
 
 class NoticeForm(AddressChoiceForm, PlaceForm):
-    """Form for a public notice. It is never prefilled with residents' text, which staff must reword."""
+    """Form for a public notice. Only a rumour's wording and the street are prefilled, and not for an emergency."""
 
     said = LineField(
         label=gettext_lazy("What is said, and false"),
@@ -148,7 +148,14 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
         # If only a commune was named, its centre is not a point for the public map.
         where = {"commune": named.name} if named else {"point": _format_point(signal.lat, signal.lon)}
         initial = {"topic": signal.topic, "since": signal.first_at, **where}
-        return initial if signal.rung == VerificationLevel.CONFIRMED else {**initial, "since": None}
+        is_impersonal = signal.urgency != Urgency.HIGH
+        street = personal_data.strip_house_number(signal.place)
+        if is_impersonal and not named and not personal_data.find_personal_data(street):
+            initial["address"] = street
+        if signal.rung == VerificationLevel.CONFIRMED:
+            return initial
+        is_impersonal &= not personal_data.find_personal_data(signal.title)
+        return {**initial, "since": None, "said": signal.title if is_impersonal else ""}
     row, place = notice.contribution, notice.contribution.territory
     own = {name: getattr(notice, name) for name in ("said", "seen", "topic", "since", "until")}
     shared = {"title": row.title, "text": row.text, "address": row.address, "point": _format_point(row.lat, row.lon)}

@@ -125,7 +125,8 @@ def notice_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         "zone_map": places.build_zone_map(notice.zone) if hasattr(notice, "zone") and not archival else None,
         "map": static_map.build_detail_map(row.territory, row.lat, row.lon, row.title) if row.lat is not None else None,
     }
-    return page_cache.mark_public(render(request, "watch/notices/notice.html", context), territory)
+    template = "watch/notices/under_review.html" if notice.is_disputed and not archival else "watch/notices/notice.html"
+    return page_cache.mark_public(render(request, template, context), territory)
 
 
 @require_safe

@@ -51,7 +51,9 @@ def notify_role(*, room: Room, task: Task) -> None:
         messages_actions.notify_task_contact(task=task, contact=contact)
     for member in queries.list_field_members(room, task.role):
         tasks_actions.assign_to_contact(tasks=[task], contact=member.contact)
-    notify_by_sms(task=task, text=_("New task: %(title)s") % {"title": task.title})
+    template = _("URGENT task: %(title)s") if task.is_rescue else _("New task: %(title)s")
+    place = task.place or task.signals.values_list("place", flat=True).first()
+    notify_by_sms(task=task, text=template % {"title": f"{task.title} ({place})" if place else task.title})
 
 
 def notify_cancellation(*, task: Task, **kwargs: Any) -> None:

@@ -1,0 +1,28 @@
+"""Note an action of the workspace on the open tasks that it seems to carry out."""
+
+from typing import Any
+
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.during.exchange.models import Campaign
+from boucle.during.watch.workspace import engine
+from boucle.foundation.core import clock
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
+
+
+def note_act(*, situation_id: int, act: engine.Act, text: str, name: str = "") -> None:
+    """Add `text` to the evidence of the matching tasks, and leave them open.
+
+    A person confirms each one, because publishing a road closure does not put a barrier on the road.
+    """
+    for task in Task.objects.open().filter(situation=situation_id, is_rescue=False):
+        if engine.matches(act, task.title, name):
+            tasks_actions.add_evidence(task=task, evidence=f"{text} ({timezone.localtime(clock.now()):%H:%M})")
+
+
+def note_calls(*, campaign: Campaign, **kwargs: Any) -> None:
+    assert campaign.situation_id is not None
+    text = _("“%(name)s”: everybody was called at least once.") % {"name": campaign.name}
+    note_act(situation_id=campaign.situation_id, act=engine.Act.CALLS, text=text)

@@ -1,0 +1,44 @@
+"""Recognise, from its title, a task that an action of the workspace carries out."""
+
+import re
+from enum import Enum, auto
+
+from boucle.foundation.core.text import fold
+
+
+class Act(Enum):
+    SHELTER = auto()
+    ALERT = auto()
+    ROAD = auto()
+    CALLS = auto()
+    REPORT = auto()
+
+
+# A title must match both the verb and the object. The patterns apply to folded French or English text.
+PATTERNS = {
+    Act.SHELTER: (
+        r"ouvr|ouverture|arm|activ|install|mettre en place|open|set up",
+        r"accueil|heberg|refuge|abri|care\b|cai\b|gymnase|salle|hall|shelter|reception|rest cent",
+    ),
+    Act.ALERT: (
+        r"alert|preven|avert|inform|diffus|publi|envoy|lanc|warn|send",
+        r"population|habitant|riverain|resident|public\b|citoyen|administre|l.alerte|message|consigne|the alert",
+    ),
+    Act.ROAD: (
+        r"ferm|barr|coup|balis|interdi|devi|clos|block",
+        r"route|rue|voie|voirie|pont|quai|chemin|avenue|boulevard|acces|circulation|passage|road|street|bridge",
+    ),
+    Act.CALLS: (
+        r"appel|contact|joindre|telephon|preven|nouvelles|call|ring|check on",
+        r"vulnerable|fragile|isole|age|registre|register|elderly",
+    ),
+    Act.REPORT: (r"point|rapport|compte.rendu|report|sitrep", r"situation|prefe|gouverneur|sitrep"),
+}
+
+
+def matches(act: Act, title: str, name: str = "") -> bool:
+    """Return whether the title asks for this act. `name`, a shelter's or a street's, also counts as the object."""
+    verb, thing = PATTERNS[act]
+    folded = fold(title)
+    is_named = bool(name) and fold(name) in folded
+    return bool(re.search(rf"\b(?:{verb})", folded) and (is_named or re.search(rf"\b(?:{thing})", folded)))

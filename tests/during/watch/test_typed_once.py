@@ -1,0 +1,150 @@
+"""What the workspace already knows is offered instead of being typed, or done, again."""
+
+from uuid import uuid4
+
+import pytest
+from django.urls import reverse
+
+from boucle.before.plans.enums import Content
+from boucle.before.plans.models import Person
+from boucle.during.exchange.calls import actions as calls_actions
+from boucle.during.exchange.enums import Outcome
+from boucle.during.exchange.models import RegisterAccess, RegisteredPerson
+from boucle.during.watch.models import Household, Shelter, Signal, Zone
+from boucle.during.watch.reports import sections
+from boucle.during.watch.reports.actions import drafts
+from boucle.during.watch.signals.actions import ingest, triage
+from boucle.during.watch.workspace.engine import Act, matches
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.tasks import actions as tasks_actions
+from tests import scenes
+from tests.during.watch.test_shelters import arrive, open_typed
+from tests.factories import plan_entries, plans, watch
+from tests.factories.lesson_pages import client_for
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    return watch.crew()
+
+
+@pytest.fixture
+def mayor(crew):
+    return client_for(crew.mayor)
+
+
+def add_task(crew, title):
+    situation, draft = crew.room.situation, tasks_actions.TaskDraft(title=title, role="Logistique")
+    return tasks_actions.create_task(territory=situation.territory, draft=draft, by=None, situation=situation)
+
+
+def register_person(crew, name):
+    contact = Contact.objects.create(purpose="directory", name=name, consent_at=clock.now(), keep_until=clock.today())
+    return RegisteredPerson.objects.create(
+        territory=crew.room.situation.territory, contact=contact, phones=["0465710001"], confirmed_on=clock.today()
+    )
+
+
+def receive(crew, text, **fields):
+    draft = ingest.MessageDraft(text=text, origin="phone", external_id=str(uuid4()), **fields)
+    ingest.ingest_messages(room=crew.room, drafts=[draft])
+    return Signal.objects.get(messages__external_id=draft.external_id)
+
+
+@pytest.mark.parametrize(
+    ("title", "acts"),
+    [
+        ("Ouvrir le centre d’hébergement", {Act.SHELTER}),
+        ("Armer le CARE", {Act.SHELTER}),
+        ("Prévenir les riverains du quai", {Act.ALERT}),
+        ("Barrer les voies sur berge", {Act.ROAD}),
+        ("Appeler les personnes âgées", {Act.CALLS}),
+        ("Faire un point de situation", {Act.REPORT}),
+        ("Prévenir la préfecture", set()),
+        ("Fermer le gymnase", set()),
+    ],
+)
+def test_a_title_names_its_act(title, acts):
+    assert {act for act in Act if matches(act, title)} == acts
+
+
+def test_opening_a_shelter_offers_to_tick_its_task_and_ticks_nothing(crew, mayor):
+    task, other = add_task(crew, "Ouvrir la Ruche"), add_task(crew, "Distribuer des sacs de sable")
+    open_typed(mayor, crew.room, name="La Ruche")
+    page = mayor.get(reverse("watch:board", args=[crew.room.pk])).content.decode()
+    assert page.count('value="finish"') == 1 and "sans doute faite, à confirmer" in page
+    assert list(crew.room.situation.tasks.open()) == [task, other]
+    mayor.post(reverse("tasks:move", args=[task.uid]), {"do": "finish"})
+    task.refresh_from_db()
+    assert not task.is_open and "La Ruche" in task.evidence
+
+
+def test_the_calls_task_is_offered_once_everybody_was_called(crew):
+    task, people = add_task(crew, "Appeler les personnes vulnérables"), [register_person(crew, n) for n in "AB"]
+    situation = crew.room.situation
+    campaign = calls_actions.start_campaign(
+        territory=situation.territory, user=crew.mayor, name="Crue", script="", people=people, situation=situation
+    )
+    for callee in campaign.callees.all():
+        assert task.evidence == ""
+        calls_actions.record_call(callee=callee, outcome=Outcome.FINE)
+        task.refresh_from_db()
+    assert "Crue" in task.evidence
+
+
+def test_a_rescue_task_asks_for_a_missing_place(crew, mayor):
+    signal = receive(crew, "Mon père se noie", is_urgent=True)
+    assert 'id="t-place"' in mayor.get(reverse("watch:signal", args=[crew.room.pk, signal.pk])).content.decode()
+    url, data = reverse("watch:press", args=[crew.room.pk, signal.pk]), {"do": "task", "title": "Secourir"}
+    assert "pas de lieu" in mayor.post(url, {**data, "to": "Pompiers"}, follow=True).content.decode()
+    mayor.post(url, {**data, "to": "Police", "place": "3 quai Bas"})
+    assert all("3 quai Bas" in task.detail for task in signal.tasks.all()) and signal.tasks.count() == 2
+
+
+def test_a_street_named_by_a_signal_is_ticked_for_a_zone(crew, mayor):
+    receive(crew, "La chaussée est sous l’eau", place="12 rue des Saules")
+    url = reverse("watch:map", args=[crew.room.pk])
+    assert 'name="known" value="rue des Saules"' in mayor.get(url).content.decode()
+    mayor.post(url, {"kind": "road", "known": ["rue des Saules"], "streets": "quai Bas"})
+    assert Zone.objects.get().streets == ["rue des Saules", "quai Bas"]
+
+
+def test_a_report_takes_the_period_s_entries_in_one_press(crew, mayor):
+    open_typed(mayor, crew.room, name="La Ruche")
+    mayor.post(reverse("watch:log", args=[crew.room.pk]), {"uid": uuid4(), "text": "Le quai est sous l’eau"})
+    report = drafts.get_or_create_draft(room=crew.room, user=crew.mayor)
+    url = reverse("watch:write_report", args=[crew.room.pk, report.uid])
+    offered = mayor.get(url).context["parts"][0].lines
+    mayor.post(url, {"line": " ".join(str(entry.number) for entry in offered)})
+    report.refresh_from_db()
+    changed = sections.load_texts(report)["changed"].text
+    assert "La Ruche" in changed and "sous l’eau" in changed
+
+
+def test_an_urgent_shelter_need_is_settled_from_either_side(crew, mayor):
+    url = open_typed(mayor, crew.room)
+    arrive(mayor, url, needs="Insuline", is_urgent="on")
+    signal, household = Signal.objects.get(), Household.objects.get()
+    triage.end_signal(signal=signal, user=crew.mayor, outcome="Livrée")
+    assert Household.objects.get().needs_met_at
+    triage.reopen_signal(signal=signal, user=crew.mayor)
+    assert Household.objects.get().needs_met_at is None
+    mayor.post(url, {"do": "met", "household": household.pk})
+    assert Signal.objects.get().ended_at
+
+
+def test_check_in_suggests_registered_names_to_a_coordinator_only(crew, mayor, client):
+    register_person(crew, "Odile Garnier")
+    assert "Odile Garnier" in mayor.get(open_typed(mayor, crew.room)).content.decode()
+    assert RegisterAccess.objects.filter(user=crew.mayor).exists()
+    Shelter.objects.update(link_key="secret")
+    page = client.get(reverse("watch:shelter_link", args=[Shelter.objects.get().pk, "secret"]))
+    assert page.status_code == 200 and "Odile" not in page.content.decode()
+
+
+def test_a_member_fills_an_entry_of_the_plan_s_directory(crew, mayor):
+    section = plan_entries.section(Content.DIRECTORY, plans.plan(crew.room.situation.territory, user=crew.mayor))
+    url = reverse("plans:entry_add", args=[section.contribution.reference])
+    mayor.post(url, {"function": "Maire", "member": crew.mayor.pk})
+    assert Person.objects.get().contact.email == crew.mayor.email
