@@ -1,4 +1,4 @@
-# Boucle: two commands for a newcomer (demo, test), one for CI (check).
+# Start with `make demo` or `make test`. CI also runs `make check`.
 PYTHON ?= python3
 VENV := .venv
 BIN := $(VENV)/bin
@@ -7,8 +7,7 @@ PIP := $(BIN)/python -m pip install --quiet --disable-pip-version-check
 COMPILE := $(BIN)/pip-compile --quiet --strip-extras --allow-unsafe --generate-hashes --no-emit-index-url \
 	--no-emit-trusted-host --no-emit-find-links --extra checkout
 
-# Some machines ask Python to keep nothing that it compiled: each of the hundred processes that the suite starts would
-# compile everything again.
+# Keep bytecode caching on: the test suite starts about a hundred processes, and each would recompile everything.
 unexport PYTHONDONTWRITEBYTECODE
 
 .PHONY: demo test test-all check install lock translations screenshots
@@ -50,10 +49,10 @@ lock:
 	@$(COMPILE) --extra dev --output-file requirements.lock pyproject.toml
 	@$(COMPILE) --constraint requirements.lock --output-file requirements-runtime.lock pyproject.toml
 
-# What has no French yet, file by file.
+# List the messages that have no French translation.
 translations:
 	@DJANGO_SETTINGS_MODULE=config.settings $(BIN)/python -m config.translations --missing
 
-# The pictures of the README and of the docs, from the demo's story.
+# Regenerate the screenshots of the README and the docs from the demo.
 screenshots: install
 	@BOUCLE_SCREENSHOTS=1 $(BIN)/python -m pytest -q tests/journeys/test_screenshots.py tests/journeys/test_map_screenshots.py

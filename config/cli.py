@@ -65,8 +65,8 @@ def main() -> None:
 
 
 def run_command(arguments: list[str]) -> None:
-    # `make check` runs the system checks. Here they would import every view and take half of the run time. One fast
-    # group stays, so that --skip-checks still exists.
+    # Skip the system checks, which import every view and take half of the run time; `make check` runs them. One fast
+    # group of checks is kept, because Django offers --skip-checks only if there is one.
     BaseCommand.requires_system_checks = [checks.Tags.files]
     if arguments in ([], ["help"], ["--help"], ["-h"]):
         _print_help()

@@ -68,7 +68,7 @@ def prepare_data_dir() -> Path:
 
 
 def _get_default_data_dir() -> Path:
-    """Return `var/` in a source checkout, and the system's data directory otherwise.
+    """Return the default data directory, which is `var/` in a source checkout and the system's otherwise.
 
     `var/` is also used if an older version left a database there. `boucle doctor` advises moving it.
     """
@@ -101,7 +101,7 @@ def _strip_quotes(value: str) -> str:
 
 
 def _restrict_permissions(path: Path) -> None:
-    """Remove other users' access to a file. If the group can write to it, keep the group's access."""
+    """Remove other users' access to a file. The group keeps its access only if it can write to the file."""
     with suppress(OSError):  # missing, or owned by another account
         mode = path.stat().st_mode
         if mode & 0o077 and mode & 0o027 != 0o020:
@@ -129,7 +129,7 @@ def _save_key(key: str, key_file: Path) -> None:
             os.link(file.name, key_file)
         except FileExistsError:
             return
-        except OSError:  # no hard links, as on a USB stick
+        except OSError:  # the file system has no hard links, as on a USB stick
             key_file.touch(mode=0o600)
             key_file.write_text(key, encoding="ascii")
 
@@ -149,7 +149,7 @@ def _protect_database_file(file: Path) -> None:
     if str(file) == ":memory:":
         return
     if file.parent.is_dir() and not file.exists():
-        with suppress(OSError):  # SQLite gives a better error
+        with suppress(OSError):  # SQLite then reports a clearer error
             file.touch(mode=0o600)
     for path in (file, *(file.with_name(file.name + end) for end in ("-wal", "-shm"))):
         _restrict_permissions(path)

@@ -142,7 +142,7 @@ ACCOUNT_CHANGE_EMAIL = True
 ACCOUNT_LOGIN_BY_CODE_ENABLED = True
 ACCOUNT_LOGIN_BY_CODE_TIMEOUT = 15 * 60  # seconds; mail is slow in a crisis
 ACCOUNT_LOGIN_BY_CODE_SUPPORTS_RESEND = True
-# A crisis cell or shelter shares one IP address: per-IP limits are generous, per-account ones stop guessing.
+# A crisis room or shelter shares one IP address, so per-IP limits are high. Per-account limits stop guessing.
 ACCOUNT_RATE_LIMITS = {
     "login": "300/m/ip",
     "login_failed": "100/m/ip,5/5m/key",
@@ -204,7 +204,7 @@ CONTENT_SECURITY_POLICY = {
 CSRF_FAILURE_VIEW = "boucle.site.views.errors.csrf_failure"
 SECURE_CONTENT_TYPE_NOSNIFF = True
 SECURE_REFERRER_POLICY = "same-origin"
-SECURE_SSL_REDIRECT = False  # open data harvesters reject redirects; the proxy redirects browsers
+SECURE_SSL_REDIRECT = False  # the proxy redirects browsers; open data harvesters reject redirects
 SECURE_HSTS_SECONDS = 31536000 if SECURE else 0
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if BEHIND_PROXY else None
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = LANGUAGE_COOKIE_SECURE = SECURE

@@ -18,7 +18,7 @@ urlpatterns = [
     path("tasks/", include("boucle.foundation.tasks.urls")),
     path("", include("boucle.commons.search.urls")),
     path("", include("boucle.commons.maps.urls")),
-    # The closing view needs the crisis room, which moderation cannot import. Its route keeps the moderation namespace.
+    # Closing a situation needs `watch`, which `moderation` cannot import. The route stays in the moderation namespace.
     path("", include(([*moderation_urls.urlpatterns, *closure_urls.urlpatterns], moderation_urls.app_name))),
     path("", include("boucle.commons.opendata.urls")),
     path("", include("boucle.before.plans.urls")),

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Everything that is checked without running the product, its parts side by side. Called by `make check`.
+# Run the static checks in parallel. Called by `make check`.
 set -u
 BIN=${BIN:-.venv/bin}
 parts=$(mktemp -d)
@@ -8,7 +8,7 @@ trap 'rm -rf "$parts"' EXIT
 check() {
     name=$1
     shift
-    ("$@" >"$parts/$name.said" 2>&1 || touch "$parts/$name.failed") &
+    ("$@" >"$parts/$name.log" 2>&1 || touch "$parts/$name.failed") &
 }
 
 check types "$BIN/mypy"
@@ -21,6 +21,6 @@ wait
 for failed in "$parts"/*.failed; do
     [ -e "$failed" ] || exit 0
     echo "== $(basename "$failed" .failed)"
-    cat "${failed%.failed}.said"
+    cat "${failed%.failed}.log"
 done
 exit 1

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Unpacks Debian's Kannel into the virtual environment, for the SMS tests. Unpacking needs no root rights, and starts no
-# service. Where it cannot be had, those tests are skipped, except in CI.
+# service. If it cannot be downloaded, those tests are skipped, except in CI.
 set -eu
 BIN=${BIN:-.venv/bin}
 home=$(cd "$BIN/.." && pwd)/kannel

@@ -1,17 +1,17 @@
 #!/bin/sh
-# The suite, with a real browser. Called by `make test` and, with ALL=1, by `make test-all`.
-# SQLite runs everything; PostgreSQL what can differ there (see tests/engines.py), or everything with ALL=1.
+# Run the test suite. Called by `make test` and, with ALL=1, by `make test-all`.
+# Every test runs on SQLite. PostgreSQL gets the database-specific tests (see tests/engines.py), or all with ALL=1.
 set -eu
 BIN=${BIN:-.venv/bin}
 unset DATABASE_URL
-# Tests run side by side already: the threads of numpy would only wait for one another.
+# Tests already run in parallel, so numpy's own threads would only compete with them.
 export OPENBLAS_NUM_THREADS=1
 if [ -n "${CHANGED:-}" ]; then
     chosen=$("$BIN/python" -m tests.changed)
-    # shellcheck disable=SC2086  # one path a word
+    # shellcheck disable=SC2086  # split into one argument per path
     set -- $chosen "$@"
 fi
-# Side by side: the browser, Kannel, and both migrated databases where the migrations are new.
+# In parallel: install the browser and Kannel, and rebuild both test databases if the migrations changed.
 sh tests/browser.sh &
 browser=$!
 sh tests/kannel.sh &
@@ -32,7 +32,7 @@ echo "== PostgreSQL"
 chosen="database and not browser"
 if [ -z "${ALL:-}" ]; then
     chosen="engine and not browser"
-    # shellcheck disable=SC2046  # one path a word
+    # shellcheck disable=SC2046  # split into one argument per path
     [ $# -gt 0 ] || set -- $("$BIN/python" -m tests.engines)
 fi
 "$BIN/python" -m tests.postgresql "$BIN/python" -m pytest -n 2 --dist worksteal -q --durations=10 -m "$chosen" "$@"

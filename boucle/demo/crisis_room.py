@@ -1,6 +1,6 @@
 """Seed the demo's flood exercise: a crisis room with four players and timed injects.
 
-A later visitor restarts it from its scenario, and the injects then arrive on schedule.
+Visitors can restart the exercise from its scenario, and its injects then arrive on schedule.
 """
 
 import json

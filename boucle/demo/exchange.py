@@ -26,7 +26,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories.models import Territory
 
 DATA_PATH = Path(__file__).parent / "data" / "exchange.json"
-CALLS_MADE = 14  # out of thirty callees
+CALLS_MADE = 14  # out of the campaign's thirty people
 
 
 @transaction.atomic

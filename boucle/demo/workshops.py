@@ -24,7 +24,7 @@ from boucle.together.workshops.steps.actions import workshop as steps_workshop
 
 DATA_DIR = Path(__file__).parent / "data" / "workshops"
 SEED = 12
-PLACEMENT_SD = 9  # around a model's position, on a scale of 100
+PLACEMENT_SD = 9  # standard deviation around a model's position, on a scale of 100
 DAYS_AGO = 20
 
 

@@ -1,8 +1,8 @@
 """Context processor for the page layout.
 
-Views set `request.territory` and `request.situation` before rendering; otherwise the only open territory is used, if
-there is just one. Active alerts are loaded once per territory revision. Public pages are cached for everyone, so only
-`staff_menu` and `workspace` depend on the user, and they are lazy.
+Views set `request.territory` and `request.situation` before rendering. If they do not, and only one territory is open,
+that territory is used. Public pages are cached for everyone, so only `staff_menu` and `workspace` may depend on the
+user. Both are lazy.
 """
 
 from dataclasses import dataclass
@@ -24,7 +24,7 @@ from boucle.site.registry import navigation, staff_menu
 @dataclass(frozen=True)
 class OtherLanguage:
     code: str
-    name: str  # in that language
+    name: str  # the language's name in that language
     url: str  # sets the language and comes back to this page
 
 
@@ -47,7 +47,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
 
 
 def _guess_country(request: HttpRequest) -> str:
-    """Return the country whose emergency numbers a page without a territory shows. "" means that only 112 is shown."""
+    """Return the country whose emergency numbers to show on a page that has no territory. "" shows only 112."""
     configured = str(settings.BOUCLE["EMERGENCY"]).lower()
     countries = queries.list_open_countries()
     if not countries or configured not in ("fr", "be"):

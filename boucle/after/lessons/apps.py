@@ -7,7 +7,7 @@ from boucle.foundation.situations.enums import Phase
 if TYPE_CHECKING:
     from boucle.foundation.lifecycle import registry
 
-REVIEW_DAYS = 3 * 365  # due for review then, but never auto-archived
+REVIEW_DAYS = 3 * 365  # a review is then due, but nothing is archived automatically
 REMINDER_INTERVAL_SECONDS = 60 * 60
 
 

@@ -14,9 +14,9 @@ LINK_BATCH_SIZE = 20
 
 
 def publish_drafts() -> int:
-    """Publish one session of the oldest queued report, skipping reports that fail, and return its article count.
+    """Publish one session of the oldest queued report, and return the number of articles processed.
 
-    A run is one transaction, so publishing more at once would block other writers.
+    A report that fails is skipped. Each run is one transaction, so publishing more at once would block other writers.
     """
     for draft_id in reports_queries.list_queued_draft_ids():
         count = _publish_or_return_to_review(draft_id)

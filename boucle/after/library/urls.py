@@ -20,7 +20,7 @@ urlpatterns = [
     path("t/<slug:slug>/library/references/<str:name>/", references_views.download_citations, name="all_references"),
     path("b/<str:reference>/cite/<str:name>/", references_views.download_citation, name="cite"),
     path("b/<str:reference>/document/<str:name>/", publications_views.download_session, name="document"),
-    # Watch notebooks
+    # Notebooks
     path("t/<slug:slug>/library/notebooks/", notebooks_views.notebook_list, name="notebooks"),
     path("t/<slug:slug>/library/notebooks/new/", notebooks_views.create_notebook, name="new_notebook"),
     path("notebooks/<slug:slug>/", notebooks_views.notebook_detail, name="notebook"),

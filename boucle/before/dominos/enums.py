@@ -6,7 +6,7 @@ from django.utils.translation import pgettext_lazy
 
 
 class Gate(models.TextChoices):
-    """The rule for how many of a group of suppliers must be up. If too few are, the service draws on its reserve."""
+    """The rule for how many suppliers of a group must be up. With fewer, the service runs on its reserve."""
 
     ALL = "all", _("all of them")
     ANY = "any", _("any one of them")
@@ -40,7 +40,7 @@ class Kind(models.TextChoices):
     OTHER = "other", pgettext_lazy("kind of service", "other")
 
 
-# Vital by default, when a file does not specify it.
+# These kinds count as vital unless the imported file says otherwise.
 VITAL_KINDS = (
     Kind.MAST, Kind.EXCHANGE, Kind.PUMP, Kind.RESERVOIR, Kind.TREATMENT, Kind.HOSPITAL, Kind.CARE_HOME, Kind.DEVICES,
     Kind.EMERGENCY,
@@ -65,7 +65,7 @@ FRAIL_VULNERABILITIES = (
     Vulnerability.ISOLATED,
 )  # fmt: skip
 PUBLIC_FACILITY_KINDS = (Kind.HOSPITAL, Kind.CARE_HOME, Kind.EMERGENCY, Kind.SCHOOL, Kind.SHOP, Kind.PHARMACY)
-MIN_ANONYMOUS_GROUP = 10  # people; an unlocated group this large identifies nobody
+MIN_ANONYMOUS_GROUP = 10  # people; a group this large identifies nobody, provided that it has no location
 
 
 class Change(models.TextChoices):

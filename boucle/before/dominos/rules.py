@@ -19,7 +19,7 @@ def check_manage(inventory: Inventory, user: accounts_queries.AnyUser) -> None:
 
 
 def is_staff(inventory: Inventory, user: accounts_queries.AnyUser) -> bool:
-    """Return whether the user is crisis staff (may see all the territory's themes), and so sees private services."""
+    """Return whether the user is on the territory's crisis staff, and so may see private services."""
     if not (user.is_authenticated and user.is_active):
         return False
     return accounts_rules.can(user, Right.SEE, territory_id=inventory.territory_id, theme_id=None)

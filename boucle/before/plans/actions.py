@@ -87,7 +87,7 @@ def open_to_public(*, plan: Plan, user: User) -> Plan:
 
 @transaction.atomic
 def close_to_public(*, plan: Plan, user: User) -> Plan:
-    """Hide the plan from the public. Sections keep their state, so the same ones are public if the plan reopens."""
+    """Hide the plan from the public. Its sections keep their state, so publishing it again shows the same sections."""
     rules.check_manage(plan, user)
     if plan.opened_at is not None:
         plan.opened_at = None

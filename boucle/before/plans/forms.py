@@ -30,7 +30,7 @@ class TerritoriesField(forms.CharField):
 
 
 def _resolve_territory(name: str) -> Territory:
-    """Return the territory with this name. Raises ValidationError if it is unknown or ambiguous."""
+    """Return the territory with this name. Raises ValidationError if the name is unknown or ambiguous."""
     exact = territories_queries.find_by_code(name) or Territory.objects.filter(name__iexact=name).first()
     territory = exact or territories_queries.search_places(name, levels=tuple(Level)).only
     if territory is None:

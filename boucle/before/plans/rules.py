@@ -38,12 +38,12 @@ def is_section_owner(section: Section, user: accounts_queries.AnyUser) -> bool:
 def is_staff(plan: Plan, user: accounts_queries.AnyUser) -> bool:
     """Return whether the user is on the plan's crisis staff, who may read its private parts.
 
-    The crisis staff are the section owners and the members who see all themes in one of the plan's territories.
+    The crisis staff are the section owners, plus the members who may see every theme in one of the plan's territories.
     """
     if not (user.is_authenticated and user.is_active):
         return False
     if accounts_rules.can(user, Right.SEE, territory_id=plan.territory_id, theme_id=None):
-        return True  # the usual case, without the query for shared territories
+        return True  # the usual case, which saves the query on shared territories
     seeing = (accounts_rules.can(user, Right.SEE, territory_id=place, theme_id=None) for place in plan.place_ids[1:])
     return any(seeing) or plan.sections.filter(keeper=user.pk).exists()
 
@@ -63,14 +63,14 @@ def can_see(section: Section, user: accounts_queries.AnyUser) -> bool:
 
 
 def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:
-    """Return the principal for lifecycle actions. The owner of a section counts as its author."""
+    """Return the user as a lifecycle principal. The owner of a section counts as its author."""
     return lifecycle_rules.Principal(
         user=user, author_of=section.contribution.uid if is_section_owner(section, user) else None
     )
 
 
 def check_verb(contribution: Contribution, verb: str) -> None:
-    """Raise if a section is being published for the first time while its plan is not public."""
+    """Forbid the first publication of a section while its plan is not public."""
     is_first = verb == Verb.PUBLISH and contribution.published_at is None
     if is_first and Plan.objects.filter(sections=contribution.pk, opened_at=None).exists():
         raise NotAllowedError(_("Open the plan to the public first: then its sections can be published one by one."))

@@ -30,10 +30,7 @@ STAFF_ONLY_TABS = ("scenarios",)
 
 
 def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
-    """Return the plan and set the page context.
-
-    An unpublished plan is a 404 to non-staff, which hides its existence.
-    """
+    """Return the plan and set the page context. Raise Http404 if the plan is unpublished and the user is not staff."""
     plan = queries.find_plan(slug)
     if plan is None or not rules.can_read(plan, request.user):
         raise Http404

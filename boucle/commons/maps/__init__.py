@@ -1,4 +1,4 @@
-"""Server-rendered map of any list: borders, a numbered pin per row of the page, and clusters for the rest.
+"""Server-rendered maps of lists, which work without JavaScript.
 
-It needs no JavaScript.
+A map shows the borders, a numbered pin for each row of the current page, and clusters for the other rows.
 """

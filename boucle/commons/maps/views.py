@@ -77,7 +77,7 @@ def _serialize_cluster(cluster: clusters.Cluster, page: str, card: str) -> dict[
 def _serialize_commune_cluster(
     marker: dict[str, Any], cluster: clusters.Cluster, search_filter: filters.Filter
 ) -> dict[str, Any]:
-    """Serialize a cluster at a commune's centre. Zooming never separates its rows, so it links to their list."""
+    """Serialize the cluster at a commune's centre. It links to a list, because zooming in would never split it."""
     row = cluster.row
     if cluster.count == 1 or row is None:
         return marker

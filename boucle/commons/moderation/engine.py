@@ -21,7 +21,7 @@ class DiffChunk(NamedTuple):
 
 
 def diff_texts(before: str, after: str) -> list[DiffChunk]:
-    """Diff paragraph by paragraph, so that a word shared by chance does not align unrelated paragraphs."""
+    """Diff two texts. Paragraphs are matched first, so that a shared word does not align unrelated paragraphs."""
     old, new = PARAGRAPH.findall(before), PARAGRAPH.findall(after)
     matcher = SequenceMatcher(None, _strip_all(old), _strip_all(new), autojunk=False)
     chunks: list[DiffChunk] = []
@@ -72,7 +72,10 @@ def _render_chunk(chunk: DiffChunk) -> str:
 
 
 def _wrap_in_marker(line: str, marker: str) -> str:
-    """Wrap a line in a Markdown marker. Outer whitespace stays outside, because a marker must touch a word."""
+    """Wrap a line in a Markdown marker such as `**`.
+
+    Leading and trailing spaces stay outside, because Markdown ignores a marker that does not touch a word.
+    """
     words = line.strip()
     if not marker or not words:
         return documents_engine.escape_markdown(line)

@@ -87,7 +87,8 @@ class MappingForm(files_forms.ColumnMappingForm):
         super().__init__(*args, mapping=mapping, targets=targets, **options)
         self.run = run
         if run.stage != Stage.DRY_RUN_DONE or not run.rows.filter(has_personal_data=True).exists():
-            del self.fields["publishes_personal_data"]  # offered only below its preview
+            # This option is offered only once the personal data has been previewed.
+            del self.fields["publishes_personal_data"]
         for name in ("source", "licence", "default_theme", "publishes"):
             self.fields[name].initial = getattr(run, name)
         self.categories = list(run.themes)

@@ -29,13 +29,13 @@ class ImportRun(models.Model):
     mapping = models.JSONField(default=dict)  # column → target
     themes = models.JSONField(default=dict)  # category in the file → theme slug; key "" for rows without one
     places = models.JSONField(default=dict)  # unrecognised place in the file → its correction
-    # Titles and identifiers shared by several rows, so unusable alone for matching.
+    # Titles and identifiers that several rows share. They are not enough to match a row to a fiche.
     namesakes = models.JSONField(default=list)
     default_theme = models.CharField(max_length=40, blank=True)  # for unmapped categories
     source = models.CharField(max_length=200)
     licence = models.CharField(max_length=40)
     publishes = models.BooleanField(default=False)  # skip moderation: the importer vouches for the rows
-    publishes_personal_data = models.BooleanField(default=False)  # else rows with personal data are moderated
+    publishes_personal_data = models.BooleanField(default=False)  # if False, rows with personal data go to moderation
     lists_people = models.BooleanField(default=False)
     stage = models.CharField(max_length=7, choices=Stage.choices, default=Stage.READ)
     total = models.PositiveIntegerField(default=0)

@@ -27,7 +27,7 @@ MAX_KINDS = 100  # kind numbers stay below this
 # so that new publications do not reorder rows between two pages.
 BM25_K1, BM25_B, AVERAGE_LENGTH = 1.2, 0.6, 60
 TITLE_WEIGHT, BODY_WEIGHT = 4, 1
-RRF_K = 60  # the paper's constant; damps the lead of the top ranks
+RRF_K = 60  # the value used by Cormack et al.; it limits the advantage of the top ranks
 
 
 class WeightedStem(NamedTuple):
@@ -115,12 +115,18 @@ def is_one_typo_away(item: str, other: str) -> bool:
 
 
 def compute_idf(documents: int, all_documents: int) -> int:
-    """Return a coarse inverse document frequency: an integer that changes only when a count passes a power of two."""
+    """Return a coarse inverse document frequency (IDF).
+
+    It is an integer that changes only when a count passes a power of two, so that scores stay stable between pages.
+    """
     return max(1, 2 * max(1, all_documents).bit_length() - 2 * max(1, documents).bit_length() + 2)
 
 
 def estimate_document_frequency(word: WeightedStem) -> float:
-    """Lower bound, within a factor of two, on the share of documents with this term."""
+    """Estimate the share of documents that contain a term.
+
+    The estimate is never too high, and at worst half the truth.
+    """
     return float(2 ** ((2 - word.weight / 1000) / 2)) / 2
 
 
@@ -145,7 +151,7 @@ def matches_all(words: Iterable[Iterable[str]], stems: Collection[str]) -> bool:
 
 
 def _pad_stems(stems: str) -> str:
-    """Surround each stem with its own spaces, so that `str.count` also counts a stem repeated twice in a row."""
+    """Put spaces around each stem, so that `str.count` can count whole stems, even adjacent ones."""
     return f" {stems.replace(' ', '  ')} "
 
 
@@ -175,7 +181,10 @@ def tile_distance_dm(point: tuple[float, float], tile: int) -> int:
 
 
 class Circle:
-    """Tests whether tiles lie in a circle. It uses planar distance for speed, and spherical only near the edge."""
+    """Tests whether tiles lie in a circle.
+
+    It uses fast planar distances, and exact spherical distances only near the circle's edge.
+    """
 
     PLANAR_TOLERANCE = 0.03  # relative error of the planar distance within 50 km
 
@@ -198,7 +207,7 @@ class Circle:
 
 
 def compute_box_masks(box: tiles.Box) -> tuple[int, int, int, int]:
-    """Return a box's left, right, top and bottom edges, with their bits spread as in a tile's Morton code."""
+    """Return a box's left, right, top and bottom edges, each encoded like one axis of a Morton code."""
     left, top = tiles.to_column_row(box.north, box.west)
     right, bottom = tiles.to_column_row(box.south, box.east)
     return (

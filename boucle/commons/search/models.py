@@ -16,8 +16,8 @@ from boucle.foundation.territories.models import Territory
 
 class IndexRow(models.Model):
     lane = models.IntegerField()  # see engine.compute_lane
-    territory_id = models.IntegerField()  # the contribution's own, or an enclosing one
-    theme_id = models.IntegerField()  # its own, an ancestor, or 0 for all themes
+    territory_id = models.IntegerField()  # the contribution's territory, or one of its ancestors
+    theme_id = models.IntegerField()  # the contribution's theme, one of its ancestors, or 0 for all themes
     rank = models.BigIntegerField()  # last verification, in Unix milliseconds
     tile = models.BigIntegerField()  # see engine.compute_index_tile
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="shelves")
@@ -40,7 +40,7 @@ class IndexRow(models.Model):
 
 class Document(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="document")
-    rank = models.BigIntegerField()  # as in its index rows
+    rank = models.BigIntegerField()  # the same as `IndexRow.rank`
     tile = models.BigIntegerField()
     title = models.TextField(blank=True)  # stems, separated by spaces
     body = models.TextField(blank=True)
@@ -80,16 +80,16 @@ class Neighbour(models.Model):
 
 
 class Searcher(models.Model):
-    """One person's zero-result search, as two keyed hashes kept for 14 days.
+    """Records that one person's search had no results. It holds only two keyed hashes, and is deleted after 14 days.
 
-    A query made by fewer than five people is never stored in clear.
+    A query's text is stored only once five people have searched for it.
     """
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     words = models.CharField(max_length=32)
     person = models.CharField(max_length=32)  # differs per query, so one person's searches cannot be linked
     day = models.DateField()
-    is_counted = models.BooleanField(default=False)  # in an `EmptySearch`
+    is_counted = models.BooleanField(default=False)  # already added to an `EmptySearch` row
 
     class Meta:
         ordering = ["id"]
@@ -176,7 +176,7 @@ class AlertKey(models.Model):
 class AlertHit(models.Model):
     alert = models.ForeignKey(Alert, models.CASCADE, related_name="hits")
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="alert_hits")
-    told_at = models.DateTimeField(null=True, blank=True)  # null: in the next digest
+    told_at = models.DateTimeField(null=True, blank=True)  # null: to be sent in the next digest
 
     class Meta:
         ordering = ["alert", "contribution"]

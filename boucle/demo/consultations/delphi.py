@@ -33,7 +33,7 @@ CODE = ""  # no code: this consultation is closed
 SEED = 37
 STARTED_DAYS_AGO, SECOND_ROUND_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO = 62, 40, 26, 19
 NO_OPINION_RATE = 0.03
-CODING_ERROR_RATE = 0.12  # of the second coder
+CODING_ERROR_RATE = 0.12  # share of answers that the second coder gets wrong
 
 
 @dataclass

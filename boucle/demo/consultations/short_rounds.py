@@ -17,7 +17,7 @@ TITLE = "Crue rapide : les douze premières heures"
 CODE = "DEM0-C0DE-0001"
 SEED = 12
 STARTED_DAYS_AGO, SECOND_ROUND_DAYS_AGO = 4, 1
-GROUP_SIZES, VISITOR_SCORE = (9, 8, 7), 5  # the visitor's score is for the first round
+GROUP_SIZES, VISITOR_SCORE = (9, 8, 7), 5  # VISITOR_SCORE is the visitor's score in the first round
 
 
 def seed(context: SeedContext) -> None:

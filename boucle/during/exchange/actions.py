@@ -60,9 +60,9 @@ def flag_need_as_urgent(*, need: Need, text: str) -> None:
 
 @transaction.atomic
 def flag_circle_note(*, note: CircleNote) -> None:
-    """Copy an alarming note and its thread into an urgent need, because staff cannot read circles.
+    """Create an urgent need from an alarming note in a circle, because staff cannot read circles.
 
-    The whole thread is copied since the address or phone number is often in another note.
+    The note's whole thread is copied, since the address or phone number is often in another note.
     """
     if not queries.select_unflagged_circle_notes().filter(pk=note.pk).update(is_urgent=True):
         return
@@ -140,7 +140,7 @@ def reset_unanswered(need: Need) -> None:
 
 
 def select_requester_calls(need: Need) -> QuerySet[Notification]:
-    """Return the notifications still to be phoned to the requester, across all of their needs."""
+    """Return the notifications that staff must still phone to the requester, for all of the requester's needs."""
     needs = identity.list_ids_by_same_author(need.contribution)
     return Notification.objects.filter(need__in=needs, is_for_helper=False, called_at=None)
 

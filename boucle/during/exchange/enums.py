@@ -54,7 +54,7 @@ REQUIRED_TRUST = {
 }
 
 
-# By theme slug; a theme inherits from those above it.
+# Sensitivities by theme slug. A theme also has those of its ancestors.
 THEME_SENSITIVITIES = {
     "enfants": (Sensitivity.CHILDREN,),
     "soins": (Sensitivity.MEDICINE, Sensitivity.HOME),

@@ -38,7 +38,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages.models import MAX_PENDING
 
 EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
-# Claiming an item silences it only for this long: its owner may be called away.
+# A claim stops an item's reminders only for this long, because its owner may be called away.
 URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
 URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=MAX_UNANSWERED)
@@ -121,7 +121,7 @@ def get_unattended_since(need: Need) -> datetime | None:
 
 
 def list_recent_texts(since: datetime) -> list[tuple[str, str]]:
-    """List keys and texts for the optional danger model, which flags them with `actions.flag_danger_by_key`."""
+    """Return (key, text) pairs for the optional danger model to check. See `actions.flag_danger_by_key`."""
     rows = {
         "need": select_unflagged_needs().filter(text_changed_at__gte=since).values_list("pk", "contribution__text"),
         "note": select_unflagged_notes().filter(at__gte=since).values_list("pk", "text"),
@@ -173,7 +173,10 @@ def _build_need_source() -> ItemSource:
 
 
 def _format_match_status(need: Any) -> str:
-    """Return a warning if the need's stage hides a problem, else "". The need must come from `annotate_warnings`."""
+    """Return a warning about a problem that the need's stage does not show, or "".
+
+    The need must have been annotated by `annotate_warnings`.
+    """
     if need.is_urgent:
         return ""
     if need.has_unread_sms:
@@ -241,9 +244,9 @@ def _build_report_item(match: Match) -> OpenItem:
 
 
 def _note_source() -> ItemSource:
-    """Build the open-item source for unread messages.
+    """Build the `ItemSource` of unread messages.
 
-    Each match gives one item, which shows the message with the earliest review deadline.
+    Each match gives one item, for the message that must be read soonest.
     """
     unread = Note.objects.filter(review_by__isnull=False).order_by("review_by", "pk")
     first = unread.filter(match=OuterRef("match")).values("pk")[:1]
@@ -304,7 +307,7 @@ def _build_welfare_call_source() -> ItemSource:
         rows=select_callees_to_reach(),
         build=lambda callee: OpenItem(
             key=f"welfare_call:{callee.pk}",
-            # Names appear only on pages that write to the register's access log.
+            # No names here: they may appear only on pages that write to the register's access log.
             title=_("%(campaign)s, person no. %(number)d") % {"campaign": callee.campaign.name, "number": callee.pk},
             status=callee.status,
             url=reverse("exchange:one_call", args=[callee.pk]),
@@ -324,7 +327,7 @@ def _build_welfare_call_source() -> ItemSource:
 
 
 def _build_idle_campaign_source() -> ItemSource:
-    """Build the open-item source for stalled call campaigns, with one item per campaign."""
+    """Build the `ItemSource` of stalled call campaigns, with one item per campaign."""
     cutoff = clock.now() - MAX_CAMPAIGN_IDLE
     due = Callee.objects.filter(campaign=OuterRef("pk"), outcome__in=OUTCOMES_TO_CALL).order_by("due_at")
     attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk")).order_by("-at")

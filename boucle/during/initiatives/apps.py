@@ -3,7 +3,7 @@ from django.apps import AppConfig
 from boucle.foundation.situations.enums import Phase
 
 HOUR_SECONDS = 60 * 60
-SPAN_REFRESH_SECONDS = 6 * 60 * 60  # spans of varying hours must be rebuilt well within a week
+SPAN_REFRESH_SECONDS = 6 * 60 * 60  # hours that vary by week need new spans every week
 
 
 class InitiativesConfig(AppConfig):

@@ -91,7 +91,8 @@ class Report(models.Model):
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="reports")
     text = models.CharField(max_length=2000)
     is_urgent = models.BooleanField(default=False)  # somebody may be in danger
-    is_closed_today = models.BooleanField(default=False)  # shown on the fiche, as unverified, on the day of `at`
+    # The fiche then shows an unverified "closed" notice on the day of `at`.
+    is_closed_today = models.BooleanField(default=False)
     sender = models.ForeignKey("lifecycle.Contact", models.SET_NULL, null=True, blank=True, related_name="+")
     at = models.DateTimeField()
     form_key = models.UUIDField(unique=True)
@@ -144,7 +145,7 @@ class PendingProposal(models.Model):
     territory = models.ForeignKey("territories.Territory", models.CASCADE, related_name="+")
     situation = models.ForeignKey("situations.Situation", models.CASCADE, null=True, related_name="+")
     content = models.JSONField()
-    photo = models.BinaryField(null=True)  # re-encoded already
+    photo = models.BinaryField(null=True)  # already re-encoded
     contact = models.ForeignKey("lifecycle.Contact", models.CASCADE, related_name="+")
     form_key = models.UUIDField(unique=True)
     created_at = models.DateTimeField()

@@ -27,7 +27,7 @@ class User(AbstractBaseUser, PermissionsMixin):
     name = models.CharField(max_length=80, blank=True)  # as colleagues see it: "Référente transport, Bron"
     phone = models.CharField(max_length=30, blank=True)  # shown to colleagues when an email could not be sent
     is_active = models.BooleanField(default=True)
-    is_staff = models.BooleanField(default=False)  # installs and configures; cannot moderate
+    is_staff = models.BooleanField(default=False)  # may install and configure the site; gives no right to moderate
     joined_at = models.DateTimeField(auto_now_add=True)
 
     objects: ClassVar[UserManager] = UserManager()
@@ -45,7 +45,7 @@ class User(AbstractBaseUser, PermissionsMixin):
 
 
 class Rights(models.Model):
-    """The four rights of a scope, each granted separately (for the need, see ushahidi/platform #1711)."""
+    """The four rights of a scope, each granted separately."""
 
     post = models.CharField(max_length=12, choices=Post.choices, default=Post.REFERENT)
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
@@ -53,7 +53,7 @@ class Rights(models.Model):
     is_deputy = models.BooleanField(default=False)  # assigned when the others are absent
     can_see = models.BooleanField(default=True)  # reads what is not public, contacts included
     can_decide = models.BooleanField(default=True)  # publishes, returns, rejects, archives, merges
-    can_edit = models.BooleanField(default=False)  # corrects a fiche in its author's place
+    can_edit = models.BooleanField(default=False)  # corrects a fiche on its author's behalf
     can_export = models.BooleanField(default=False)  # exports non-public rows
 
     class Meta:
@@ -62,7 +62,7 @@ class Rights(models.Model):
 
 class Scope(Rights):
     user = models.ForeignKey(User, models.CASCADE, related_name="scopes")
-    absent_until = models.DateField(null=True, blank=True)  # meanwhile items go to deputies or the level above
+    absent_until = models.DateField(null=True, blank=True)  # until then, items go to deputies or to the level above
 
     class Meta:
         ordering = ["user", "id"]
@@ -103,7 +103,7 @@ class Scope(Rights):
 class Invitation(Rights):
     email = models.EmailField()
     phone = models.CharField(max_length=30, blank=True)
-    send_failed = models.BooleanField(default=False)  # the mail backend rejected it: no email is queued
+    send_failed = models.BooleanField(default=False)  # the mail backend rejected the invitation, so no email is queued
     secret_hash = models.CharField(max_length=64, unique=True)
     invited_by = models.ForeignKey(User, models.CASCADE, related_name="+")
     invited_at = models.DateTimeField()

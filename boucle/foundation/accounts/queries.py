@@ -23,7 +23,7 @@ from boucle.foundation.territories.queries import match_within
 
 AnyUser = User | AnonymousUser
 MATCH_NOTHING = Q(pk__in=[])
-MAX_ID = 2**63 - 1  # a larger id, which can only be forged, makes both databases raise
+MAX_ID = 2**63 - 1  # both databases raise an error on a larger id
 LEVEL_RANKS = {level: rank for rank, level in enumerate(reversed(Level.values))}
 # UNION rather than UNION ALL, so that a cycle in the tree still terminates.
 THEME_ANCESTORS_SQL = """
@@ -74,8 +74,8 @@ def build_permission_filter(
 ) -> Q:
     """Return a Q that matches the rows on which the user has a right. Building it takes two queries.
 
-    `territory` and `theme` are lookup paths, such as `"contribution__territory"`. Set `of_few` when another filter
-    already leaves few rows of a large table.
+    `territory` and `theme` are lookup paths, such as `"contribution__territory"`. Pass `of_few=True` for a faster query
+    when another filter already leaves few rows.
     """
     themes_to_places: dict[int | None, set[int]] = defaultdict(set)
     for scope in list_scopes(user).filter(match_right(right)):
@@ -133,11 +133,11 @@ def list_assignees(
 
 
 def list_escalation_chain(territory_id: int, theme_id: int | None, *, on: date | None = None) -> list[Assignment]:
-    """Return the assignments that an item escalates through, in two queries. Each has a decider who is not absent.
+    """Return the assignments that an item escalates through, in order. This takes two queries.
 
-    Every assignment has a member who may decide and is not absent. Referents come first, starting with the closest
+    Each assignment has a member who may decide and is not absent. Referents come first, starting with the closest
     territory. Within a territory, the item's theme comes first, then its parent themes, then "every theme".
-    Coordinators come last. They are skipped in a territory where a referent already has every theme.
+    Coordinators come last, and are skipped in a territory where a referent already has every theme.
     """
     parents = dict(Theme.objects.values_list("id", "parent")) if theme_id else {}
     themes: list[int | None] = [*_list_theme_ancestors(theme_id, parents), None]
@@ -197,7 +197,7 @@ def is_fallback_secret(secret: str) -> bool:
 
 
 def build_fallback_link(invitation: Invitation) -> str:
-    """Return an invitation link to pass on by hand. It has its own secret, so the emailed link stays valid."""
+    """Return a second link to an invitation, which the inviter can pass on by hand. The emailed link stays valid."""
     return settings.ORIGIN + reverse("accounts:invitation", args=[_build_fallback_secret(invitation)])
 
 

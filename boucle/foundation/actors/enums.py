@@ -16,7 +16,7 @@ class Role(models.TextChoices):
     RESIDENT = "resident", _("resident")
 
 
-# Every other role counts as practice; matching favours pairing research with practice.
+# Every other role counts as a practitioner. Matching favours pairing a researcher with a practitioner.
 RESEARCH_ROLES = frozenset({Role.RESEARCHER.value})
 
 

@@ -16,9 +16,9 @@ class CoreConfig(AppConfig):
 
 
 def _disable_jit(connection: BaseDatabaseWrapper, **_: Any) -> None:
-    """Turn off PostgreSQL's JIT, which spent 3.7 s compiling an export query that runs in 20 ms.
+    """Turn off PostgreSQL's JIT compiler, which can spend seconds compiling a query that runs in milliseconds.
 
-    Set after connecting: poolers such as PgBouncer reject startup parameters.
+    This is done after connecting, because poolers such as PgBouncer reject startup parameters.
     """
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:

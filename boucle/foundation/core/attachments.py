@@ -1,4 +1,4 @@
-"""Attachments of log entries and tasks. Images are re-encoded; any other file is served only as a download."""
+"""Attachments of log entries and tasks. Images are re-encoded, and other files are served only as downloads."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -51,7 +51,10 @@ def _clean_upload(upload: Any) -> Attachment:
 
 
 def build_file_response(file: Attachment) -> HttpResponse:
-    """Serve a re-encoded image inline, and anything else as a download that never renders on this origin."""
+    """Serve an attachment.
+
+    A re-encoded image is shown inline. Any other file is a download, so that the browser never renders it on this site.
+    """
     response = HttpResponse(file.content, content_type=file.type)
     downloads.as_file(response, file.name, inline=file.type == IMAGE_CONTENT_TYPE)
     response["Content-Security-Policy"] = "default-src 'none'; sandbox"

@@ -1,6 +1,6 @@
 """Run long computations in named background threads.
 
-They cannot be worker tasks, because a task holds a transaction and, on SQLite, the write lock.
+They cannot be worker tasks, because a task holds a transaction, which blocks all other writers on SQLite.
 """
 
 import threading

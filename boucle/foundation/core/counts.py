@@ -17,7 +17,7 @@ def count_together(querysets: Mapping[str, QuerySet[Any]]) -> dict[str, int]:
         except EmptyResultSet:
             columns.append("0")
         else:
-            columns.append(f"(SELECT COUNT(*) FROM ({sql}) AS counted)")  # the ORM wrote the SQL
+            columns.append(f"(SELECT COUNT(*) FROM ({sql}) AS counted)")  # safe: the ORM generated this SQL
             params += values
     with connection.cursor() as cursor:
         cursor.execute(f"SELECT {', '.join(columns)}", params)

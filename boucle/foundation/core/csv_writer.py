@@ -21,8 +21,8 @@ Rows = Iterable[Iterable[Any]]
 def stream_rows(rows: Rows, *, for_excel: bool = False, escape: bool = True) -> Iterator[bytes]:
     """Stream rows as CSV. The first row is yielded at once, and the rest in chunks of about 64 kB.
 
-    `for_excel` adds the semicolons and byte-order mark that French Excel needs. Turn `escape` off only for cells that
-    have been through `format_cell`.
+    `for_excel` adds the semicolons and byte-order mark that French Excel needs. Pass `escape=False` only if every cell
+    has already been escaped by `format_cell`.
     """
     buffer = StringIO()
     buffer.write("\ufeff" if for_excel else "")

@@ -1,4 +1,7 @@
-"""Load model instances with cached SQL on hot paths, where ORM compilation costs ten times the query."""
+"""Load model instances with cached SQL.
+
+This is for frequent queries, where the ORM takes ten times longer to build the SQL than the database to run it.
+"""
 
 import functools
 from collections.abc import Callable

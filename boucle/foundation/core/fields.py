@@ -20,9 +20,9 @@ class DateField(forms.DateField):
 
 
 class DateTimeField(forms.DateTimeField):
-    """A datetime field that accepts the repeated hour at the end of summer time, which Django's field rejects.
+    """A datetime field that accepts the hour that occurs twice when summer time ends. Django's field rejects it.
 
-    A time in that hour means its next occurrence. With `is_past`, it means its most recent occurrence.
+    An ambiguous time is read as its next occurrence or, with `is_past`, as its most recent occurrence.
     """
 
     widget = forms.DateTimeInput(attrs={"type": "datetime-local"}, format="%Y-%m-%dT%H:%M")
@@ -103,7 +103,7 @@ class PhoneField(LineField):
 
 
 class UncheckedPhoneField(LineField):
-    """A phone field without validation, so that an agent on a call can save whatever they managed to note."""
+    """A phone field without validation, so that staff on a call can save an incomplete number."""
 
     widget = forms.TextInput(attrs={"type": "tel"})
 

@@ -1,4 +1,4 @@
-"""Base for forms whose fields repeat a model's."""
+"""The base class of model forms."""
 
 from typing import Any
 

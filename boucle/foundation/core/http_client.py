@@ -106,7 +106,7 @@ def fetch(
         timer.cancel()
         for sock in fetcher.sockets:
             sock.close()
-    if fetcher.timed_out:  # an aborted body without a declared length looks complete
+    if fetcher.timed_out:  # a body without a declared length looks complete even when it was cut off
         raise FetchError("slow")
     return response
 
@@ -137,7 +137,7 @@ class _Fetcher:
                 return replace(response, is_moved=bool(codes) and PERMANENT_REDIRECT_STATUSES.issuperset(codes))
             codes.append(response.status)
             previous, url = url, normalize_url(urljoin(url, response.headers["location"]))
-            if urlsplit(url)[:2] != urlsplit(previous)[:2]:  # credentials are for one origin
+            if urlsplit(url)[:2] != urlsplit(previous)[:2]:  # never send credentials to another origin
                 self.headers = {name: value for name, value in self.headers.items() if name.lower() != "authorization"}
         raise FetchError("redirections")
 
@@ -191,7 +191,7 @@ class _Fetcher:
             if hosts[1:]:
                 return self.connect(hosts[1:], port)
             raise
-        self.sockets.append(sock.dup())  # TLS detaches the original
+        self.sockets.append(sock.dup())  # duplicated, because TLS detaches the original socket
         if self.timed_out:
             self.abort()
         return sock

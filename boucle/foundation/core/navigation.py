@@ -1,4 +1,4 @@
-"""The link type of every menu."""
+"""The link class that every menu uses."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -7,8 +7,8 @@ from typing import Any
 
 @dataclass(frozen=True)
 class NavLink:
-    label: Any  # lazy
+    label: Any  # lazy translation
     url: str
     is_current: bool = False
-    count: int = 0  # of things that await somebody
+    count: int = 0  # number of items waiting, shown as a badge
     children: Sequence["NavLink"] = ()  # the second level, shown while this link is current

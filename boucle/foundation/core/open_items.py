@@ -16,7 +16,7 @@ class OpenItem:
 
     key: str  # unique across sources: "need:12"
     title: str  # for staff pages only; never emailed or logged
-    status: str  # "unread", "overdue"; it is emailed, so it holds no personal data
+    status: str  # such as "unread" or "overdue"; it is emailed, so it must hold no personal data
     url: str  # the staff page where it is dealt with
     territory_id: int
     since: datetime
@@ -24,8 +24,8 @@ class OpenItem:
     due_at: datetime | None = None
     is_urgent: bool = False
     owner: str = ""  # empty: unassigned
-    # None while somebody is handling it on time. Escalation starts at this time and a later value restarts it, so it
-    # must come from stored data, never from the clock.
+    # When escalation starts; None while somebody is handling the item on time. A later value restarts the escalation,
+    # so it must come from stored data and never from the current time.
     unattended_since: datetime | None = None
     # The members to notify first, in place of the closest ones. Called only when a notification is due.
     list_on_call: Callable[[], Sequence[Any]] = list
@@ -42,9 +42,9 @@ class ItemSource:
     territory_field: str
     situation_field: str
     urgent: Q | None = None  # the rows whose item is urgent
-    # Besides the urgent rows, these rows are also listed in overlapping crises, since residents do not choose one.
+    # These rows, like the urgent ones, also appear in overlapping crises, because residents do not choose a crisis.
     shared: Q | None = None
-    # Matches at least every row whose `unattended_since` has passed; None: staff are never notified.
+    # Must match every row whose `unattended_since` has passed, and may match more. None: staff are never notified.
     unattended: Q | None = None
 
 

@@ -1,4 +1,4 @@
-"""Parse integer request parameters, such as ids and page numbers, that have no form field to show an error."""
+"""Parse integer request parameters, such as ids and page numbers, without a form."""
 
 from typing import TypeVar
 
@@ -14,7 +14,7 @@ def parse_int(value: str | None, default: T, max_digits: int = MAX_DIGITS) -> in
 
 
 def get_post_int(request: HttpRequest, name: str, default: int = 0) -> int:
-    """Return a posted integer. The default, 0, matches no primary key."""
+    """Return an integer from the POST data. The default is 0, which matches no primary key."""
     return parse_int(request.POST.get(name), default)
 
 

@@ -1,4 +1,7 @@
-"""Parse phone numbers as people write them. `country` is where a number without a calling code is dialled from."""
+"""Parse phone numbers as people write them.
+
+In every function, `country` is the country assumed for a number without a calling code.
+"""
 
 import re
 
@@ -18,7 +21,7 @@ FICTIONAL_PREFIX = "63998"  # reserved by ARCEP for fiction, under +33
 WRITTEN_NUMBER = re.compile(r"\(?\+?[\d\s./()\-\u2010-\u2015]+")
 SEPARATOR = re.compile(r"\s*(?:[;,|\n]|\b(?:ou|et|or|and)\b)\s*")
 SLASH_OR_DASH = re.compile(r"((?<!\d[hj])\s*/\s*|\s+-\s+)")  # not the slash of "24h/24"
-AREA_CODE = re.compile(r"0\d{1,3}|(?:\+|00)\d{2,6}")  # Belgians write a slash after it
+AREA_CODE = re.compile(r"0\d{1,3}|(?:\+|00)\d{2,6}")  # Belgians write a slash after the area code
 EXTENSION = re.compile(r"(?:(?<![^\W\d])(?:poste|p|ext|extension|x)|#)[\s.:]*(\d{1,5})(?![ ./]?\d)", re.IGNORECASE)
 HOURS = re.compile(r"\b\d{1,2}[hj](?:\d\d|/\d+)?\b")
 COUNTRIES = ("FR", "BE")
@@ -45,7 +48,10 @@ def find_mobile(text: str, country: str = "FR") -> str:
 
 
 def normalize(text: str, country: str = "FR") -> str:
-    """Return a key for comparing phone fields: the complete numbers, else the digits, else the lower-case text."""
+    """Return a key for comparing phone fields.
+
+    The key is made of the field's complete numbers. If it has none, the key is its digits, or else its lower-case text.
+    """
     return ",".join(sorted(list_numbers(text, country))) or _keep_digits(text) or text.strip().lower()
 
 
@@ -70,7 +76,7 @@ def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -
     complete = {
         run for run in runs for each in countries if to_e164(run, each) or (allows_short and _is_short(run, each))
     }
-    # Up to three digits beside a number belong to its label: "chambre 12".
+    # A few digits beside a number are part of its label, as in "chambre 12".
     return bool(complete) and all(run in complete or len(_keep_digits(run)) <= 3 for run in runs)
 
 
@@ -134,7 +140,7 @@ def _split_at_spaces(text: str) -> list[str]:
 
 
 def _list_runs(text: str) -> list[str]:
-    """Return the runs of digits and punctuation, leaving out extensions and opening hours."""
+    """Return the sequences of digits and punctuation that may be phone numbers. Extensions and hours are left out."""
     runs = WRITTEN_NUMBER.findall(HOURS.sub("_", EXTENSION.sub("_", text)))
     return [run.strip().rstrip(" ./(-").lstrip(" ./)-") for run in runs if re.search(r"\d", run)]
 
@@ -169,7 +175,7 @@ def _parse(text: str, country: str) -> PhoneNumber | None:
 
 
 def _parse_complete(text: str, country: str) -> PhoneNumber | None:
-    """Parse a number, checking only its length, so that a range newer than the library is still accepted."""
+    """Parse a number and check only its length, so that numbers from newly opened ranges are accepted."""
     try:
         number = phonenumbers.parse(text, country)
     except phonenumbers.NumberParseException:
@@ -180,7 +186,7 @@ def _parse_complete(text: str, country: str) -> PhoneNumber | None:
         return None
     national = str(number.national_number)
     if number.country_code == 32 and re.fullmatch(r"4[5-9]\d{6}", national):
-        return None  # a mobile that lacks a digit is as long as a landline
+        return None  # a mobile number with a digit missing has the length of a landline, but is not one
     if number.country_code == 33 and not national.startswith(FICTIONAL_PREFIX):
         for region, prefixes in OVERSEAS_PREFIXES.items():
             if national.startswith(prefixes):

@@ -1,7 +1,7 @@
-"""Compose short messages and measure them as SMS and as cell broadcasts.
+"""Compose short messages, and measure their size as SMS and as cell broadcasts.
 
-An SMS holds 140 octets, a cell broadcast up to 15 pages of 82 (3GPP TS 23.040 and 23.041). A character takes 7 bits in
-the GSM alphabet (3GPP TS 23.038); one character outside it makes them all take 16.
+An SMS holds 140 bytes, and a cell broadcast up to 15 pages of 82 bytes (3GPP TS 23.040 and 23.041). Each character
+takes 7 bits if the whole message is in the GSM alphabet (3GPP TS 23.038), and 16 bits otherwise.
 """
 
 import unicodedata
@@ -12,7 +12,7 @@ GSM_BASIC = frozenset(
     "@£$¥èéùìòÇ\nØø\rÅåΔ_ΦΓΛΩΠΨΣΘΞÆæßÉ !\"#¤%&'()*+,-./0123456789:;<=>?¡"
     "ABCDEFGHIJKLMNOPQRSTUVWXYZÄÖÑÜ§¿abcdefghijklmnopqrstuvwxyzäöñüà"
 )
-GSM_EXTENDED = frozenset("^{}\\[~]|€")  # each counts as two
+GSM_EXTENDED = frozenset("^{}\\[~]|€")  # each of these counts as two characters
 GSM_SINGLE, GSM_SEGMENT = 160, 153  # characters in a single SMS, and per segment of a longer one
 UCS2_SINGLE, UCS2_SEGMENT = 70, 67
 GSM_BROADCAST, UCS2_BROADCAST = 15 * 93, 15 * 41
@@ -97,9 +97,9 @@ def simplify_typography(text: str) -> str:
 
 
 def transliterate(text: str) -> str:
-    """Fit text into the GSM alphabet: "forêt" becomes "foret", and emoji are dropped.
+    """Convert text to the GSM alphabet: "forêt" becomes "foret", and emoji are dropped.
 
-    Text in another script, such as Arabic, is returned as it is: it needs the longer encoding anyway.
+    Text in another script, such as Arabic, is returned unchanged.
     """
     converted = "".join(map(_transliterate_character, simplify_typography(unicodedata.normalize("NFC", text))))
     return text if measure_message(converted).non_gsm else converted

@@ -16,7 +16,7 @@ from boucle.foundation.core.page_cache import cache_control
 
 COMPRESSION_LEVEL = 3  # a third of the time of the default 6, for 10% more bytes
 GZIP_WBITS = 16 + zlib.MAX_WBITS
-TRUNCATION_NOTICE = (  # bilingual: the file outlives the page it came from
+TRUNCATION_NOTICE = (  # in both languages, because the file may be passed on
     "Fichier interrompu : il manque des lignes, téléchargez-le de nouveau."
     " / This file broke off: rows are missing, take it again."
 )

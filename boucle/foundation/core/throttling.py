@@ -1,7 +1,7 @@
-"""Throttle streaming exports while pages are being rendered.
+"""Pause streaming exports while pages are being rendered.
 
-A page's thread releases the GIL at each row that it reads, and a CPU-bound export would take it every time. Exports
-therefore pause while requests are active. Pauses are short, so that exports still finish under load.
+Otherwise a CPU-bound export would take the GIL each time that a page's thread reads a row, and pages would be slow.
+Pauses are short, so that exports still finish under load.
 """
 
 import threading

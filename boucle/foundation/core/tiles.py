@@ -20,7 +20,7 @@ class Box(NamedTuple):
 
 
 def to_column_row(lat: float, lon: float, zoom: int = ZOOM) -> tuple[int, int]:
-    """Column (from west) and row (from north) of the web-map tile that holds a point in degrees."""
+    """Return the column and row of the web-map tile that contains a point. They count from the north-west."""
     side = 1 << zoom
     lat = max(-LAT_LIMIT, min(LAT_LIMIT, lat))
     x = (lon + 180.0) / 360.0 * side
@@ -29,7 +29,7 @@ def to_column_row(lat: float, lon: float, zoom: int = ZOOM) -> tuple[int, int]:
 
 
 def spread_bits(value: int) -> int:
-    """Insert a zero bit between each pair of bits of a 24-bit number."""
+    """Insert a zero bit between consecutive bits of a 24-bit number."""
     value = (value | value << 16) & 0x0000FFFF0000FFFF
     value = (value | value << 8) & 0x00FF00FF00FF00FF
     value = (value | value << 4) & 0x0F0F0F0F0F0F0F0F
@@ -60,7 +60,10 @@ def encode(lat: float, lon: float) -> int:
 
 
 def tile_corner(column: float, row: float, zoom: int) -> tuple[float, float]:
-    """Latitude and longitude, in degrees, of the north-west corner of a tile (fractions give points inside)."""
+    """Return the latitude and longitude of a tile's north-west corner.
+
+    A fractional column or row gives a point inside the tile.
+    """
     side = 1 << zoom
     lat = math.degrees(math.atan(math.sinh(math.pi * (1 - 2 * row / side))))
     return lat, column / side * 360.0 - 180.0
@@ -105,7 +108,7 @@ def box_ranges(box: Box, limit: int = 16) -> list[tuple[int, int]]:
 
 
 def box_around(lat: float, lon: float, metres: float) -> Box:
-    """The box that holds every point at most `metres` away."""
+    """Return the box that contains every point within `metres` of the given point."""
     tall = math.degrees(metres / EARTH_RADIUS_M)
     wide = tall / max(0.01, math.cos(math.radians(lat)))
     return Box(lat - tall, lon - wide, lat + tall, lon + wide)

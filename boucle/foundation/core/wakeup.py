@@ -31,8 +31,7 @@ def _notify() -> None:
 def get_data_version() -> tuple[int, int]:
     """Return a value that changes when another connection commits (https://sqlite.org/pragma.html, data_version).
 
-    On PostgreSQL the value changes at every call. No check is needed there, because workers are notified only when
-    there is work.
+    On PostgreSQL it changes at every call, so the worker never skips a notification.
     """
     if connection.vendor == "postgresql":
         return time.monotonic_ns(), 0

@@ -1,7 +1,7 @@
-"""Pause the worker's SQLite writes so that other writers are not starved.
+"""Pause the worker's SQLite writes, so that other writers get their turn.
 
-SQLite has one writer and no queue: a blocked connection retries within 0.1 s, and a worker running back-to-back
-transactions would always retake the lock first.
+SQLite allows one writer at a time and has no queue. A blocked connection retries within 0.1 s, so a worker that never
+paused would always take the lock first.
 """
 
 import time

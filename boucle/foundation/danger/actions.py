@@ -61,9 +61,10 @@ def _download_file(name: str, staged: Path) -> None:
     os.environ.setdefault("HF_HUB_DISABLE_TELEMETRY", "1")  # read when the client is imported
     import huggingface_hub
 
-    logging.getLogger("httpx2").setLevel(logging.WARNING)  # it logs each request, which would break the progress bar
+    # The HTTP library logs each request, which would break the progress bar.
+    logging.getLogger("httpx2").setLevel(logging.WARNING)
 
-    downloads = staged.parent / "downloads"  # the client leaves its own files there
+    downloads = staged.parent / "downloads"  # a separate folder, because the client leaves its own files there
     try:
         path = huggingface_hub.hf_hub_download(
             semantic.REPOSITORY, name, revision=semantic.REVISION, local_dir=downloads, token=False

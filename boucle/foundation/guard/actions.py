@@ -11,7 +11,7 @@ HOUR_SECONDS = 60 * 60
 def record_submission(*, network: str, scope: str = "sent") -> int:
     key = rules.build_throttle_key(network, scope)
     count = int(cache.get(key, 0)) + 1
-    # Not `incr`: on our backends it replaces the timeout with the default five minutes.
+    # `incr` is not used, because our cache backends would reset the timeout to five minutes.
     cache.set(key, count, HOUR_SECONDS)
     return count
 

@@ -40,7 +40,7 @@ class GuardedForm(forms.Form):
         widget=forms.TextInput(attrs={"autocomplete": "off", "tabindex": "-1"}),
     )
 
-    needs_proof = True  # on busy networks
+    needs_proof = True  # only asked of networks that submit many forms
     has_valid_proof = True  # False: must be confirmed by email
     needs_review = False  # a request for help that the usual guards might have rejected
 

@@ -22,7 +22,7 @@ from boucle.foundation.core import clock
 log = logging.getLogger(__name__)
 DAY_SECONDS = 24 * 60 * 60
 UNDECLARED_PROXY_KEY = "guard:undeclared-proxy"
-PROOF_THRESHOLD = 10  # submissions per hour; from here on each needs a proof of work or email confirmation
+PROOF_THRESHOLD = 10  # submissions per hour; after this many, each needs a proof of work or an email confirmation
 BLOCK_THRESHOLD = 2000  # high because a shelter's Wi-Fi is one IP address for hundreds of people
 MAX_HELP_REQUESTS = 10_000  # in an hour: only a flood of automated requests reaches it
 MAX_PROOF_HASHES = 100_000  # about a second on a slow phone
@@ -60,7 +60,7 @@ def get_client_ip(request: HttpRequest) -> str:
             _record_undeclared_proxy()
         return nearest
     proxies: Any = settings.BOUCLE["TRUSTED_PROXIES"]
-    if not proxies:  # a single proxy, and no direct access
+    if not proxies:  # no proxy is listed: assume a single one, through which every request passes
         return addresses[-1] if addresses else nearest
     while addresses and _is_in_networks(nearest, proxies):
         nearest = addresses.pop()
@@ -97,7 +97,7 @@ def hash_network(ip: str) -> str:
     try:
         address = ipaddress.ip_address(ip)
     except ValueError:
-        address = ipaddress.ip_address("0.0.0.0")  # placeholder for an unknown address; nothing binds to it
+        address = ipaddress.ip_address("0.0.0.0")  # stands for an unknown address; nothing binds to it
     prefix = IPV4_PREFIX if address.version == 4 else IPV6_PREFIX
     network = ipaddress.ip_network(f"{address}/{prefix}", strict=False)
     return salted_hmac(f"boucle.network.{clock.today()}", str(network), algorithm="sha256").hexdigest()[:32]

@@ -1,4 +1,7 @@
-"""Hash chain of a history: SHA-256 of each transition and the previous hash (Haber and Stornetta, 1991)."""
+"""The hash chain of a contribution's history (Haber and Stornetta, 1991).
+
+Each transition's SHA-256 hash covers the transition and the previous hash.
+"""
 
 import hashlib
 import json

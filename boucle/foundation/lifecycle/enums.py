@@ -5,7 +5,7 @@ from django.utils.translation import gettext_lazy as _
 
 DEFAULT_DECISION_HOURS = 48  # outside a situation
 
-# Requests for help, residents' reports and notices in force. Closing their situation neither archives nor freezes them.
+# Closing a situation neither archives nor freezes these: requests for help, residents' reports and notices.
 KINDS_SURVIVING_CLOSURE = ("need", "observation", "notice")
 
 

@@ -16,7 +16,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.territories.models import Territory
 
-MANAGED_PREFIX = "managed:"  # of `Contribution.source_key`
+MANAGED_PREFIX = "managed:"  # starts the `source_key` of a fiche that mirrors another record
 USER = settings.AUTH_USER_MODEL
 
 KindRow = TypeVar("KindRow", bound=models.Model)
@@ -48,8 +48,8 @@ class Contribution(models.Model):
     created_at = models.DateTimeField()
     published_at = models.DateTimeField(null=True, blank=True)
     verified_at = models.DateTimeField(null=True, blank=True)  # when somebody last confirmed it
-    review_on = models.DateField(null=True, blank=True)  # then it is checked again, or archived
-    number = models.PositiveIntegerField(default=1)  # of the current revision
+    review_on = models.DateField(null=True, blank=True)  # on this date it must be confirmed again, or it is archived
+    number = models.PositiveIntegerField(default=1)  # number of the current revision
     has_waiting_revision = models.BooleanField(default=False)
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")
     is_urgent = models.BooleanField(default=False)
@@ -163,7 +163,7 @@ class Transition(models.Model):
     actor = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")
     at = models.DateTimeField()
     reason = models.CharField(max_length=12, choices=Reason.choices, blank=True)
-    note = models.CharField(max_length=1000, blank=True)  # the question, or why; never personal data
+    note = models.CharField(max_length=1000, blank=True)  # a moderator's question or a reason; never personal data
     changed = models.JSONField(default=list)  # names of the fields that changed
     previous_hash = models.CharField(max_length=64, blank=True)
     hash = models.CharField(max_length=64)

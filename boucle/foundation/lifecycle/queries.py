@@ -43,7 +43,7 @@ REVISION_VERB_LABELS = {
 
 @dataclass(frozen=True)
 class HistoryEntry:
-    what: Any  # lazy
+    what: Any  # lazy translation
     how: str
     at: datetime
     who: str = ""
@@ -95,7 +95,10 @@ def build_detail_path(kind: str, reference: str) -> str:
 
 @lru_cache
 def _split_detail_path(url_name: str) -> tuple[str, str]:
-    """Return the parts of a detail path before and after the reference, to avoid calling `reverse` for each row."""
+    """Return the parts of a detail page's path before and after the reference.
+
+    Lists join these instead of calling `reverse` for each row, which is slow.
+    """
     before, _, after = reverse(url_name, args=[PLACEHOLDER_REFERENCE]).partition(PLACEHOLDER_REFERENCE)
     return before, after
 
@@ -211,10 +214,9 @@ def verify_history(contribution: Contribution) -> int | None:
 
 
 def find_history_break(contribution: Contribution, lines: Sequence[Transition]) -> int | None:
-    """Return the number of the first bad transition, or None. `lines` must be ordered oldest first.
+    """Return the number of the first invalid transition, or None. `lines` must be ordered oldest first.
 
-    If the last transition does not lead to the current state, a transition is missing. The number that it would have
-    had is returned.
+    If the last transition does not lead to the current state, a transition is missing, and its number is returned.
     """
     uid = str(contribution.uid)
     broken = engine.find_chain_break(

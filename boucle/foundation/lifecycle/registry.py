@@ -18,7 +18,7 @@ from boucle.foundation.territories.models import Territory
 @dataclass(frozen=True)
 class Column:
     name: str
-    meaning: Any  # lazy
+    meaning: Any  # lazy translation
     read: Callable[[Any], Any]
 
 
@@ -37,24 +37,27 @@ class Kind:
     code: str  # value of Contribution.kind
     number: int  # a small integer for indexes; never reused
     label: Any  # lazy, "initiative"
-    plural: Any  # lazy
-    model: type[models.Model]  # its table; has a one-to-one `contribution`, related_name == code
+    plural: Any  # lazy translation
+    model: type[models.Model]  # the kind's table, with a one-to-one `contribution` whose related_name is `code`
     content: Callable[[Contribution], dict[str, Any]]  # the kind's own public fields, as JSON values
-    apply: Callable[[Contribution, dict[str, Any]], None]  # saves them, creating the row if needed
+    # Saves the fields that `content` returns, creating the row if needed.
+    apply: Callable[[Contribution, dict[str, Any]], None]
     labels: dict[str, Any] = field(default_factory=dict)  # field name → lazy label, for diffs
     search_text: Callable[[Contribution], str] = lambda contribution: ""  # extra text for the search index
     # `whole` returns the public page as Markdown, with headings from level 4, for publications.
     whole: Callable[[Contribution], str] = lambda contribution: contribution.text
     # `filters` maps a URL parameter to a queryset filter.
     filters: dict[str, Callable[[models.QuerySet[Any], str], models.QuerySet[Any]]] = field(default_factory=dict)
-    open_data_filter: str = ""  # filter whose value 1 selects the open data rows; empty: every public row
+    # The filter that selects open data rows when set to 1; empty: all public rows are open data.
+    open_data_filter: str = ""
     columns: Sequence[Column] = ()  # after the shared columns
-    phase: str = ""  # a situations.Phase; empty: any, or set by its own `phase` filter
-    # `lookups` maps a column name to scalar SQL that reads another table; `k` is the kind's table.
+    phase: str = ""  # a situations.Phase; empty if the kind applies to every phase or has a `phase` filter
+    # `lookups` maps a column name to a scalar SQL subquery, in which `k` is the alias of the kind's table.
     lookups: Mapping[str, str] = field(default_factory=dict)
     is_moderated: bool = True  # False: staff publish it directly, with no moderation queue
     review_days: int | None = None  # until the next review; None: the situation's setting
-    review_months: Callable[[Contribution], int] | None = None  # the same, per contribution
+    # Like `review_days`, but in months and for one contribution.
+    review_months: Callable[[Contribution], int] | None = None
     archives_when_overdue: bool = True  # False: stays public past its review date
     url_name: str = ""  # route of one contribution, taking `reference`
     follow_name: str = ""  # route of the author's private page, taking the secret
@@ -67,11 +70,11 @@ class Kind:
     panels: Sequence[Callable[[Contribution], Panel | None]] = ()  # on the moderation page
     # `check` is an extra rule, run after the transition table's. It raises rules.NotAllowedError.
     check: Callable[[Contribution, str], None] = lambda contribution, verb: None
-    # If `is_silent` is true, publishing reveals only that the contribution exists. The author is told so.
+    # `is_silent` returns True if publishing shows none of the author's text. Emails to the author say so.
     is_silent: Callable[[Contribution], bool] = lambda contribution: False
-    # `before_erase` removes what other rows of the kind's package copied from the contribution.
+    # `before_erase` deletes any copies of the contribution's content that the kind's package made.
     before_erase: Callable[[Contribution], None] = lambda contribution: None
-    # `closed` matches contributions that only staff may see, whatever their state, because their parent is private.
+    # `closed` matches the contributions whose parent is private. Only staff see them, whatever their state.
     closed: models.Q | None = None
 
 
@@ -87,10 +90,10 @@ class Job:
 
 @dataclass(frozen=True)
 class PeriodicTask:
-    """A task that the worker repeats; it must be safe to run from two workers at once.
+    """A task that the worker repeats. It must be safe to run from two workers at once.
 
-    `run` opens its own short transactions, since SQLite has a single writer, and returns a true value if it did any
-    work.
+    `run` returns a true value if it did any work. It must open its own short transactions, because SQLite allows one
+    writer at a time.
     """
 
     name: str
@@ -98,7 +101,7 @@ class PeriodicTask:
     run: Callable[[], object]
     threads: int = 0  # dedicated threads, so that network waits block nothing else
     next_in: Callable[[], float] = lambda: inf  # seconds until it has work, for dedicated threads
-    is_irreversible: bool = False  # deletes, archives or closes by date: skipped if the clock is suspect
+    is_irreversible: bool = False  # it deletes, archives or closes by date, so it is skipped after a clock jump
 
 
 @dataclass(frozen=True)

@@ -65,9 +65,10 @@ def find_role(
     right: Right = Right.DECIDE,
     posts: PostsByRight | None = None,
 ) -> Role | None:
-    """Return the first role in `allowed` that `by` has, trying system, author, coordinator and referent in turn.
+    """Return the first of the `allowed` roles that `by` has.
 
-    A coordinator or referent must also have `right`. Pass preloaded `posts` to avoid a query.
+    Roles are tried in this order: system, author, coordinator, referent. A coordinator or referent must also have
+    `right`. Pass preloaded `posts` to avoid a query.
     """
     if Role.SYSTEM in allowed and by.is_system:
         return Role.SYSTEM
@@ -120,7 +121,7 @@ def check_move(
     check_not_claimed(contribution, by, acting_role)
     registry.get_kind(contribution.kind).check(contribution, verb)
     if verb == Verb.RESTORE and acting_role == Role.AUTHOR:
-        # An author who is also a moderator restores the contribution as a moderator.
+        # An author who is also a moderator restores the contribution with a moderator's rights.
         acting_role = (
             find_role(contribution, by, move.roles & transitions.DECIDERS, _get_required_right(verb), posts)
             or acting_role

@@ -1,7 +1,7 @@
 """The transition table: each verb's source state, target state and allowed roles.
 
-docs/reference/lifecycle.md is generated from it, and tests cover every move for every kind. An `about_revision` move
-acts on a published contribution's pending revision; the public content is unchanged until it is accepted.
+docs/reference/lifecycle.md is generated from this table. A move marked `about_revision` acts on the pending revision of
+a published contribution. The public content stays the same until that revision is accepted.
 """
 
 from dataclasses import dataclass

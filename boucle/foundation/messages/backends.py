@@ -16,7 +16,7 @@ from boucle.foundation.sms.backends.base import Backend
 from boucle.foundation.sms.models import OutgoingSms
 
 DJANGO_SMTP_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-# RFC 5321 (4.5.3.2.6) asks for minutes: hanging up before the final "250 OK" causes a duplicate.
+# RFC 5321 (4.5.3.2.6) asks for a timeout of minutes. Hanging up before the final "250 OK" causes a duplicate.
 DATA_TIMEOUT_SECONDS = 300
 
 
@@ -56,7 +56,7 @@ class SMTPBackend(smtp.EmailBackend):
 
 
 class Waiting(BaseEmailBackend):
-    """Backend that queues emails for the worker. It raises if the mail server is down, so that views can say so."""
+    """An email backend that queues emails for the worker. It raises if the mail server is down, so views can warn."""
 
     def send_messages(self, email_messages: Sequence[EmailMessage]) -> int:
         if queries.is_mail_server_down():

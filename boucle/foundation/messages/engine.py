@@ -19,7 +19,7 @@ SERVICE_CLOSING = 421  # at any step: the server closes the connection
 BAD_SENDER_DETAILS = {7, 8}  # X.1.7, X.1.8: our own address is rejected
 BAD_RECIPIENT_DETAILS = {0, 1, 2, 3, 4, 5, 6, 9, 10}  # X.1.z: bad, ambiguous, moved, null MX (RFC 7505)
 MAILBOX_DISABLED, TOO_LONG_FOR_MAILBOX, TOO_BIG = 1, 3, 4  # X.2.1, X.2.3, X.3.4
-# Without an enhanced status, these words point to the sender or a quota rather than to the mailbox.
+# In a reply without an enhanced status, these words mean a sender or quota problem, not a bad mailbox.
 SERVER_POLICY_PATTERN = re.compile(
     r"\b(relay|quota|storage|space|sender|spam|polic|block|black|reput|rate|limit|authen|helo|dns|spf|dkim|dmarc)"
 )
@@ -56,10 +56,11 @@ def compute_retry_delay(attempts: int) -> timedelta | None:
 
 
 def classify_smtp_error(step: str, code: int, reply: str) -> ErrorClassification:
-    """Classify a reply by its enhanced status (RFC 3463), else by its code and step (RFC 5321, 4.2.3).
+    """Classify an SMTP error reply.
 
-    Only mailbox and message errors can be permanent. Server, policy and quota errors are retried, because an
-    administrator can fix them.
+    The enhanced status (RFC 3463) is used if there is one, and otherwise the code and the step (RFC 5321, 4.2.3). Only
+    mailbox and message errors can be permanent. Server, policy and quota errors are retried, because an administrator
+    can fix them.
     """
     if step == STEP_CONNECT or code == SERVICE_CLOSING:
         return ErrorClassification(ErrorType.CONNECTION, step == STEP_CONNECT)

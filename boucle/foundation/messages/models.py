@@ -16,7 +16,8 @@ from boucle.foundation.messages.enums import DeliveryState, ErrorType, Frequency
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
-MAX_PENDING = timedelta(minutes=2)  # a stopped worker or a hanging server records no error
+# An email that waits longer counts as failed, because a stopped worker records no error.
+MAX_PENDING = timedelta(minutes=2)
 
 
 class OutgoingEmail(models.Model):
@@ -72,7 +73,8 @@ class OutgoingEmail(models.Model):
     def delivery_state(self) -> DeliveryState:
         """The status shown to staff.
 
-        It is "failed" as soon as one attempt fails, so that staff can phone the recipient without waiting for retries.
+        It is "failed" after the first failed attempt, so that staff can phone the recipient without waiting for
+        retries.
         """
         if self.sent_at is not None:
             return DeliveryState.SENT

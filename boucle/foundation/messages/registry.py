@@ -1,4 +1,4 @@
-"""Hook through which `commons` provides saved searches, which this package cannot import."""
+"""The hook through which `commons` provides saved searches, because this package cannot import `commons`."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

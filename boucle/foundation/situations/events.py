@@ -1,4 +1,4 @@
-"""Signals for the packages above this one."""
+"""Django signals that this app sends to the apps that depend on it."""
 
 from django.dispatch import Signal
 

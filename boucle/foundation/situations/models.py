@@ -76,17 +76,17 @@ class Situation(models.Model):
     asked_fields = models.JSONField(default=list)  # optional fields that the form asks for
     themes = models.ManyToManyField(Theme, related_name="situations")
     communes = models.ManyToManyField(Territory, related_name="+", blank=True)  # those affected; empty: all
-    decision_hours = models.PositiveSmallIntegerField(default=48)  # before an item is escalated
+    decision_hours = models.PositiveSmallIntegerField(default=48)  # hours before an undecided item is escalated
     review_days = models.PositiveSmallIntegerField(default=30)  # between reviews of a published fiche
     end_review_on = models.DateField()  # when coordinators decide whether to close it
-    reminded_for = models.DateField(null=True, blank=True)  # the end review for which a reminder was sent
+    reminded_for = models.DateField(null=True, blank=True)  # the `end_review_on` date for which a reminder was sent
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
     activated_at = models.DateTimeField()
     activated_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, null=True, related_name="+")
     closed_at = models.DateTimeField(null=True, blank=True)
     closed_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, null=True, blank=True, related_name="+")
     report = models.JSONField(default=dict, blank=True)  # statistics at closing
-    settled_at = models.DateTimeField(null=True, blank=True)  # all its fiches are archived or handed over
+    settled_at = models.DateTimeField(null=True, blank=True)  # when all its fiches had been archived or handed over
 
     objects = SituationQuerySet.as_manager()
 

@@ -87,7 +87,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
                     (address.lat, address.lon),
                     fast_select.get_by_unique_field(Territory, "id", address.territory_id),
                 )
-        is_wide = self.home.level != Level.COMMUNE  # in a commune, `resolve_point` already checked the point
+        is_wide = self.home.level != Level.COMMUNE  # within a commune, `resolve_point` has already checked the point
         if commune is None and point is not None and is_wide and not self.errors:
             commune = queries.find_commune_at(*point, inside=self.home)
         self.place = commune or self.home

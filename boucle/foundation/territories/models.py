@@ -67,7 +67,8 @@ class Territory(models.Model):
 class Within(models.Model):
     inside = models.ForeignKey(Territory, models.CASCADE, related_name="outward")
     outside = models.ForeignKey(Territory, models.CASCADE, related_name="inward")
-    distance = models.PositiveSmallIntegerField()  # levels up, 0 for itself; orders escalation
+    # Levels between the two territories, 0 for the territory itself; sets the order of escalation.
+    distance = models.PositiveSmallIntegerField()
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["inside", "outside"], name="within_once")]
@@ -126,11 +127,15 @@ class Outline(models.Model):
 
 
 class Street(models.Model):
-    """A street with its house numbers packed in one text: a row per address would be ten times larger."""
+    """A street and its house numbers.
+
+    The numbers are packed in one text field, because a row per address would take ten times more space.
+    """
 
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="streets")
     postal_code = models.CharField(max_length=10, blank=True)
-    locality = models.CharField(max_length=80, blank=True)  # former commune, which tells namesake streets apart
+    # The former commune, which distinguishes streets with the same name.
+    locality = models.CharField(max_length=80, blank=True)
     names = models.TextField()  # one line per language, the usual one first
     words = models.TextField()  # tokens of each line; see addresses/tokens.py
     lat = models.FloatField()  # WGS 84, of the most central address

@@ -19,9 +19,9 @@ from boucle.site.registry.accessibility import MENTION
 
 @dataclass(frozen=True)
 class Entry:
-    label: Any  # lazy
+    label: Any  # lazy translation
     route: str
-    package: str = ""  # dotted path; its views make the entry current
+    package: str = ""  # dotted path; the entry is current when the page's view is in this package
     query: str = ""
     in_territory: bool = True  # its route takes the territory's slug
 

@@ -50,11 +50,11 @@ def _can_export(scopes: Scopes) -> bool:
 
 @dataclass(frozen=True, eq=False)
 class StaffMenuItem:
-    label: Any  # lazy
+    label: Any  # lazy translation
     route: str
     is_allowed: Callable[[Scopes], bool]
     in_territory: bool = False  # the route takes the coordinated territory's slug
-    is_public: bool = False  # a public page: use the enclosing open territory
+    is_public: bool = False  # the route is a public page, so it takes the enclosing open territory
     pages: str = ""  # dotted path of the URL patterns on which the item is current
 
 
@@ -64,7 +64,7 @@ def _for_coordinators(label: Any, route: str, pages: str = "", *, is_public: boo
 
 @dataclass(frozen=True)
 class StaffMenuGroup:
-    label: Any  # lazy
+    label: Any  # lazy translation
     items: Sequence[StaffMenuItem]
 
 
@@ -154,7 +154,10 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
 
 
 def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
-    """Return the number of waiting items for each menu route. All but the moderation queue share one query."""
+    """Return the number of waiting items for each menu route.
+
+    This takes one query, plus those of the moderation queue.
+    """
     user = current_user.get_member(request)
     visible = [scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None]
     counts = count_together(

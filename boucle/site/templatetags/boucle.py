@@ -24,7 +24,7 @@ EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 
 @register.simple_tag(takes_context=True)
 def trial(context: Context) -> bool:
-    """Return whether the page belongs to an exercise or test, by its situation or the `exercise` variable."""
+    """Return whether the page belongs to an exercise or a test, judging by its situation or the `exercise` variable."""
     situation = context.get("situation")
     return bool(context.get("exercise")) or getattr(situation, "nature", None) in EXERCISE_NATURES
 

@@ -23,7 +23,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site import queries
 
-LATEST_COUNT = 3  # fiches, and verified notices
+LATEST_COUNT = 3  # how many fiches and how many verified notices the home page shows
 MAX_COMMUNE_CHOICES = 80
 MAX_NOTEBOOKS = 6
 MAX_SEARCH_LENGTH = 200

@@ -1,6 +1,6 @@
 from django.apps import AppConfig
 
-REVIEW_DAYS = 3650  # a decision has its own review date
+REVIEW_DAYS = 3650  # ten years; the consultation's decision has its own review date
 ROUNDS_INTERVAL_SECONDS = 20
 MAPS_INTERVAL_SECONDS = 10  # how often stale opinion maps are recomputed
 DRAWS_INTERVAL_SECONDS = 2  # short: a user is waiting

@@ -14,7 +14,7 @@ class Method(models.TextChoices):
 
 
 class Stage(models.TextChoices):
-    """Progress of a consultation, independent of its contribution's state. Drafts are not public."""
+    """The progress of a consultation, which is separate from its contribution's state. A draft is not public."""
 
     DRAFT = "draft", _("in preparation")
     OPEN = "open", _("open")

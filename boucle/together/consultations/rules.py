@@ -46,7 +46,7 @@ def check_not_closed(consultation: Consultation) -> None:
 
 
 def check_can_name_groups(consultation: Consultation) -> None:
-    """Raise NotAllowedError unless this is an opinion map that is opened and not yet decided."""
+    """Raise NotAllowedError unless the consultation is an opinion map that has started and is not yet decided."""
     if consultation.method != Method.OPINIONS or consultation.opened_at is None:
         raise NotAllowedError(_("There are no groups to name."))
     if consultation.stage == Stage.DECIDED:

@@ -1,8 +1,7 @@
 """Facilitated workshops, in a room or remote, that lead from questions to projects with an owner.
 
-A `Workshop` is a sequence of `Step`s. Each has a type (write cards, group them, vote with dots, rewrite, place on two
-axes, consent, project sheets) and takes an earlier step's cards as input. A `Card` retains its text and column when
-grouped, and records the cards it derives from, so that a project can be traced to the first questions. A `Participant`
-has a nickname and no account. A `Mark` is a participant's vote on a card, or the room's show of hands. A format is a
-preset sequence of steps.
+A `Workshop` is a sequence of `Step`s, and a *format* is a preset sequence. In each step, participants write, group,
+rate or rewrite cards, often those of an earlier step. A `Card` records the cards that it derives from, so that a
+project can be traced back to the first questions. A `Participant` has a nickname and no account. A `Mark` is a
+participant's vote on a card, or the room's show of hands.
 """

@@ -70,7 +70,7 @@ class Step(models.Model):
     help = models.TextField(max_length=2000, blank=True)  # Markdown, for the facilitator
     minutes = models.PositiveSmallIntegerField(default=15)
     lanes = models.JSONField(default=list)  # column names; empty: a single unnamed column
-    # For a dots step, the dots per person and how many cards advance. For a plane step, the four axis labels.
+    # For a dot vote: the dots per person and the number of winning cards. For a two-axis step: the four axis labels.
     settings = models.JSONField(default=dict)
     source = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="uses"

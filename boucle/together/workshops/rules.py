@@ -30,7 +30,7 @@ def check_not_ended(workshop: Workshop) -> None:
 def check_accepts_input(step: Step) -> None:
     """Raise NotAllowedError unless the workshop is open and the step has begun.
 
-    Earlier steps stay open, so that absentees can catch up.
+    Earlier steps still accept input, so that latecomers can catch up.
     """
     check_not_ended(step.workshop)
     if not step.workshop.is_open:

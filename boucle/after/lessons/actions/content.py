@@ -14,7 +14,7 @@ from boucle.foundation.situations.models import Situation
 def save_testimony_content(contribution: Contribution, content: dict[str, Any]) -> None:
     """Save a testimony's fields.
 
-    The testimony takes its event's nature (real or exercise), so that exercises stay out of open data.
+    A testimony about an exercise is marked as exercise data, so that it stays out of open data.
     """
     testimony = Testimony.objects.filter(pk=contribution.pk).first() or Testimony(contribution=contribution)
     for name in TESTIMONY_FIELDS:
@@ -32,7 +32,7 @@ def save_testimony_content(contribution: Contribution, content: dict[str, Any]) 
 def save_lesson_content(contribution: Contribution, content: dict[str, Any]) -> None:
     """Save a lesson's fields.
 
-    A lesson drawn from an exercise is not marked as exercise data, because it changes the real plan.
+    A lesson drawn from an exercise counts as real data, because it changes the real plan.
     """
     lesson = Lesson.objects.filter(pk=contribution.pk).first() or Lesson(contribution=contribution)
     if lesson._state.adding:

@@ -10,7 +10,7 @@ from boucle.foundation.lifecycle.registry import Column
 
 
 def _build_quotable_getter(name: str) -> Callable[[Any], str]:
-    """Return a column getter that hides the field unless the testimony may be quoted."""
+    """Return a column getter that hides the field unless the witness agreed to be quoted."""
 
     def get_value(row: Any) -> str:
         return str(getattr(row.testimony, name)) if row.testimony.may_quote else ""

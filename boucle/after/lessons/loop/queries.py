@@ -117,7 +117,7 @@ def _build_loop_sql() -> str:
     return f"{CTE_SQL} {' UNION ALL '.join([*_build_lesson_selects(), *OTHER_SELECTS])}"
 
 
-# Lessons are few among contributions, so scan them first: SQLite preserves the order of a CROSS JOIN.
+# Scan the lessons first, because they are few. CROSS JOIN makes SQLite keep this join order.
 IN_TERRITORY_SQL = (
     "EXISTS (SELECT 1 FROM territories_within w WHERE w.inside_id = c.territory_id AND w.outside_id = %(place)s)"
 )

@@ -53,7 +53,10 @@ def list_stalled_lessons() -> Iterator[StalledLesson]:
 
 
 def list_recipients(stalled: StalledLesson) -> list[User]:
-    """Return the coordinators to remind: the nearest ones, plus one parent territory for each further escalation."""
+    """Return the coordinators to remind about a stalled lesson.
+
+    The nearest coordinators are reminded first. Each further escalation adds those of the next wider territory.
+    """
     place = stalled.lesson.contribution.territory_id
     scopes = Scope.objects.filter(post=Post.COORDINATOR, territory__inward__inside=place, user__is_active=True)
     rings: dict[int, dict[int, User]] = {}

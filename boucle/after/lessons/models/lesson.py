@@ -23,7 +23,8 @@ class Lesson(models.Model):
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="lesson")
     event = models.ForeignKey(Situation, models.PROTECT, null=True, blank=True, related_name="lessons")
-    review = models.ForeignKey(Review, models.PROTECT, null=True, blank=True, related_name="lessons")  # its origin
+    # The review that raised the lesson.
+    review = models.ForeignKey(Review, models.PROTECT, null=True, blank=True, related_name="lessons")
     stage = models.CharField(max_length=9, choices=Stage.choices, default=Stage.OBSERVED)
     raw = models.TextField(max_length=8000, blank=True)  # original notes; staff only
     expected = models.TextField(max_length=4000, blank=True)
@@ -36,7 +37,7 @@ class Lesson(models.Model):
     is_positive = models.BooleanField(default=False)  # it went well and is worth repeating
     is_error = models.BooleanField(default=False)  # published in the register of errors
     error_words = models.TextField(max_length=4000, blank=True)  # blameless text for the register
-    observed_on = models.DateField()  # the first testimony, or the day when it was noted
+    observed_on = models.DateField()  # the date of the first testimony, or of the lesson's creation
     analysed_on = models.DateField(null=True, blank=True)
     reopened_on = models.DateField(null=True, blank=True)  # latest reopening
     decided_on = models.DateField(null=True, blank=True)

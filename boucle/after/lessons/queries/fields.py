@@ -41,7 +41,7 @@ def format_field(name: str, value: Any) -> str | None:
         return str(Speaker(value).label)
     if name == "loop" and value in Loop.values:
         return str(Loop(value).label)
-    if name == "event":  # 0 stands for none
+    if name == "event":  # in the content, 0 means no event
         return Situation.objects.filter(pk=value).values_list("name", flat=True).first() or "" if value else ""
     if name in ("novelty", "severity"):
         return str(Degree(value).label) if value else ""

@@ -97,9 +97,9 @@ def list_lessons_from_testimony(testimony: Testimony) -> list[Lesson]:
 
 
 def list_unpublished_rejections(testimony: Testimony) -> list[Move]:
-    """Return the latest refusal of each refused, unpublished lesson that was drawn from a testimony.
+    """Return the refusals of the unpublished lessons that were drawn from a testimony.
 
-    The testimony's author may read these refusals.
+    The testimony's author may read them. Only each lesson's latest refusal is returned.
     """
     lessons_ = [
         lesson.pk

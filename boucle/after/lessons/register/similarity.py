@@ -10,8 +10,8 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 MAX_RESULTS, MAX_CANDIDATES = 3, 40
-MIN_SIMILARITY = 0.22  # share of the shorter lesson's stems found in the other
-TAG_BONUS = 0.1  # for the same theme, and again for the same loop
+MIN_SIMILARITY = 0.22  # share of the shorter lesson's stems that the longer lesson also has
+TAG_BONUS = 0.1  # added once if the themes match, and once if the `Loop` values match
 
 
 @dataclass(frozen=True)

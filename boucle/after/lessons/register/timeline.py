@@ -51,7 +51,7 @@ class LessonTimeline:
 
     @property
     def days(self) -> int | None:
-        """Days from observation to verification."""
+        """The number of days from the lesson's observation to its verification."""
         verified = self.moves[-1].lesson.verified_on if self.moves else None
         return (verified - self.moves[-1].lesson.observed_on).days if verified else None
 

@@ -96,7 +96,7 @@ def _get_next_step_route(lesson: Lesson) -> str:
 
 @require_safe
 def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Show a published testimony. Lesson managers can also read unpublished ones."""
+    """Show a published testimony. Lesson managers can also read unpublished testimonies."""
     testimony = lookups.find_testimony(reference)
     can_manage = testimony is not None and rules.can_read_original(testimony, request.user)
     if testimony is None or not (testimony.contribution.is_public or can_manage):

@@ -87,7 +87,7 @@ def _build_origin_content(event: Situation | None, channel: Channel, seen_on: da
 
 
 def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:
-    """Return the title and text to publish: the original if quotable, otherwise a placeholder."""
+    """Return the title and text to publish. A placeholder replaces them unless the witness agreed to be quoted."""
     if may_quote:
         return {"title": documents_engine.summarize(original, TITLE_LENGTH), "text": original}
     return {
@@ -98,9 +98,9 @@ def _build_public_content(original: str, may_quote: bool) -> dict[str, Any]:
 
 @transaction.atomic
 def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: date | None = None) -> Testimony:
-    """Set or lift an embargo.
+    """Set or lift a testimony's embargo.
 
-    An embargo archives the testimony if it is public. Lifting the embargo does not publish the testimony again.
+    Setting an embargo archives a public testimony. Lifting it does not publish the testimony again.
     """
     rules.check_manage(testimony.contribution.territory_id, user)
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
@@ -127,8 +127,8 @@ def correct_testimony(
 ) -> Testimony:
     """Revise a testimony. Raise NotAllowedError if the text is empty or the testimony is under embargo.
 
-    Also raise if the author revokes consent to a public text. They must withdraw the testimony instead, which takes
-    effect at once, whereas a revision would await moderation.
+    Also raise if the revision takes back consent to quote a public text. A revision would wait for moderation, so the
+    author must withdraw the testimony instead, which takes effect at once.
     """
     cleaned = text.clean(words)
     if not cleaned:

@@ -22,7 +22,10 @@ def list_source_testimonies(lesson: Lesson) -> list[Testimony]:
 
 
 def _build_signed_outcome_path(testimony: Testimony) -> str:
-    """Return a signed path to the read-only outcome page, since the private link's secret is not stored."""
+    """Return a signed path to the read-only outcome page.
+
+    The author's private link cannot be used, because its secret is not stored.
+    """
     return reverse("lessons:became", args=[SIGNER.sign(testimony.contribution.uid.hex)])
 
 

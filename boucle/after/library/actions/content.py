@@ -34,7 +34,7 @@ def save_article_content(contribution: Contribution, content: dict[str, Any]) ->
 
 
 def _parse_byline(byline: str) -> list[dict[str, str]]:
-    """Split the single-line byline of an old revision into CSL names."""
+    """Convert an old revision's byline, which is one line of text, to a list of CSL names."""
     return [{"literal": name.strip()} for name in re.split(r"[,;]|\bet\b", byline) if name.strip()]
 
 

@@ -67,7 +67,7 @@ class ArticleRow:
     summary: str  # empty if it repeats the title
     is_reuse: bool
     reuses: int
-    has_redo: bool  # explains how to reproduce it
+    has_redo: bool  # the article explains how to reproduce the practice
 
 
 def build_article_rows(rows: list[projection.ListRow]) -> list[ArticleRow]:

@@ -58,7 +58,7 @@ BIBTEX_FIELDS = {
     "event-title": "eventtitle",
     "abstract": "abstract",
 }
-# Of several fields for one CSL variable, the first one present wins.
+# If an entry has several fields for one CSL variable, the first one listed here is used.
 CSL_FIELDS = {bibtex: csl for csl, bibtex in BIBTEX_FIELDS.items()} | {
     **dict.fromkeys(("journal", "journaltitle", "booktitle"), "container-title"),
     **dict.fromkeys(("institution", "school", "organization"), "publisher"),
@@ -71,4 +71,4 @@ LANGUAGES = {"french": "fr", "francais": "fr", "français": "fr", "english": "en
 IN_BOOK_TYPES = frozenset({"chapter", "paper-conference"})
 NAME_FIELDS = ("author", "editor", "translator", "interviewer", "contributor")
 VERBATIM_FIELDS = frozenset({"url", "doi"})
-CUSTOM_FIELD_PREFIX = "csl-"  # for fields that BibTeX lacks; other programs leave them alone
+CUSTOM_FIELD_PREFIX = "csl-"  # prefixes the CSL variables that BibTeX has no field for

@@ -26,7 +26,7 @@ class Chapter:
 class Figure:
     """An image that chapters refer to by name, such as `image:7Q4K2ZB-1`.
 
-    Its bytes, about 500 kB, are loaded only by formats that embed them.
+    The image's bytes are not held here, because only some output formats embed them.
     """
 
     image_id: int  # key of the stored bytes
@@ -57,7 +57,10 @@ class Booklet:
 
 
 def rewrite_image_refs(text: str, figures: Sequence[Figure]) -> str:
-    """Rewrite `image:1` references to the figures' publication-wide names. Unknown ones become plain text."""
+    """Rename image references such as `image:1`, so that they are unique in the publication.
+
+    A reference to an unknown image becomes plain text.
+    """
 
     def replace(match: re.Match[str]) -> str:
         number = int(match[2]) - 1

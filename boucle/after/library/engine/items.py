@@ -36,7 +36,7 @@ class Entry:
 
 @dataclass(frozen=True)
 class RejectedEntry:
-    """A rejected entry; `why` is "syntax", "title", "twice", "empty" or "name"."""
+    """An entry that could not be imported. `why` is one of "syntax", "title", "twice", "empty" and "name"."""
 
     line: int
     excerpt: str
@@ -159,7 +159,10 @@ def get_year(item: Item) -> str:
 
 
 def _is_duplicate(item: Item, other: Item) -> bool:
-    """Return whether two items share a DOI or, if either has none, their title, year, first author and URL."""
+    """Return whether two items are the same reference.
+
+    If both have a DOI, only the DOIs are compared. Otherwise the title, year, first author and URL must all match.
+    """
     if item.get("DOI") and other.get("DOI"):
         return str(item["DOI"]).lower() == str(other["DOI"]).lower()
     return get_fingerprint(item) == get_fingerprint(other)

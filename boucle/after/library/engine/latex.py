@@ -37,7 +37,7 @@ ESCAPED_PATTERN = re.compile(r"\\([%&$#_~^{}])(?:\{\})?")
 
 
 class LatexDecoder(middlewares.LatexDecodingMiddleware):
-    """A LaTeX decoder that skips URLs and DOIs and keeps braces, which mark an organisation's name."""
+    """A LaTeX decoder that leaves URLs, DOIs and braces unchanged. Braces are kept because they mark organisations."""
 
     def __init__(self) -> None:
         super().__init__(keep_braced_groups=True)

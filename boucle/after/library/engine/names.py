@@ -11,8 +11,8 @@ PARTS = ("family", "given", "literal", "suffix", "non-dropping-particle", "dropp
 def normalize_name(person: Any) -> dict[str, Any]:
     """Return a cleaned CSL name, or {} if it is empty.
 
-    Leading lowercase words are the particle (`van der Berg`), however they were entered. A dropping particle (`Gaulle,
-    Charles de`) joins the given name.
+    Lower-case words at the start of the family name become its particle (`van der Berg`). A dropping particle (`Gaulle,
+    Charles de`) is added to the given name.
     """
     if isinstance(person, str):
         person = {"literal": person}

@@ -95,9 +95,9 @@ def build_import_plan(report: ReportData, placeholders: Placeholders) -> ImportP
 
 
 class ArticlePlanner:
-    """Number the articles and mask the names of speakers who did not consent.
+    """Plans the articles of a report: numbers them, and masks the names of speakers who did not consent.
 
-    Each session can be planned alone. From the other sessions, only their sizes and their speakers' names are needed.
+    One session can be planned at a time.
     """
 
     def __init__(self, found: ReportData, words: Placeholders) -> None:
@@ -149,7 +149,7 @@ class ArticlePlanner:
         )
 
     def plan_article(self, number: int, key: str, variety: str, title: str, text: str, **own: Any) -> PlannedArticle:
-        if variety != REFERENCE:  # cited works were published under these names
+        if variety != REFERENCE:  # a reference cites published work, so its names are not masked
             title, text = (
                 report_people.mask_names(each, self.masked_names, self.placeholders.somebody) for each in (title, text)
             )

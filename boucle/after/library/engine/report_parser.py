@@ -30,7 +30,7 @@ SECTION_PREFIXES = (
     ("reference", ("ressource", "reference", "bibliographie")),
 )
 MAX_HEADING_LENGTH = 60
-MIN_TITLE_SIMILARITY = 90  # out of 100: allows a typo or two between contents and heading
+MIN_TITLE_SIMILARITY = 90  # out of 100: a heading may differ by a typo or two from its line in the table of contents
 
 
 @dataclass
@@ -173,7 +173,7 @@ class ReportParser:
     def handle_body_line(self, number: int, line: str) -> None:
         section = _detect_section(line) if self.report.sessions else ""
         label, introduced = report_people.parse_speaker_line(line) if self.report.sessions else ("", [])
-        if introduced:  # inline speakers need the same consent check as the others
+        if introduced:  # speakers named inside the text need consent too
             self.report.sessions[-1].speakers += [_parse_speaker(each, label) for each in introduced]
         elif section:
             self.flush_part()

@@ -32,7 +32,10 @@ def parse_speaker_line(line: str) -> tuple[str, list[str]]:
 
 
 def mask_names(text: str, names: Iterable[str], replacement: str) -> str:
-    """Replace full names, longest first and ignoring case, then surnames with or without an honorific."""
+    """Mask people's names in a text.
+
+    Full names are replaced first, whatever their case. Surnames are replaced next, with or without an honorific.
+    """
     longest_first = sorted(filter(None, names), key=len, reverse=True)
     if not longest_first:
         return text
@@ -42,7 +45,8 @@ def mask_names(text: str, names: Iterable[str], replacement: str) -> str:
     for surname in _list_surnames(longest_first):
         pattern = rf"(?:{re.escape(surname)}|{re.escape(surname.upper())})(?!\w)"
         text = re.sub(rf"(?<!\w){HONORIFICS}\s+{pattern}", replacement, text)
-        if not re.search(rf"(?<!\w){re.escape(surname.lower())}(?!\w)", text):  # otherwise it is a common word
+        # A surname that also occurs in lower case is a common word.
+        if not re.search(rf"(?<!\w){re.escape(surname.lower())}(?!\w)", text):
             text = re.sub(rf"(?<![\w-]){pattern}", replacement, text)
     return text
 

@@ -113,7 +113,7 @@ def _format_sub_theme(part: list[str]) -> str:
 
 
 def _stop_taking_bullets(last: PendingPiece | None) -> None:
-    """Stop the last piece from collecting further bullets, because a heading has ended its list."""
+    """Stop adding bullets to the last piece, because a heading has ended its list."""
     if last is not None:
         last.is_arrow = False
 

@@ -19,7 +19,7 @@ class Article(models.Model):
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="sheet")
     variety = models.CharField(max_length=9, choices=ArticleType.choices, default=ArticleType.LEAD)
-    phase = models.CharField(max_length=6, choices=Phase.choices, blank=True)  # empty: all three
+    phase = models.CharField(max_length=6, choices=Phase.choices, blank=True)  # empty: every phase
     hazard = models.CharField(max_length=10, choices=Hazard.choices, blank=True)  # empty: every hazard
     keywords = models.CharField(max_length=300, blank=True)  # separated by commas
     themes = models.JSONField(default=list, blank=True)  # slugs, in addition to the contribution's theme
@@ -32,8 +32,10 @@ class Article(models.Model):
     held_on = models.DateField(null=True, blank=True)  # date of a session or of fieldwork
     review_months = models.PositiveSmallIntegerField(default=DEFAULT_REVIEW_MONTHS)
     item = models.JSONField(default=dict, blank=True)  # CSL-JSON, for a reference article
-    pictures = models.JSONField(default=list, blank=True)  # keys; the text refers to the first as `image:1`
-    speakers = models.JSONField(default=list, blank=True)  # of a session: name (empty without consent) and role
+    # `Picture` keys; the text refers to the first image as `image:1`.
+    pictures = models.JSONField(default=list, blank=True)
+    # For a session: each speaker's role, and name if they consented.
+    speakers = models.JSONField(default=list, blank=True)
     session = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="parts")
     part = models.CharField(max_length=160, blank=True)  # sub-theme within the session
     position = models.PositiveIntegerField(default=0)  # in the session
@@ -110,7 +112,10 @@ class Subject(models.Model):
 
 
 class Picture(models.Model):
-    """An article's image, keyed by its hash. Revisions list the keys, so a new image is moderated with its revision."""
+    """An article's image, identified by its hash.
+
+    Each revision lists the hashes of its images, so a new image is moderated with the revision that adds it.
+    """
 
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="pictures")
     image = models.BinaryField()  # WebP, at most 1,600 pixels on its longer side

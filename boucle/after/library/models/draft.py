@@ -12,13 +12,16 @@ from boucle.foundation.territories.models import Territory
 
 
 class Draft(models.Model):
-    """A parsed report awaiting review. It holds personal names, so only coordinators see it, until `keep_until`."""
+    """A parsed report awaiting review.
+
+    It holds personal names, so only coordinators see it, and it is deleted after `keep_until`.
+    """
 
     key = models.CharField(max_length=8, unique=True, default=ids.generate_reference, editable=False)
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
     title = models.CharField(max_length=200)
-    text = models.TextField()  # original
+    text = models.TextField()  # the report as uploaded
     found = models.JSONField()  # parsed report (see engine.report_parser), with corrections
     total = models.PositiveIntegerField(default=0)  # number of articles it yields
     form_key = models.UUIDField(unique=True)

@@ -14,7 +14,7 @@ class Notebook(models.Model):
     slug = models.SlugField(max_length=80, unique=True)
     title = models.CharField(max_length=120)
     introduction = models.TextField(max_length=8000, blank=True)  # Markdown
-    is_open = models.BooleanField(default=False)  # public
+    is_open = models.BooleanField(default=False)  # True: the notebook is public
     created_at = models.DateTimeField()
     changed_at = models.DateTimeField()
     created_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -34,7 +34,7 @@ class Notebook(models.Model):
 
 
 class Entry(models.Model):
-    """A contribution's place in a notebook. The content is not copied, so the notebook shows later revisions."""
+    """A contribution listed in a notebook. The content is not copied, so the notebook shows later revisions."""
 
     notebook = models.ForeignKey(Notebook, models.CASCADE, related_name="entries")
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="notebook_entries")

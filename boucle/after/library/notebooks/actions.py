@@ -51,9 +51,10 @@ def update_notebook(*, notebook: Notebook, user: User, title: str, introduction:
 
 @transaction.atomic
 def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = "", why: str = "") -> Entry:
-    """Append a public contribution, or update its chapter and comment if it is already there.
+    """Add a public contribution to the end of a notebook.
 
-    Raises if the reference is not public or belongs to an exercise.
+    If it is already there, update its chapter and comment. Raises if the contribution is not public or belongs to an
+    exercise.
     """
     locked = _lock_notebook(notebook, user)
     contribution = lifecycle_queries.find_by_reference(reference.strip())
@@ -74,7 +75,7 @@ def add_entry(*, notebook: Notebook, user: User, reference: str, chapter: str = 
 
 
 def suggest_entry(*, notebook: Notebook, contribution: Contribution) -> None:
-    """Record a reader's suggestion, for editors to accept or discard once the article is public."""
+    """Record a reader's suggestion for a notebook. Editors can accept or discard it once the article is public."""
     last = notebook.entries.aggregate(last=Max("position"))["last"] or 0
     Entry.objects.get_or_create(
         notebook=notebook, contribution=contribution, defaults={"position": last + 1, "is_kept": False}

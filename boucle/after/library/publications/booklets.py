@@ -1,4 +1,4 @@
-"""Assemble a session, or a report of several, as one publication."""
+"""Assemble one session, or a whole report, as a publication."""
 
 from collections.abc import Iterable, Sequence
 

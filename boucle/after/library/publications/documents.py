@@ -21,7 +21,10 @@ FORMATS = (("html", "HTML"), ("pdf", "PDF"), ("odt", "ODT"), ("epub", "EPUB"))
 
 
 def build_document_response(booklet: Booklet, name: str, basename: str) -> HttpResponse:
-    """Serve the publication in the format `name`, as a download unless it is HTML. Raise Http404 for an unknown one."""
+    """Serve the publication in the format `name`. Raise Http404 if the format is unknown.
+
+    HTML is shown in the browser, and the other formats are downloads.
+    """
     if name not in RENDERERS:
         raise Http404
     renderer, content_type = RENDERERS[name]

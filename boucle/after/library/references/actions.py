@@ -37,9 +37,10 @@ class ImportedReference:
 
 @transaction.atomic
 def import_reference(*, territory: Territory, user: User, item: Item) -> ImportedReference:
-    """Import a CSL item as an article unless it is already imported, and publish it if the user may.
+    """Import a CSL item as an article, unless it was already imported.
 
-    Raise PermissionDenied unless the user coordinates the territory.
+    The article is published if the user may publish it. Raise PermissionDenied unless the user coordinates the
+    territory.
     """
     accounts_rules.check_coordinate(user, territory.pk)
     key = _build_source_key(territory, item)
@@ -104,7 +105,7 @@ def _get_reference_url(item: Item) -> str:
 
 
 def check_links(*, limit: int, visit: Callable[[str], link_probe.ProbeResult] = link_probe.probe_url) -> int:
-    """Check up to `limit` due links, at most one per host, and return how many. Safe to run again."""
+    """Check up to `limit` links that are due, and return the number checked."""
     urls = _list_due_links(limit)
     for url in urls:
         _record_check(url, visit(url))
@@ -112,7 +113,7 @@ def check_links(*, limit: int, visit: Callable[[str], link_probe.ProbeResult] = 
 
 
 def _list_due_links(limit: int) -> list[str]:
-    """Return the URLs that are due for a check, at most one per host and those never checked first."""
+    """Return the URLs that are due for a check, at most one per host. URLs that were never checked come first."""
     now = clock.now()
     checks = {each.address: each for each in Check.objects.all()}
     linked = Article.objects.published().exclude(link="")

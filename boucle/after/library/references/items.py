@@ -22,7 +22,8 @@ def build_item(article: Article) -> Item:
     contribution = article.contribution
     item = dict(article.item)
     own = {
-        "id": item.get("id") or contribution.reference,  # documents cite it by the importer's key
+        # Keep the imported id, because documents cite the reference by it.
+        "id": item.get("id") or contribution.reference,
         "title": _get_untruncated_title(contribution.title, str(item.get("title", ""))),
         "URL": article.link or item.get("URL", ""),
         "language": item.get("language") or contribution.language,

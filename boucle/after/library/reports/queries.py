@@ -62,7 +62,7 @@ def count_draft_contents(draft: Draft) -> DraftCounts:
 
 
 def list_warnings(draft: Draft) -> list[DraftWarning]:
-    """Return warnings in text order, omitting missing dates that have since been supplied."""
+    """Return a draft's warnings in text order. A "missing date" warning is dropped once the date is supplied."""
     undated = {session["line"] for session in draft.found["sessions"] if not session["date"]}
     return [
         DraftWarning(_format_warning(warning["code"], warning["words"]), warning["line"])

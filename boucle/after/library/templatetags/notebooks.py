@@ -1,4 +1,4 @@
-"""Notebooks on the search page. They are not contributions, so the search index does not hold them."""
+"""Search notebooks for the search page. Notebooks are not contributions, so they are not in the search index."""
 
 from django import template
 

@@ -19,7 +19,7 @@ def get_readable_article(request: HttpRequest, reference: str) -> Article:
 
 
 def _can_read(request: HttpRequest, article: Article) -> bool:
-    """Return whether the user may read the article. One that was published stays readable after it is archived."""
+    """Return whether the user may read the article. A published article stays readable after it is archived."""
     contribution = article.contribution
     if contribution.is_public or (contribution.state == State.ARCHIVED and contribution.published_at is not None):
         return True

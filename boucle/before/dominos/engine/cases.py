@@ -1,4 +1,4 @@
-"""Simulate many small outage cases in batches, each case in its own copy of the territory."""
+"""Simulate many small outage cases in batches. Each case runs in its own copy of the territory."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from boucle.before.dominos.engine import parallel, run, tally
 from boucle.before.dominos.engine.model import Floats, Longs, Model
 from boucle.before.dominos.engine.timeline import Outages
 
-MAX_BATCH_CELLS = 20_000_000  # services plus gates over all copies; most are never touched
+MAX_BATCH_CELLS = 20_000_000  # services plus gates, summed over all the copies of a batch
 
 
 @dataclass(frozen=True)

@@ -15,9 +15,10 @@ MISSING, INVALID = math.nan, math.inf
 
 
 def parse_numbers(column: Sequence[str], *, is_whole: bool = False) -> Floats:
-    """Parse numbers with a decimal point or comma, giving MISSING for an empty cell and INVALID for a bad one.
+    """Parse numbers written with a decimal point or comma.
 
-    With `is_whole`, `1.200` is read as 1200 unless the column's other cells show that the point is decimal.
+    An empty cell gives MISSING, and a bad one INVALID. With `is_whole`, `1.200` is read as 1200, unless other cells of
+    the column use the point as a decimal separator.
     """
     distinct = set(column)
     decimal_mark = numbers.detect_decimal_separator(distinct)

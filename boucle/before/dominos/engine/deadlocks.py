@@ -15,7 +15,10 @@ from boucle.before.dominos.engine.state import State
 
 @dataclass(frozen=True)
 class Deadlock:
-    """A cycle (`loop`) of services that each wait for the next. `held` counts them plus the services they block."""
+    """Services that wait for one another in a cycle (`loop`).
+
+    `held` is the number of services that stay down: those of the cycle, and those that depend on them.
+    """
 
     loop: tuple[int, ...]
     held: int
@@ -56,7 +59,7 @@ def _pick_blockers(model: Model, stuck: Longs) -> Longs:
 
 
 def _find_cycles(stuck: Longs, following: Longs) -> list[Deadlock]:
-    """Return the deadlocks, as the strongly connected components of the graph of which service waits for which."""
+    """Return the deadlocks. Each is a strongly connected component of the graph of services waiting for suppliers."""
     count = len(stuck)
     graph = scipy.sparse.coo_array((np.ones(count, np.int8), (np.arange(count), following)), (count, count)).tocsr()
     _, strong = scipy.sparse.csgraph.connected_components(graph, connection="strong")

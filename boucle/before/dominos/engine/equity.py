@@ -24,7 +24,10 @@ class Equity:
 
 
 def of_outages(model: Model, outages: Outages, horizon: int) -> Equity:
-    """Compute how fairly the outages are spread, over the people whose service is cut or belongs to a tranche."""
+    """Compute how fairly the outages are spread.
+
+    The people counted are those whose service is cut or belongs to a tranche.
+    """
     hours = np.zeros(len(model))
     outages = merge_outages(outages)
     durations = np.minimum(outages.end, horizon) - np.minimum(outages.start, horizon)

@@ -18,9 +18,10 @@ Times: TypeAlias = NDArray[np.integer[Any]]
 
 
 class EventQueue:
-    """A priority queue of events, held as arrays of indexes by kind. Events from minute `horizon` on are dropped.
+    """A priority queue of events, stored as one array of indexes per kind of event.
 
-    Distant events wait in hourly buckets, split by minute only when due, to avoid many tiny arrays.
+    Events at or after minute `horizon` are dropped. Distant events are grouped by hour, and split by minute only when
+    that hour comes. This avoids creating many tiny arrays.
     """
 
     def __init__(self, horizon: int) -> None:

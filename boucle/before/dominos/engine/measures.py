@@ -20,7 +20,7 @@ class Part:
 
     service: int
     what: str
-    # For a failure, a probability. For a refill, minutes per hour of autonomy restored. Otherwise, minutes.
+    # The unit depends on the change: a probability (failure), minutes per hour restored (refill), or else minutes.
     value: float = 0.0
     supplier: int = ALL_GATES  # limits the change to the dependency on this supplier
     start: int = 0  # minute from which the change applies
@@ -35,7 +35,7 @@ class Measure:
 
 @dataclass(frozen=True)
 class Benefit:
-    """The person-hours lost without (`before`) and with (`after`) a measure, and the saving by place."""
+    """The effect of a measure: the person-hours lost `before` and `after` it, and the saving in each place."""
 
     measure: Measure
     before: float

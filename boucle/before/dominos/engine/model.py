@@ -1,4 +1,4 @@
-"""A territory compiled to arrays: services, their gates and each gate's suppliers. Runs never modify it."""
+"""A territory's services, gates and suppliers, compiled to read-only arrays for the simulation."""
 
 from dataclasses import dataclass, field, replace
 from typing import TypeAlias
@@ -19,7 +19,7 @@ ALL, ANY, SOME, NETWORK = GATES = (Gate.ALL.value, Gate.ANY.value, Gate.SOME.val
 
 @dataclass(frozen=True)
 class Column:
-    """Dictionary-encoded strings: `names[codes[row]]`."""
+    """A column of strings stored as integer codes. The value of a row is `names[codes[row]]`."""
 
     names: list[str]
     codes: Ints
@@ -148,7 +148,7 @@ def _flag_cycles(given: Dependencies, count: int) -> Flags:
 
 
 def group_into_gates(services: Services, given: Dependencies) -> tuple[Longs, Flags]:
-    """Return the rows sorted by gate, and flags marking each gate's first row."""
+    """Return the dependency rows sorted by gate, and a mask that marks each gate's first row."""
     networks = len(services.network.names) + 1
     per_network = np.where(given.gate == GATES.index(NETWORK), services.network.codes[given.supplier] + 1, 0)
     label = ((given.group.astype(np.int64) + 1) * networks + per_network) * len(GATES) + given.gate

@@ -13,7 +13,7 @@ Shared = TypeVar("Shared")
 Task = TypeVar("Task")
 Result = TypeVar("Result")
 
-worker_state: dict[str, Any] = {}  # per pool process: the shared input, sent once
+worker_state: dict[str, Any] = {}  # holds the shared input, which each pool process receives only once
 
 
 def parallel_map(
@@ -34,7 +34,7 @@ def parallel_map(
     count = min(workers or os.cpu_count() or 1, len(tasks))
     if count <= 1:
         return [work(shared, task) for task in tasks]
-    # Spawn, not fork: forking a threaded process can copy a lock that is never released.
+    # Processes are spawned, because forking a threaded process can copy a lock that is never released.
     with ProcessPoolExecutor(count, get_context("spawn"), _init_worker, (work, shared)) as pool:
         return list(pool.map(_run_task, tasks))
 

@@ -12,7 +12,10 @@ from boucle.before.dominos.engine.model import Longs, Model
 
 @dataclass(frozen=True)
 class Case:
-    """A set of services cut together and the person-hours lost. `more` is the excess over cutting each alone."""
+    """A set of services cut together, and the person-hours lost.
+
+    `more` is how much the loss exceeds the sum of the losses from cutting each service alone.
+    """
 
     services: tuple[int, ...]
     person_hours: float

@@ -1,7 +1,7 @@
-"""The mutable state of a run and its elementary transitions.
+"""The mutable state of a run, and the elementary operations on it.
 
-Arrays start at zero (all up, reserves full), so memory that no outage reaches is never touched, and many copies of a
-territory cost only as much as their losses.
+All arrays start at zero, which means that services are up and reserves are full. Memory that no outage reaches is
+therefore never written, so simulating many copies of a territory is cheap.
 """
 
 from typing import Any
@@ -186,7 +186,10 @@ class State:
         return self.set_shut(opened[self.minutes_left(opened, minute) >= 1], -ONE), gates
 
     def settle(self, minute: int) -> tuple[Longs, Longs]:
-        """Start draining or refilling the reserves whose supply changed. Return draining gates and expiry times."""
+        """Start draining or refilling the reserves whose supply changed.
+
+        Return the gates whose reserve is draining, and the minute at which each runs out.
+        """
         gates = self.unique_gates(np.concatenate(self.crossed))
         self.crossed.clear()
         changed = gates[self.is_unmet(gates) != self.was_unmet[gates]]

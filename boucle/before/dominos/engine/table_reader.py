@@ -27,7 +27,10 @@ UNCLOSED_QUOTE = _("A quotation mark that is not closed.")
 
 @dataclass(frozen=True)
 class Problem:
-    """An error in a file's row, which is skipped unless `is_kept` makes it a warning. The header is line 1."""
+    """A problem in a row of a file. `line` counts from 1 and includes the header.
+
+    The row is skipped, unless `is_kept` is true, in which case the problem is only a warning.
+    """
 
     line: int
     sentence: str
@@ -52,10 +55,10 @@ class Block:
 def iter_blocks(
     file: BinaryIO, names: Mapping[str, str], needed: Sequence[str], problems: list[Problem], fallback: str = ""
 ) -> Iterator[Block]:
-    """Yield a file's rows in blocks, appending unreadable rows and parser notes to `problems`.
+    """Yield a file's rows in blocks. Unreadable rows and parser notes are appended to `problems`.
 
-    `names` maps header aliases to columns; `fallback` replaces the first `needed` column if that is missing. Raises
-    TranslatableError if the file is not a table or lacks a needed column.
+    `names` maps header aliases to column names. If the first `needed` column is missing, the column `fallback` replaces
+    it. Raises TranslatableError if the file is not a table or lacks a needed column.
     """
     known = {normalize_header(name): column for name, column in names.items()}
     table = files.read_table(file, known=[*known, *(normalize_header(column) for column in {*names.values(), *needed})])

@@ -1,6 +1,6 @@
-"""The cost of losses in person-hours, and the first failure of each vital function.
+"""Compute the cost of losses in person-hours, and find the first failure of each vital function.
 
-A person-hour is one person without one service for one hour: a home without water and telephone counts twice.
+A person-hour is one person without one service for one hour. A home without water and telephone counts twice.
 """
 
 from dataclasses import dataclass
@@ -15,7 +15,7 @@ HOUR = 60
 
 @dataclass(frozen=True)
 class Tally:
-    """Person-hours in total and by category, in the order of each column's names."""
+    """The person-hours lost, in total and by category. Each breakdown follows the order of its column's names."""
 
     total: float
     by_place: Floats

@@ -1,8 +1,9 @@
 """Changes that take effect during a run, such as a generator delivered at 18:00.
 
-A new autonomy replaces the reserve with a full one. A new refill rate keeps the whole minutes left. A new restart time
-also applies to services already waiting. A new failure probability is tested against the same variate: a working
-reserve continues, and one that now starts begins full.
+A new autonomy replaces the reserve with a full one. A new refill rate keeps the whole minutes that are left. A new
+restart time also applies to the services that are already waiting to restart. A new failure probability is compared
+with the random number already drawn for the gate: a working reserve continues, and a backup that now starts has a full
+reserve.
 """
 
 from dataclasses import dataclass
@@ -18,9 +19,10 @@ AUTONOMY, REFILL, FAILURE, RESTART = KINDS = (Change.AUTONOMY, Change.REFILL, Ch
 
 @dataclass(frozen=True)
 class TimedChanges:
-    """Mid-run changes as parallel arrays. `what` indexes KINDS, and `row` is a gate (or a service, for a restart).
+    """Mid-run changes as parallel arrays.
 
-    `value` is a probability for a failure, and otherwise minutes (per hour of autonomy restored, for a refill).
+    `what` is an index into KINDS. `row` is a service for a restart, and a gate otherwise. `value` is a probability for
+    a failure, minutes per hour of autonomy restored for a refill, and minutes otherwise.
     """
 
     what: NDArray[np.int8]

@@ -1,6 +1,7 @@
-"""Sensitivity analysis: the cost of the same outages with one family of gates at its lowest, then highest autonomy.
+"""Sensitivity analysis: how much the cost of outages depends on each uncertain autonomy.
 
-A family is the gates of one service kind fed by one supplier kind, such as masts fed by feeders.
+The outages are simulated with one family of gates at its lowest autonomy, then at its highest. A family is the gates of
+one service kind that are fed by one supplier kind, such as masts fed by feeders.
 """
 
 from dataclasses import dataclass

@@ -7,7 +7,7 @@ from boucle.before.dominos.engine.timeline import NOBODY, Losses
 
 @dataclass(frozen=True)
 class Step:
-    """One loss in a causal chain. `outage` is the row of the outage that caused it, or NOBODY if a supplier did."""
+    """One loss in a causal chain. `outage` is the row of the outage that caused it directly, or NOBODY."""
 
     service: int
     start: int

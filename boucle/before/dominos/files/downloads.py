@@ -1,6 +1,7 @@
 """CSV downloads from which a run can be recomputed, and GeoJSON for the animated map.
 
-Public files omit private services, but hold everything needed to recompute the public page. Hours are written `1:30`.
+Public files omit private services, but hold everything needed to recompute the public page. Durations are written as
+hours and minutes, such as `1:30`.
 """
 
 from collections.abc import Iterable, Sequence

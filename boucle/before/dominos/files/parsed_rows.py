@@ -31,7 +31,8 @@ CONFIDENCE_SYNONYMS = {
     "assumed": "suppose|hypothese",
 }
 DependencyKey = tuple[str, str, str]  # service, supplier, group
-ExtraCells = dict[DependencyKey, tuple[int, dict[str, str]]]  # file line, and the cells that the engine ignores
+# The line in the file, and the cells that the engine ignores.
+ExtraCells = dict[DependencyKey, tuple[int, dict[str, str]]]
 
 
 @dataclass(frozen=True)
@@ -65,7 +66,10 @@ class NewSchedule:
 
 @dataclass
 class ParsedFiles:
-    """The unsaved content of uploaded files. `former` holds the previous figures of changed services, by code."""
+    """The parsed content of uploaded files, before it is saved.
+
+    `former` maps the code of each changed service to its previous figures.
+    """
 
     source: str
     services: list[Service] = field(default_factory=list)

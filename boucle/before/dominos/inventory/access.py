@@ -38,9 +38,9 @@ def _get_inventory_or_404(request: HttpRequest, slug: str) -> Inventory:
 
 
 def get_readable_inventory(request: HttpRequest, slug: str, *, is_whole: bool) -> Inventory:
-    """Return the inventory if the user may read it. An unpublished one is a 404 except to crisis staff.
+    """Return the inventory if the user may read it. An unpublished inventory is a 404, except for crisis staff.
 
-    `is_whole` asks for the view that includes private services, which only crisis staff may see.
+    Pass `is_whole` to include private services, which only crisis staff may see.
     """
     inventory = _get_inventory_or_404(request, slug)
     if is_whole:

@@ -94,7 +94,7 @@ def close_to_public(*, inventory: Inventory, user: User) -> Inventory:
 
 
 def _index_challenges(inventory: Inventory) -> None:
-    """Reindex challenges, which are searchable and exported only while their figure is public."""
+    """Update the challenges' search index. A challenge is indexed only while the figure that it disputes is public."""
     update.index_contributions(
         ids=list(Challenge.objects.filter(service__inventory=inventory).values_list("pk", flat=True))
     )
@@ -231,7 +231,10 @@ def record_provenance(
 
 @transaction.atomic
 def delete_service(*, service: Service, user: User) -> None:
-    """Delete a service with its dependencies in both directions, unless one of its figures was challenged."""
+    """Delete a service, and the dependencies in which it is the dependant or the supplier.
+
+    Raises if one of its figures has been challenged.
+    """
     inventory = service.inventory
     rules.check_manage(inventory, user)
     if service.challenges.exists():

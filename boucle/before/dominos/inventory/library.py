@@ -18,14 +18,14 @@ MAX_SUPPLIER_DISTANCE_M = 20_000  # no street is fed from further away
 @dataclass(frozen=True)
 class Rule:
     code: str
-    service: str  # a kind, like `supplier`
+    service: str  # a service kind, as is `supplier`
     supplier: str
     low: int
     likely: int
     high: int
     failure: float
     refill: int
-    sentence: str  # English; translated when shown
+    sentence: str  # in English; translated when shown
     source: str
     dated_on: date
     country: str = ""
@@ -109,7 +109,10 @@ def _is_outdated(dependency: Dependency, rule: Rule) -> bool:
 
 
 def _pick_supplier(service: Service, suppliers: Sequence[Service]) -> Service | None:
-    """Pick the likeliest supplier, preferring the same tranche, then the nearest, then the only one in the commune."""
+    """Pick a service's likeliest supplier.
+
+    A supplier in the same tranche is preferred. Next comes the nearest supplier, then the only one in the commune.
+    """
     others = [supplier for supplier in suppliers if supplier.pk != service.pk]
     same = [other for other in others if service.tranche and other.tranche == service.tranche]
     placed = [

@@ -58,7 +58,7 @@ def list_tranches(inventory: Inventory) -> list[str]:
 
 @dataclass(frozen=True)
 class Town:
-    """An inventory compiled for the engine, with the Service and Dependency objects in the order of its rows."""
+    """An inventory compiled for the engine, with its Service and Dependency objects in the engine's row order."""
 
     model: Model
     services: list[Service]
@@ -106,7 +106,7 @@ def _compile_town(inventory: Inventory, is_whole: bool) -> Town:
 def _list_dependencies(inventory: Inventory, rows: dict[int, int]) -> list[Dependency]:
     """List the dependencies between the services in `rows`.
 
-    If a gate needs more suppliers than it has in `rows`, its `need` is lowered to that number.
+    If this leaves a gate with fewer suppliers than it needs, its `need` is lowered to the number that remain.
     """
     dependencies = Dependency.objects.filter(service__inventory=inventory).order_by("service__code", "pk")
     remaining = [

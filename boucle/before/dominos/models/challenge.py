@@ -19,15 +19,15 @@ class Fate(models.TextChoices):
 class Challenge(models.Model):
     """An objection to a figure of a service or dependency. The reason is in `contribution.text`.
 
-    `value` is the proposed replacement, if any, in the format of Provenance.
-    A challenge survives the deletion of its dependency.
+    `value` is the proposed replacement, if any, in the same format as `Provenance.value`. A challenge is kept if its
+    dependency is deleted.
     """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="challenge")
     service = models.ForeignKey(Service, models.CASCADE, related_name="challenges")
     dependency = models.ForeignKey(Dependency, models.SET_NULL, null=True, blank=True, related_name="challenges")
     figure = models.CharField(max_length=10, choices=Figure.choices)
-    former = models.CharField(max_length=60, blank=True)  # the value that its author saw
+    former = models.CharField(max_length=60, blank=True)  # the value that the challenge's author saw
     value = models.CharField(max_length=60, blank=True)
     source = models.CharField(max_length=300, blank=True)
     fate = models.CharField(max_length=8, choices=Fate.choices, default=Fate.WAITING)

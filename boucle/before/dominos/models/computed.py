@@ -16,7 +16,7 @@ class Stage(models.TextChoices):
 
 
 class Computed(models.Model):
-    """The stored Monte Carlo results and rankings of a schedule, for one inventory revision (see `runs.results`)."""
+    """A schedule's stored Monte Carlo results and rankings, valid for one revision of the inventory."""
 
     schedule = models.ForeignKey(Schedule, models.CASCADE, related_name="computed")
     is_whole = models.BooleanField(default=False)  # includes private services; crisis staff only

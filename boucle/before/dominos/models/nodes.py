@@ -23,14 +23,15 @@ IS_GROUP = Q(people__gte=MIN_ANONYMOUS_GROUP, lat__isnull=True)
 IS_SMALL_FRAIL_GROUP = Q(vulnerability__in=FRAIL_VULNERABILITIES, people__gte=1, people__lt=MIN_ANONYMOUS_GROUP) & ~Q(
     kind__in=PUBLIC_FACILITY_KINDS
 )
-MUST_BE_PRIVATE = (IS_HOME & ~IS_GROUP) | IS_SMALL_FRAIL_GROUP  # mirrored by `Service.must_be_private`
+MUST_BE_PRIVATE = (IS_HOME & ~IS_GROUP) | IS_SMALL_FRAIL_GROUP  # keep in step with `Service.must_be_private`
 
 
 class Service(models.Model):
     """A facility or group of homes that serves people or other services, and can be cut.
 
-    A private one (`is_open` false), such as a priority site or people on a medical device at home, is never disclosed
-    to the public (French order of 5 July 1990; article L121-6-1 of the code of social action).
+    If `is_open` is false, the service is private and never shown to the public. The law requires this for priority
+    sites (French order of 5 July 1990) and for people on a medical device at home (article L121-6-1 of the code of
+    social action).
     """
 
     inventory = models.ForeignKey(Inventory, models.CASCADE, related_name="services")
@@ -42,10 +43,10 @@ class Service(models.Model):
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
     tile = models.BigIntegerField(null=True, blank=True)
-    people = models.PositiveIntegerField(default=0)  # served
+    people = models.PositiveIntegerField(default=0)  # number of people served
     vulnerability = models.CharField(max_length=20, choices=Vulnerability.choices, default=Vulnerability.EVERYBODY)
     tranche = models.CharField(max_length=40, blank=True)  # load-shedding group
-    restart = models.PositiveIntegerField(default=0)  # minutes once supply is back
+    restart = models.PositiveIntegerField(default=0)  # minutes needed to restart once supply is back
     is_vital = models.BooleanField(default=False)
     is_open = models.BooleanField(default=True)
     by_rule = models.CharField(max_length=40, blank=True)  # library rule that set its figures
@@ -123,7 +124,7 @@ class Dependency(models.Model):
     supplier = models.ForeignKey(Service, models.CASCADE, related_name="feeds")
     gate = models.CharField(max_length=10, choices=Gate.choices, default=Gate.ALL)
     need = models.PositiveSmallIntegerField(default=1)  # the k of "at least k of them"
-    group = models.CharField(max_length=40, blank=True)  # joins rows of one gate
+    group = models.CharField(max_length=40, blank=True)  # rows with the same group form one gate
     low = models.PositiveIntegerField(default=0)
     likely = models.PositiveIntegerField(default=0)
     high = models.PositiveIntegerField(default=0)

@@ -24,7 +24,7 @@ DEPENDENCY_FIGURES = (Figure.AUTONOMY, Figure.FAILURE, Figure.REFILL)
 
 
 class Provenance(models.Model):
-    """A value given to a figure, with its source. The latest row is the current value, and the others its history."""
+    """One value of a figure, with its source. A figure's latest row holds its current value."""
 
     service = models.ForeignKey(Service, models.CASCADE, null=True, blank=True, related_name="provenances")
     dependency = models.ForeignKey(Dependency, models.CASCADE, null=True, blank=True, related_name="provenances")

@@ -14,7 +14,7 @@ from boucle.before.dominos.queries import formatting
 
 @dataclass(frozen=True)
 class FigureSource:
-    """The source of some figures. `figures` lists the ones that it covers, and None means all of them."""
+    """The source of a service's or dependency's figures. `figures` lists those that it covers; None means all."""
 
     source: str
     confidence: str = Confidence.DECLARED

@@ -1,4 +1,4 @@
-"""Queue Monte Carlo computations and run them in the worker's background.
+"""Queue Monte Carlo computations, and run them in a background thread of the worker.
 
 The engine is imported only when there is something to compute.
 """
@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 logger = logging.getLogger("boucle.work")
 DEFAULT_SEED, DEFAULT_DRAWS = 20261118, 1000
-STALE_AFTER = timedelta(minutes=15)  # running for longer means that its worker died
+STALE_AFTER = timedelta(minutes=15)  # a computation that runs for longer is assumed to have lost its worker
 MAX_QUEUED_PER_RUN = 50
 TASK_NAME = "dominos"
 MIN_DRAWS, MAX_DRAWS = 100, 10_000
@@ -83,7 +83,7 @@ def run_computation(pk: int) -> None:
         result = results.compute_results(
             computation, lambda number: Computed.objects.filter(pk=pk).update(steps_done=number)
         )
-    except Exception as error:  # shown on the page; retried on request
+    except Exception as error:  # the page shows the failure, and the user can retry
         logger.warning("dominos failed", extra={"error": type(error).__name__})
         Computed.objects.filter(pk=pk).update(stage=Stage.FAILED)
         return
@@ -92,7 +92,7 @@ def run_computation(pk: int) -> None:
 
 @transaction.atomic
 def _claim_computation(pk: int) -> Computed | None:
-    """Mark a computation as running and return it, or return None if it is finished or its inventory has changed."""
+    """Mark a computation as running and return it. Return None if it is finished or its inventory has changed."""
     computations = Computed.objects.select_for_update(of=("self",)).select_related("schedule__inventory__territory")
     computation = computations.filter(pk=pk).first()
     if computation is None or computation.stage in (Stage.DONE, Stage.FAILED):

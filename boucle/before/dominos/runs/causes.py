@@ -1,4 +1,4 @@
-"""The causal chain behind a service's loss, with one side branch, as a chart and table."""
+"""Present the chain of causes behind a service's loss, as a chart and a table."""
 
 from dataclasses import dataclass
 from itertools import pairwise

@@ -125,7 +125,7 @@ def _format_band(band: tuple[float, float] | None) -> str:
 
 
 def format_vital_caution(run: Run, stored: Results) -> str:
-    """Return a warning that ranking by person-hours undervalues measures that protect a small vital service."""
+    """Return a warning that person-hours undervalue the measures that protect small but vital services."""
     effects = [effect for effect in _list_effects(run, stored) if effect.vital] if stored.result else []
     services = {service.code: service for service in run.town.services}
     last = min(effects, key=lambda effect: effect.amount, default=None)

@@ -241,7 +241,10 @@ def _summarise_losses(affected_services: list[AffectedService]) -> str:
 
 
 def _format_first_break(run: Run) -> str:
-    """Describe the first vital service to fail, preferring one that serves people directly (a pump does not)."""
+    """Describe the first vital service to fail.
+
+    Services that serve people directly are preferred to those that only supply other services, such as pumps.
+    """
     breaks = tally.breaks(run.town.model, run.losses)
     if not breaks:
         return _("No vital function breaks.")

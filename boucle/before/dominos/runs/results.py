@@ -19,7 +19,7 @@ from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.runs import simulation
 from boucle.before.dominos.runs.simulation import Run
 
-MAX_PAIRED_SERVICES = 30  # the costliest single losses
+MAX_PAIRED_SERVICES = 30  # pairs are formed among this many services, those that cost the most when lost alone
 MAX_STORED_ROWS = 20
 CONTINGENCY_MINUTES = 4 * 60  # outage length in the N-1 and N-2 rankings
 RANKING_HORIZON = CONTINGENCY_MINUTES + simulation.TAIL_MINUTES

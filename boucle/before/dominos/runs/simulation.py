@@ -37,7 +37,7 @@ class Run:
 
     @property
     def direct(self) -> float:
-        """Person-hours of the services that are cut directly."""
+        """The person-hours lost by the services that are cut directly."""
         cost = tally.compute_person_minutes(self.town.model, self.losses)
         return float(cost[self.losses.wave == 0].sum()) / tally.HOUR
 
@@ -83,7 +83,7 @@ def compute_chart_window(schedule_run: Run) -> tuple[int, int]:
 
 
 def flag_on_reserve(schedule_run: Run, minute: int) -> Flags:
-    """Flag the services that are up at this minute although one of their gates lacks supply."""
+    """Return a mask of the services that are running on a reserve at this minute."""
     graph, down = schedule_run.town.model, schedule_run.losses.down_at(minute)
     gate = np.repeat(np.arange(graph.gates), np.diff(graph.fed_from))
     missing = np.bincount(gate, down[graph.suppliers], graph.gates)
@@ -119,7 +119,7 @@ def list_reserve_spans(schedule_run: Run, row: int) -> list[Span]:
 
 
 def _find_overlaps(spans: Iterable[Span], slack: int) -> list[Span]:
-    """Return the periods covered by more than `slack` of the given spans."""
+    """Return the periods during which more than `slack` of the given spans overlap."""
     events = sorted([(start, 1) for start, _ in spans] + [(end, -1) for _, end in spans])
     overlaps, count, began = [], 0, 0
     for minute, step in events:

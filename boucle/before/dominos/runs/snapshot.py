@@ -103,7 +103,7 @@ def _format_time_left(service: Service, minutes: int | None) -> str:
 
 
 def _find_time_left(run: Run, row: int, minute: int) -> int | None:
-    """Return the minutes until the service is lost, or None if its reserve outlasts the shortage."""
+    """Return the minutes until the service is lost, or None if supply returns before its reserve runs out."""
     for start, end in simulation.list_reserve_spans(run, row):
         if start <= minute < end:
             return end - minute if any(lost == end for lost, _ in simulation.list_loss_spans(run, row)) else None
@@ -124,13 +124,13 @@ class MapMark:
     number: int
     x: float
     y: float
-    state: str  # lost, standing
+    state: str  # "lost" or "standing"
     name: str
     code: str
 
     @property
     def shape(self) -> str:
-        """The mark's SVG path: a square if stopped and a diamond if on reserve, so that colour is not the only cue."""
+        """The mark's SVG path. A stopped service is a square, and a service on reserve is a diamond."""
         if self.state == "lost":
             return f"M{self.x - 11} {self.y - 11}h22v22h-22z"
         return f"M{self.x} {self.y - 14}l14 14-14 14-14-14z"

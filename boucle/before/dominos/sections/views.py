@@ -66,7 +66,10 @@ def attach_to_section(request: HttpRequest, slug: str, schedule: str) -> HttpRes
 
 
 def _load_schedule(request: HttpRequest, slug: str, schedule: str) -> tuple[Inventory, Schedule, User]:
-    """Return (inventory, schedule, user), checking only read access. Write access is checked on the plan section."""
+    """Return (inventory, schedule, user) if the user may read the inventory.
+
+    The caller must check that the user may edit the plan section.
+    """
     inventory = access.get_readable_inventory(request, slug, is_whole=False)
     return inventory, access.get_schedule_or_404(inventory, schedule), current_user.get_member(request)
 

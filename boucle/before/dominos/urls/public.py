@@ -9,7 +9,10 @@ from boucle.before.dominos.runs import views as runs_views
 
 
 def _build_reader_routes(prefix: str, suffix: str, *, is_whole: bool) -> list[URLPattern]:
-    """Build the public or the staff routes. Public URLs never show a private service, even to staff."""
+    """Build the routes that show an inventory, for the public or for staff.
+
+    Public URLs never show a private service, even to staff.
+    """
     view_kwargs = {"is_whole": is_whole}
     return [
         path(f"{prefix}services/", public.service_list, view_kwargs, name=f"services{suffix}"),

@@ -18,9 +18,9 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 @transaction.atomic
 def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = False) -> Section | None:
-    """Set the plan's approach. `with_steps` also creates, once, a draft section that lists its steps.
+    """Set the plan's approach. Raises if `code` is unknown.
 
-    Raises for an unknown code.
+    With `with_steps`, also create a draft section that lists the approach's steps, unless that section exists.
     """
     rules.check_manage(plan, user)
     chosen = find_approach(code)
@@ -38,9 +38,10 @@ def choose_approach(*, plan: Plan, user: User, code: str, with_steps: bool = Fal
 
 @transaction.atomic
 def save_placements(*, plan: Plan, token: str, points: Mapping[str, tuple[int, int] | None]) -> None:
-    """Save one person's placements, keyed by approach code ("" is the current plan). A None value deletes one.
+    """Save one person's placements, given by approach code.
 
-    Raises for an unknown code or a point outside the axes.
+    The code "" stands for the current plan. A placement of None is deleted. Raises for an unknown code or a point
+    outside the axes.
     """
     for code, point in points.items():
         if code and find_approach(code) is None:

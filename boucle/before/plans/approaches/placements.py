@@ -14,7 +14,7 @@ from boucle.before.plans.approaches import engine
 from boucle.before.plans.models import Placement, Plan
 from boucle.foundation.core import ids
 
-MIN_PARTICIPANTS = 5  # fewer could be identified
+MIN_PARTICIPANTS = 5  # with fewer, individual placements could be identified
 CURRENT_PLAN_CODE = ""  # the plan as it is made today
 COMPARISON_ROWS = ("stakes", "actors", "principles", "dynamics", "pluses", "minuses")
 

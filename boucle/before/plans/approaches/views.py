@@ -59,9 +59,10 @@ def _build_axis_field(label: Any) -> forms.IntegerField:
 
 
 class PlacementForm(forms.Form):
-    """Form with a checkbox and two sliders per approach, to place it on the two axes.
+    """A form to place each approach on the two axes, with a checkbox and two sliders.
 
-    A placement is saved if its box is ticked or a slider was moved. Unticking the box alone deletes it.
+    A placement is saved if its box is ticked or a slider was moved. It is deleted if the box is unticked and the
+    sliders were not moved.
     """
 
     def __init__(
@@ -89,7 +90,7 @@ class PlacementForm(forms.Form):
         ]
 
     def get_points(self) -> Points:
-        """Return the placements to save, by code; None deletes one."""
+        """Return the placements by approach code. None means that the placement must be deleted."""
         return {code: self.get_point(code) for code, _name in self.subjects if self.should_save_or_delete(code)}
 
     def should_save_or_delete(self, code: str) -> bool:

@@ -1,1 +1,1 @@
-"""Section entries: risks, stakes, directory, means, refuges, action cards, messages, reserve, recovery steps."""
+"""The rows of a section's structured list, such as risks, shelters, resources or the phone directory."""

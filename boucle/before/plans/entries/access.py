@@ -1,4 +1,4 @@
-"""Permissions on entries, and reads that record access to personal data in the audit log."""
+"""Permission checks on entries, and queries that log each access to personal data."""
 
 from typing import Any
 

@@ -52,7 +52,7 @@ def _build_change_fields(
 
 
 def _is_sensitive(entry: Entry) -> bool:
-    """Return whether the entry is about vulnerable people, whose values stay out of the history."""
+    """Return whether the entry is about vulnerable people. The history does not record such an entry's values."""
     return isinstance(entry, Stake) and entry.variety == StakeType.VULNERABLE
 
 
@@ -167,10 +167,9 @@ def add_entries(
 
 
 def link_deputies(section: Section, principals: Mapping[int, str]) -> list[Person]:
-    """Link each deputy to the person they stand in for, and return the deputies who could not be linked.
+    """Link each deputy to the person they replace, and return the deputies who could not be linked.
 
-    `principals` maps each deputy's id to the job title or the name of the person whom the deputy replaces.
-    Two people cannot stand in for each other.
+    `principals` maps each deputy's id to that person's job title or name. Two people cannot be each other's deputy.
     """
     people = Person.objects.filter(section=section).select_related("contact").order_by("-position")
     by_id = {person.pk: person for person in people}
@@ -294,9 +293,10 @@ def _update_contact(entry: Entry, details: ContactDetails) -> bool:
 
 
 def _save_unlinked_contact(details: ContactDetails, contact: Contact | None) -> Contact | None:
-    """Save an entry's contact without linking it to a contribution.
+    """Save an entry's contact without linking it to the section's contribution.
 
-    A contact linked to a published section would never be purged, and referents would see it in the moderation queue.
+    If it were linked to a published section, it would never be purged, and referents would see it in the moderation
+    queue.
     """
     return lifecycle_actions.save_contact(contribution=None, purpose=Purpose.DIRECTORY, details=details, known=contact)
 

@@ -86,7 +86,10 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         """Adjust the form's fields. Subclasses override this."""
 
     def mark_conflict(self, version: int) -> None:
-        """Flag an edit conflict, and update the form to `version`. Resubmitting then overwrites the other edit."""
+        """Show an edit conflict on the form, and set the form's version to `version`.
+
+        If the user submits the form again, it overwrites the other edit.
+        """
         self.has_conflict = True
         self.data = {**self.data.dict(), "seen": str(version)}  # type: ignore[attr-defined]  # data is a QueryDict
 

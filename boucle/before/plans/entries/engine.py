@@ -17,7 +17,7 @@ CONTACT_HEADERS = {
     "contact_email": "courriel|email|e-mail|mail|adresse mail",
 }
 
-# Content type → field → folded header aliases separated by "|"; the first alias found in the file wins.
+# Accepted headers by content type and field, separated by "|". The first one found in the file is used.
 HEADERS: Mapping[str, Mapping[str, str]] = {
     "stakes": {
         "name": NAME_HEADERS,

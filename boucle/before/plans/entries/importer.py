@@ -1,4 +1,4 @@
-"""Import entries from a file, with dry runs. Each row is imported, a duplicate, or rejected with a reason."""
+"""Import entries from a file, or preview the import. Each row is reported as imported, duplicate or rejected."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -34,7 +34,7 @@ class ImportedRow:
     title: str
     outcome: Outcome
     sentence: str = ""
-    is_outside_plan: bool = False  # national files: the commune is not in the plan
+    is_outside_plan: bool = False  # the row's commune is not in the plan, as happens with national files
 
 
 @dataclass
@@ -44,7 +44,7 @@ class ImportReport:
     samples: dict[str, list[str]] = field(default_factory=dict)
     rows: list[ImportedRow] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)  # notes on the file as a whole
-    variety: str = ""  # for rows that give none
+    variety: str = ""  # the default type, for rows that state none
 
     def counts(self) -> list[tuple[Outcome, int]]:
         counts = Counter(row.outcome for row in self.rows)
@@ -80,7 +80,8 @@ def import_entries(
     row_importer = RowImporter(section, type_, mapping, rows, variety)
     report.variety = row_importer.cells.variety
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
-    if not is_trial or any(row_importer.deputies):  # a preview links deputies too, to name those who fail
+    # A preview also links deputies, to report those who cannot be linked.
+    if not is_trial or any(row_importer.deputies):
         created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
         principals = {entry.pk: label for entry, label in zip(created, row_importer.deputies, strict=True) if label}
         if principals:

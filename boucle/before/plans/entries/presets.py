@@ -1,4 +1,4 @@
-"""Provide the plans' prepared messages, shelters and resources to the people who run a crisis."""
+"""Queries that give the crisis room the messages, shelters and resources listed in the plans."""
 
 from dataclasses import dataclass
 from itertools import chain
@@ -49,10 +49,10 @@ def list_preset_messages(territory: Territory) -> list[PresetMessage]:
 
 
 def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
-    """Select the plan entries that a territory may use, published or not.
+    """Select the plan entries that a territory may use in a crisis.
 
-    It may use every entry of the plans that it contains or that were shared with it. From the plans of a wider
-    territory, it may use public entries only.
+    These are all the entries of the plans that lie inside the territory or are shared with it, even unpublished ones.
+    From the plans of a wider territory, only public entries are selected.
     """
     inside = Within.objects.filter(outside=territory).values("inside")
     own = Plan.objects.filter(Q(territory__in=inside) | Q(pk__in=territory.shared_plans.values("pk")))

@@ -110,7 +110,7 @@ def _get_entry_queryset(section: Section, type_: EntryType, *, is_staff: bool) -
 
 
 def select_related_columns(entries: QuerySet[Entry], type_: EntryType, *, is_staff: bool) -> QuerySet[Entry]:
-    """Join the relations shown in cells; contacts only for crisis staff."""
+    """Add the joins needed to display the entries. Contacts are joined only for crisis staff."""
     relations = [name for name in ("territory", "stands_in_for") if name in type_.labels]
     return entries.select_related(*relations, *(["contact"] if is_staff and type_.has_contact else []))
 
@@ -153,7 +153,7 @@ def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, int]]:
     """Sum quantities per type, since adding buses to pumps would be meaningless."""
     ordered = sorted(rows, key=lambda row: format_value(row.entry, "variety"))
     return [
-        (kind, sum(getattr(row.entry, "quantity", None) or 1 for row in members))  # unknown counts as one
+        (kind, sum(getattr(row.entry, "quantity", None) or 1 for row in members))  # an unknown quantity counts as one
         for kind, members in groupby(ordered, lambda row: format_value(row.entry, "variety"))
     ]
 
@@ -214,10 +214,9 @@ class Lender:
 
 
 def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
-    """Return the pooled means of each neighbouring plan, then those of this plan. Contacts are left out.
+    """Return the resources that neighbouring plans share, then those that this plan shares. Contacts are left out.
 
-    The public sees only the public entries of public plans. Crisis staff also see private entries, because pooled means
-    are offered to neighbours.
+    The public sees only the public entries of public plans. Crisis staff also see private entries.
     """
     plans = _list_neighbours(plan)
     rows = Means.objects.filter(ownership=Ownership.POOLED, section__plan__in=[plan, *plans])

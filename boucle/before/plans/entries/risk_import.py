@@ -131,7 +131,7 @@ def import_risks(*, section: Section, user: User | None, file: BinaryIO, is_tria
 
 
 def drop_other_communes(text: str, report: ImportReport) -> str:
-    """Remove other communes' lines from a national file, so that it is small enough to repost."""
+    """Remove the lines of other communes from a national file. The file is then small enough to send back in a form."""
     other_lines = {row.line for row in report.rows if row.is_outside_plan}
     lines = text.splitlines(keepends=True)
     return "".join(line for number, line in enumerate(lines, start=1) if number not in other_lines)

@@ -22,7 +22,7 @@ class EntryType:
     labels: Mapping[str, Any]  # editable field → lazy label, in form order
     columns: tuple[str, ...]  # shown in lists after the entry's name
     key: tuple[str, ...]  # fields that identify duplicates on import
-    add_label: Any  # lazy
+    add_label: Any  # lazy translation
     empty: Any  # lazy: what belongs in an empty list, and why
     is_public_by_default: bool = True
     is_never_public: bool = False

@@ -62,9 +62,9 @@ class CoveredChapter:
 
 @dataclass(frozen=True)
 class ChecklistCoverage:
-    """Coverage of one checklist.
+    """How well a plan covers one checklist.
 
-    `problem` is set if the checklist or its version is unknown. The fields that follow it are then empty.
+    If the checklist or its version is unknown, `problem` says so and the other details are empty.
     """
 
     code: str
@@ -103,9 +103,10 @@ def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
 
 
 def _list_points(plan: Plan) -> Iterable[Point]:
-    """Return the points tagged on the plan's published and draft sections.
+    """Return the checklist points that the plan's published and draft sections claim to cover.
 
-    Annotated with `is_listing` (the section has entries) and `is_filled` (it has content besides its own text).
+    Each row is annotated with `is_listing` (the section is a list of entries) and `is_filled` (it has content besides
+    its own text).
     """
     points = Point.objects.filter(section__plan=plan, section__contribution__state__in=[State.PUBLISHED, *DRAFT_STATES])
     points = points.annotate(is_listing=_build_has_entries_expression(), is_filled=_build_has_content_expression())

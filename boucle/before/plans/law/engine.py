@@ -76,7 +76,7 @@ def _evaluate_deadline_clock(clock: Clock, started_on: date | None, done: date |
 
 
 def _evaluate_waiting_period(clock: Clock, started_on: date | None, today: date) -> ClockState:
-    """Evaluate a "stay" clock, which is done once its period has elapsed and is never late."""
+    """Evaluate a waiting period (a clock of kind "stay"). It is done once the period has elapsed, and is never late."""
     if started_on is None:
         return ClockState(clock, Status.IDLE)
     due = add_months(started_on, clock.months)
@@ -108,7 +108,7 @@ class Answer:
     section: Any
     is_whole: bool  # always False for a draft
     review_on: date | None = None  # None: no review is due
-    is_empty: bool = False  # no text or entries: covers nothing
+    is_empty: bool = False  # a section without text or entries covers nothing
 
     def is_late(self, today: date) -> bool:
         return self.review_on is not None and self.review_on < today
@@ -191,9 +191,9 @@ def _evaluate_point(
 
 
 def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:
-    """Return a point's verdict from its best answer, preferring complete answers, then up-to-date ones.
+    """Return a point's verdict, judged by the section that covers it best.
 
-    Two partial answers do not add up to a complete one.
+    Complete coverage ranks first, then being up to date. Two partial sections do not add up to a complete one.
     """
     non_empty = [answer for answer in answers if not answer.is_empty]
     if not non_empty:

@@ -76,7 +76,7 @@ class Clock:
     since: date
     until: date | None = None
     months: int = 0
-    due_on: date | None = None  # of a fixed one
+    due_on: date | None = None  # used when `kind` is "fixed"
     counts_from: Sequence[str] = ()  # milestone types that start it
     done_by: Sequence[str] = ()  # milestone types that satisfy it
     note: BilingualText | None = None
@@ -96,7 +96,7 @@ class LegalRegime:
     country: str  # ISO 3166-1
     name: BilingualText
     versions: Sequence[Version]  # oldest first
-    chapters: Sequence[Chapter]  # every wording of every version
+    chapters: Sequence[Chapter]  # the points of all versions, each in all of its wordings
     clocks: Sequence[Clock]
 
     def version(self, since: date) -> Version | None:

@@ -17,7 +17,7 @@ class EntryChange(models.Model):
 
     section = models.ForeignKey(Section, models.PROTECT, related_name="entry_changes")
     content = models.CharField(max_length=9, choices=Content.choices)
-    entry = models.BigIntegerField()  # pk in the table for `content`; may have been deleted
+    entry = models.BigIntegerField()  # primary key in the table named by `content`; the row may have been deleted
     name = models.CharField(max_length=160, blank=True)
     verb = models.CharField(max_length=8, choices=EntryVerb.choices)
     changed = models.JSONField(default=dict)  # {"quantity": ["1", "2"], "contact": []}

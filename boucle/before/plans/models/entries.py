@@ -103,7 +103,7 @@ class Person(Entry):
     function = models.CharField(max_length=120)
     organisation = models.CharField(max_length=120, blank=True)
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
-    rank = models.PositiveSmallIntegerField(null=True, blank=True)  # call order; None: not in the call chain
+    rank = models.PositiveSmallIntegerField(null=True, blank=True)  # position in the call order; None: not called
     stands_in_for = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="deputies")
     public_phone = models.CharField(max_length=30, blank=True)  # of the service, not of a person
     on_call = models.TextField(max_length=4000, blank=True, default="")  # a period on each line; empty: always

@@ -20,7 +20,7 @@ class Note(models.Model):
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="note")
     section = models.ForeignKey(Section, models.PROTECT, related_name="notes")
-    revision = models.PositiveIntegerField(default=1)  # the one its author read
+    revision = models.PositiveIntegerField(default=1)  # number of the section revision that the note's author read
     variety = models.CharField(max_length=6, choices=NoteType.choices, default=NoteType.REMARK)
     passage = models.CharField(max_length=300, blank=True)  # quoted from the section
     proposed = models.TextField(max_length=8000, blank=True)  # Markdown: replacement text

@@ -10,7 +10,7 @@ AXIS_LIMIT = 100  # the axes go from -100 to 100
 
 
 class Placement(models.Model):
-    """One anonymous person's position for a planning approach on two axes.
+    """Where one anonymous person places a planning approach on two axes.
 
     `x` runs from top-down (-100) to bottom-up (100), and `y` from linear (-100) to circular (100). `model` is an
     approach's code in data/models.json, or empty for the current plan. `voice_hash` identifies the participant.

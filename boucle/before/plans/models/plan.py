@@ -13,7 +13,8 @@ USER = settings.AUTH_USER_MODEL
 
 class Plan(models.Model):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="plans")  # owner: commune, basin…
-    shared_with = models.ManyToManyField(Territory, related_name="shared_plans", blank=True)  # same hazards
+    # Other territories that use the plan, because they face the same hazards.
+    shared_with = models.ManyToManyField(Territory, related_name="shared_plans", blank=True)
     slug = models.SlugField(max_length=60, unique=True)
     name = models.CharField(max_length=120)
     introduction = models.TextField(max_length=4000, blank=True)  # Markdown
@@ -87,7 +88,8 @@ class Reminder(models.Model):
     """A reminder already sent for a legal deadline, section review or exercise, stored to avoid sending it twice."""
 
     plan = models.ForeignKey(Plan, models.CASCADE, related_name="reminders")
-    regime = models.CharField(max_length=12, blank=True)  # of the clock; empty for a section or an exercise
+    # The legal deadline's regime; empty for a section review or an exercise.
+    regime = models.CharField(max_length=12, blank=True)
     clock = models.CharField(max_length=20, blank=True)
     section = models.ForeignKey("plans.Section", models.CASCADE, null=True, blank=True, related_name="reminders")
     exercise = models.ForeignKey("plans.Exercise", models.CASCADE, null=True, blank=True, related_name="reminders")

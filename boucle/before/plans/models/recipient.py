@@ -20,14 +20,14 @@ ANSWER_WITHIN = timedelta(minutes=5)
 
 
 class Recipient(models.Model):
-    """A person to notify of an activation by email and SMS or, failing that, by phone."""
+    """A person to notify when a plan is activated. Staff phone those whom no email or SMS reaches."""
 
     activation = models.ForeignKey(Activation, models.CASCADE, related_name="recipients")
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     function = models.CharField(max_length=160, blank=True)
     service_phone = models.CharField(max_length=30, blank=True)
-    roles = models.JSONField(default=list)  # of the tasks they are responsible for
+    roles = models.JSONField(default=list)  # the roles of the tasks assigned to this person
     email = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     sms = models.ManyToManyField(OutgoingSms, blank=True, related_name="+")  # one for each of their mobiles
     reached_at = models.DateTimeField(null=True, blank=True)
@@ -35,7 +35,8 @@ class Recipient(models.Model):
     call_at = models.DateTimeField(null=True, blank=True)  # when they are asked to come; null: they are only informed
     called_at = models.DateTimeField(null=True, blank=True)
     stands_in_for = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="deputies")
-    took_over_at = models.DateTimeField(null=True, blank=True)  # when they were asked to replace that person
+    # When this deputy was asked to replace the regular holder.
+    took_over_at = models.DateTimeField(null=True, blank=True)
     answer = models.CharField(max_length=11, choices=CallOutAnswer.choices, blank=True)
     arrives_at = models.DateTimeField(null=True, blank=True)
     reply = models.CharField(max_length=200, blank=True)  # their last SMS, if it was no plain yes or no

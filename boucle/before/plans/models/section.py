@@ -25,7 +25,8 @@ class Section(models.Model):
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
     content = models.CharField(max_length=9, choices=Content.choices, default=Content.TEXT)
     holder = models.CharField(max_length=120, blank=True)  # responsible service
-    keeper = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # gets reminders
+    # The section's owner, who gets its reminders.
+    keeper = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     review_months = models.PositiveSmallIntegerField(default=12)  # review interval
     evidence = models.CharField(max_length=500, blank=True)  # sources: a visit, an exercise, a text
 

@@ -11,10 +11,11 @@ from boucle.before.plans.models.scenario import Scenario
 
 
 class Trigger(models.Model):
-    """A condition under which the crisis room proposes a scenario: a warning level or a water height at a gauge."""
+    """A warning level or a water height at which the crisis room suggests activating a scenario."""
 
     scenario = models.ForeignKey(Scenario, models.CASCADE, related_name="triggers")
-    level = models.PositiveSmallIntegerField(choices=WarningLevel.choices, null=True, blank=True)  # or higher
+    # The trigger also fires at higher levels.
+    level = models.PositiveSmallIntegerField(choices=WarningLevel.choices, null=True, blank=True)
     phenomenon = models.CharField(max_length=9, choices=Phenomenon.choices, blank=True)  # empty: any
     station = models.CharField(max_length=10, blank=True)  # Hub'Eau code
     station_name = models.CharField(max_length=120, blank=True)

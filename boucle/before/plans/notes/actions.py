@@ -49,10 +49,10 @@ def submit_note(
     form_key: UUID | None = None,
     **fields: Any,
 ) -> lifecycle_actions.ProposalResult:
-    """Submit a remark or replacement text on a public section. `fields` are passage, proposed and speaker.
+    """Submit a comment or a replacement text for a public section. Idempotent on `form_key`.
 
-    The note awaits moderation, and a receipt is emailed if an address was given. Idempotent on `form_key`. Raises if
-    the section is not public or the proposed text is unchanged.
+    `fields` holds `passage`, `proposed` and `speaker`. The note awaits moderation, and a receipt is emailed if an
+    address was given. Raises if the section is not public or the proposed text is unchanged.
     """
     if not (section.plan.is_public and section.contribution.is_public):
         raise NotAllowedError(
@@ -138,10 +138,10 @@ def accept_note(
     seen: int | None = None,
     into: Section | None = None,
 ) -> Note:
-    """Accept a note by revising its section with `content`, and link that revision to the note.
+    """Accept a note: revise its section with `content`, and link the new revision to the note.
 
-    `into` selects another section of the same plan. Raises if the user cannot edit that section or if it belongs to
-    another plan.
+    Pass `into` to revise another section of the same plan instead. Raises if the user cannot edit the section, or if
+    `into` belongs to another plan.
     """
     locked = _lock_note(note, user)
     if locked.fate == NoteFate.TAKEN:  # duplicate submission

@@ -26,12 +26,12 @@ STYLES = {
 
 @dataclass(frozen=True)
 class NoteDisplay:
-    """A note prepared for templates. `pieces` is its diff against the revision that its author read."""
+    """A note prepared for templates. `pieces` is the diff between the text that its author read and their proposal."""
 
     note: Note
     style: str
     pieces: Sequence[moderation_engine.DiffChunk]
-    is_outdated: bool  # the section has changed since
+    is_outdated: bool  # the section has changed since the note was written
 
     @property
     def title(self) -> str:

@@ -108,7 +108,7 @@ def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
 
 
 def _list_sections(plan: Plan) -> list[Section]:
-    """List sections with drafts included, so that their numbers are the same for staff and the public."""
+    """List the plan's sections, drafts included, so that section numbers are the same for staff and the public."""
     sections = Section.objects.filter(plan=plan).exclude(contribution__state__in=REMOVED_STATES)
     return list(sections.select_related("contribution").order_by("position", "contribution"))
 

@@ -12,7 +12,7 @@ from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 
 LONG_WORD_PATTERN = re.compile(r"\w{5,}")
-# Content types that a discipline uses, wherever they are in the plan.
+# The content types that each discipline needs, in whichever section they are.
 CONTENTS_BY_DISCIPLINE: dict[str, tuple[Content, ...]] = {
     Discipline.D2: (Content.REFUGES,),
     Discipline.D4: (Content.MEANS, Content.RESERVE),
@@ -32,7 +32,7 @@ class RolePack:
     tasks: Sequence[PackTask]
     cards: Sequence[Card]
     messages: Sequence[entries_queries.EntryRow]
-    people: Sequence[entries_queries.EntryRow]  # those named in its instructions, then the role's holders
+    people: Sequence[entries_queries.EntryRow]  # the people named in the role's instructions, then the role's holders
     chain: Sequence[entries_queries.CallChainLink]  # the plan's call chain, in case nobody answers
     lists: Sequence[NumberedSection]  # means, refuges and volunteers that it uses
     sections: Sequence[NumberedSection]
@@ -92,7 +92,7 @@ def _infer_disciplines(role: str) -> set[str]:
 def _list_messages(
     whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str]
 ) -> list[entries_queries.EntryRow]:
-    """Return the messages of the role's sections, or all of them for the information discipline (D5)."""
+    """Return the preset messages of the role's sections. The information discipline (D5) gets every message."""
     placed_sections = whole_plan.sections if Discipline.D5 in disciplines else sections
     return _list_rows(placed_sections, "message")
 

@@ -83,7 +83,10 @@ def publish_section(*, section: Section, user: User, note: str = "", seen: int |
 def revise_section(
     *, section: Section, user: User, content: dict[str, Any], note: str = "", seen: int | None = None
 ) -> Section:
-    """Create a revision. A plan manager's is published at once; a section owner's awaits approval."""
+    """Create a revision of a section.
+
+    A plan manager's revision is published at once. A section owner's revision awaits approval.
+    """
     rules.check_write(section, user)
     by = rules.build_principal(section, user)
     contribution = lifecycle_actions.revise(
@@ -150,8 +153,8 @@ def move_section(
 ) -> Section:
     """Move a section and renumber its siblings.
 
-    If `is_entrusted` is true, `keeper` becomes the section's owner, and None removes the owner. Raises if the new
-    parent is the section itself, one of its descendants, or in another plan.
+    If `is_entrusted` is true, also set the section's owner to `keeper`, which may be None. Raises if the new parent is
+    the section itself, one of its descendants, or in another plan.
     """
     rules.check_manage(section.plan, user)
     _validate_parent(section, parent)
@@ -181,7 +184,7 @@ def _validate_parent(section: Section, parent: Section | None) -> None:
 def set_points(*, section: Section, user: User, regime: str, codes: dict[str, bool]) -> None:
     """Replace the checklist points that the section covers in a regime.
 
-    `codes` maps each point's code to whether coverage is partial. The caller validates the codes.
+    `codes` maps each point's code to True if the section covers it only in part. The caller validates the codes.
     """
     rules.check_write(section, user)
     section.points.filter(regime=regime).delete()
@@ -224,7 +227,7 @@ def add_measure(*, section: Section, user: User, title: str, role: str, **fields
 
 @transaction.atomic
 def update_measure(*, measure: Measure, user: User, position: int | None = None, **fields: Any) -> Measure:
-    """Update a measure's fields and position. Existing tasks keep their text."""
+    """Update a measure's fields and position. Tasks already created from the measure are not changed."""
     rules.check_write(measure.section, user)
     _save_measure(measure, fields)
     if position is not None and position != measure.position:

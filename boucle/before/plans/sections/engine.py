@@ -22,7 +22,10 @@ class OutlineItem(NamedTuple):
 
 
 def number_sections(rows: Iterable[TreeRow]) -> list[OutlineItem]:
-    """Number rows in reading order. Orphans become roots; rows in a cycle come last."""
+    """Number the sections in reading order.
+
+    A section whose parent is missing is treated as a root. Sections whose parents form a cycle come last.
+    """
     tree_rows = {row.id: row for row in rows}
     children: defaultdict[int | None, list[TreeRow]] = defaultdict(list)
     for row in tree_rows.values():

@@ -28,7 +28,7 @@ MAX_RECENT_CHANGES = 5
 
 @dataclass(frozen=True)
 class LinkedContribution:
-    kind: Any  # lazy
+    kind: Any  # lazy translation
     title: str
     url: str
 

@@ -82,9 +82,10 @@ def get_review_status(contribution: Contribution, today: date | None = None) -> 
 
 
 def build_tree(plan: Plan, *, is_staff: bool) -> PlanTree:
-    """Build the tree in one query. Drafts are numbered too, so that numbers are the same for staff and the public.
+    """Build the tree of sections in one query.
 
-    For the public, drafts are hidden and their children attach to the nearest visible ancestor.
+    Drafts are numbered too, so that numbers are the same for staff and the public. The public does not see drafts, and
+    sees their children under the nearest visible ancestor.
     """
     sections = queries.list_sections().filter(plan=plan).exclude(contribution__state__in=REMOVED_STATES)
     by_id = {row.pk: row for row in sections}

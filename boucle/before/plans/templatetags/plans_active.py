@@ -14,7 +14,7 @@ HOUR, DAY = 60, 24 * 60  # minutes
 
 @register.filter
 def after_start(minutes: int) -> str:
-    """Format an offset from the start, such as "at once" or "30 min after the beginning". Negative means before."""
+    """Format a time relative to an activation's start, such as "30 min after the beginning"."""
     if minutes == 0:
         return _("at once")
     duration = _format_duration(abs(minutes))

@@ -16,7 +16,7 @@ from boucle.foundation.territories.models import Territory
 
 MAX_TOWN_LABELS = 9
 MAX_BORDERS = 80
-MIN_SPAN_DEGREES = 0.004  # so that a single point still shows its street
+MIN_SPAN_DEGREES = 0.004  # so that the map of a single point still shows its street
 MAX_PATHS_LENGTH = 11_000  # characters, for all borders
 MARGIN = 0.06
 VIEWBOX_SIZE = 1000

@@ -145,7 +145,7 @@ def _place_clusters(
     view: outlines.Viewport,
     labels: MapLabels,
 ) -> list[ClusterMarker]:
-    """Cluster the rows that are not on the page, in cells about a thumb wide."""
+    """Group the rows that are not on the page into clusters, on a grid whose cells are about a thumb wide."""
     zoom = _compute_zoom(box)
     groups: list[ClusterMarker] = []
     clusters = lists_clusters.list_clusters(search_filter, zoom, box, has_rows=False)

@@ -55,7 +55,7 @@ def close_situation(*, situation: Situation, by: User, hand_over: HandOver | Non
         "kept_themes": sorted(chosen.theme_ids) if handed_over is not None else [],
         "kept_fiches": sorted(chosen.contribution_ids) if handed_over is not None else [],
         "phase": locked.phase,
-        # Set if it is closed again before an earlier reopening has restored everything.
+        # Not None if the situation was reopened, then closed again before all its fiches were restored.
         "archived_since": locked.report.get("archived_since"),
     }
     closed = situations_actions.close(situation=locked, by=by, report=report)
@@ -91,7 +91,10 @@ def _load_hand_over(situation: Situation) -> HandOver:
 
 @transaction.atomic
 def close_fiche(situation: Situation, pk: int, *, stays: bool) -> bool:
-    """Snapshot a fiche, then hand it over if `stays`, else archive it. Return False if there was nothing to do."""
+    """Archive one fiche of a closed situation, or hand it over if `stays` is true.
+
+    A snapshot of the fiche is saved first. Return False if there was nothing to do.
+    """
     if not situations_situation.lock_situation(situation).is_closed:  # reopened meanwhile
         return False
     contribution = record.lock(Contribution(pk=pk))

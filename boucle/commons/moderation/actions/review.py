@@ -27,8 +27,8 @@ BATCH_SIZE = 500
 def _select_due(until: date) -> QuerySet[Contribution]:
     """Select the published fiches that are due for review by `until`.
 
-    Fiches of closed situations are skipped, and so are fiches that mirror another record. Kinds that are not archived
-    when overdue are skipped too.
+    Three kinds of fiche are skipped: those of closed situations, those that mirror another record, and those of a kind
+    that is never archived when overdue.
     """
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     kinds = [kind.code for kind in registry.KINDS.values() if kind.archives_when_overdue]
@@ -71,9 +71,9 @@ def _send_review_request(contribution: Contribution) -> OutgoingEmail | None:
 
 
 def archive_unconfirmed() -> int:
-    """Archive fiches still unconfirmed two weeks after their review date; return the count.
+    """Archive the fiches that are still unconfirmed two weeks after their review date, and return the count.
 
-    A reachable author always gets two weeks' notice, even after server downtime.
+    An author who can be emailed always gets two weeks' notice, even if the server was down.
     """
     unconfirmed = [
         contribution

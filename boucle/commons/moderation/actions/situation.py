@@ -56,7 +56,7 @@ def _invite(by: User, territory: Territory, invitee: Invitee) -> None:
     except ValidationError as error:
         if "email" not in getattr(error, "error_dict", {}):
             raise
-        # Already a referent here: no invitation needed.
+        # This guest is already a referent here, so no invitation is needed.
 
 
 @transaction.atomic

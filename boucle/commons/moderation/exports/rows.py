@@ -51,7 +51,7 @@ def stream(user: User) -> Iterator[bytes]:
 
 
 def _list_rows(user: User) -> Iterator[Sequence[object]]:
-    # Kinds without a public page concern people asking for help: never export them.
+    # Kinds without a public page are about people who ask for help, so they are never exported.
     kinds = sorted((kind for kind in registry.KINDS.values() if kind.url_name), key=lambda kind: kind.number)
     columns_by_kind = {kind.code: kind.columns for kind in kinds}
     names = list(

@@ -144,9 +144,10 @@ class TranslatedTextsForm(TextsForm):
         return [self[f"instructions_{code}"] for code in INSTRUCTION_LANGUAGES]
 
     def get_situation_fields(self) -> queries.SituationFields:
-        """Return the situation's fields, with the translations of its instructions.
+        """Return the situation's fields, including the translations of its instructions.
 
-        Each translation records the instructions that it translates. An unedited translation keeps its earlier record.
+        Each translation is stored with the source text that it translates, so that outdated translations can be
+        detected. A translation that was not edited keeps its old source text.
         """
         translations = {}
         for code in INSTRUCTION_LANGUAGES:

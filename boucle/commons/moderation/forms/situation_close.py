@@ -9,7 +9,7 @@ from boucle.commons.moderation.queries.situation import HandOver, ThemeGroup
 
 
 class IdSetField(forms.MultipleChoiceField):
-    """Returns the submitted ids as a set, ignoring those that have disappeared since the page was opened."""
+    """A field that returns the submitted ids as a set. It accepts ids that were deleted after the page was opened."""
 
     widget = forms.CheckboxSelectMultiple
 

@@ -49,8 +49,8 @@ class Changes:
 
     fields: tuple[FieldDiff, ...]
     changed: tuple[FieldDiff, ...]
-    since: str  # baseline: "public" (published content), "revision" (previous revision) or "" (none)
-    number: int  # of the revision that would be published
+    since: str  # what the diff is against: "public" (published content), "revision" (previous revision) or ""
+    number: int  # number of the revision that would be published
 
 
 def compute_changes(contribution: Contribution) -> Changes:

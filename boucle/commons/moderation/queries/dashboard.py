@@ -21,7 +21,7 @@ from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
 MAX_STUCK_SHOWN = 12
-MIN_P90_SAMPLE = 10  # below this, the 90th percentile is a single fiche
+MIN_P90_SAMPLE = 10  # with fewer decisions, the 90th percentile is just the slowest one
 
 
 class StuckReason(StrEnum):
@@ -57,8 +57,8 @@ class Dashboard:
     scope: Scope
     counts: Counts
     oldest: datetime | None  # start of the longest wait
-    delay: DelayStats  # of the last seven days
-    before: DelayStats  # of the previous seven days
+    delay: DelayStats  # for the last seven days
+    before: DelayStats  # for the seven days before those of `delay`
     by_theme: Sequence[DelayStats]  # of the last seven days, shortest first
     stuck: Sequence[StuckItem]  # the first MAX_STUCK_SHOWN
     stuck_total: int

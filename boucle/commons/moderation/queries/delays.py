@@ -48,7 +48,7 @@ class Epoch(Func):
 class Decision:
     theme_id: int | None
     seconds: int  # from submission to first decision
-    is_recent: bool  # last seven days, else the seven before
+    is_recent: bool  # True: in the last seven days; False: in the seven days before
 
 
 @dataclass(frozen=True)

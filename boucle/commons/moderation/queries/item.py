@@ -41,7 +41,7 @@ class Item:
     kind: registry.Kind
     changes: moderation_changes.Changes
     steps: tuple[HistoryEntry, ...]  # newest first
-    fingerprint: str  # start and end of the last hash
+    fingerprint: str  # the first and last characters of the history's latest hash
     broken: int | None  # number of the first transition that breaks the hash chain
     near: tuple[SimilarItem, ...]
     may: frozenset[Verb]

@@ -16,7 +16,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution, Transition
 
-MAX_ITEMS = 1000  # items ordered per tab; nobody pages further in one sitting
+MAX_ITEMS = 1000  # per tab
 PAGE_SIZE = 20
 WARNING_PERCENT = 80  # share of the deadline after which an item is highlighted
 
@@ -74,8 +74,8 @@ class Queue:
     def page(self, *, shown: str = "", after: str = "", size: int = PAGE_SIZE) -> tuple[str, ...]:
         """Return one page of references.
 
-        The page starts after the reference `after`. Failing that, it is the page that contains `shown`, or else the
-        first page.
+        If `after` is given, the page starts after that reference. Otherwise it is the page that contains `shown`, or
+        else the first page.
         """
         start = 0
         if (at := self.place(after)) is not None:
@@ -107,7 +107,7 @@ def _select_tab_items(user: User, tab: Tab) -> Rows:
 
 
 def select_in_scope(user: User, right: Right = Right.SEE) -> Rows:
-    """Every fiche on which the user has this right, in any state, except erased ones."""
+    """Select the fiches on which the user has this right, in any state. Erased fiches are left out."""
     return lifecycle_queries.list_with_related().filter(
         accounts_queries.build_permission_filter(user, right), erased_at__isnull=True
     )
@@ -136,7 +136,7 @@ def _match_assigned(user: User, scopes: Iterable[Scope] | None = None) -> Q:
 def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
     """Return the scopes whose items are assigned to the user.
 
-    A scope held as a deputy counts only if none of its regular holders is present.
+    A deputy gets a scope's items only when all of its regular holders are absent.
     """
     held = [scope for scope in scopes if scope.can_decide]
     as_deputy = {scope.territory_id for scope in held if scope.is_deputy}
@@ -152,7 +152,7 @@ def _list_assigned_scopes(scopes: Iterable[Scope]) -> list[ScopeKey]:
 
 
 def _order_queue(contributions: Rows, user: User) -> "QuerySet[Any]":
-    """Sort the user's claimed items first, then urgent ones, then the oldest.
+    """Sort the queue: the items that the user has claimed, then urgent items, then the rest from the oldest.
 
     Rows are annotated with their last transition's time (`since`) and number (`seen`).
     """

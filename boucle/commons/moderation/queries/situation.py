@@ -14,7 +14,7 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import ArchiveRow, Situation, Theme
 
 LIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
-MAX_LISTED_FICHES = 200  # beyond this the page is too heavy, and the choice is by theme only
+MAX_LISTED_FICHES = 200  # with more, the page would be too heavy, so fiches are chosen by theme only
 
 
 @dataclass(frozen=True)
@@ -137,6 +137,6 @@ def count_remaining(situation: Situation) -> int:
 
 
 def select_archive(situation: Situation) -> QuerySet[ArchiveRow]:
-    """Select the rows archived at closing, except those whose fiche has since been withdrawn or erased."""
+    """Select a closed situation's archive rows, except those whose fiche has since been withdrawn or erased."""
     gone = Contribution.objects.filter(Q(erased_at__isnull=False) | Q(state=State.WITHDRAWN)).values("uid")
     return ArchiveRow.objects.filter(situation=situation).exclude(uid__in=gone).order_by("id")

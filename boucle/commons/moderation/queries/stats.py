@@ -19,13 +19,13 @@ from boucle.foundation.territories.models import Territory, Within
 
 WEEK = timedelta(days=7)
 SMALL_SCOPE_SIZE = 5000  # contributions
-WAITING = Q(due_at__isnull=False)  # cleared by a decision
+WAITING = Q(due_at__isnull=False)  # a decision clears `due_at`
 UNASSIGNED = Q(asked_territory__isnull=True)
 
 
 @dataclass(frozen=True)
 class Scope:
-    """A territory and its descendants, in one situation or in all public ones."""
+    """The contributions to count: those of a territory and its descendants, in one situation or in all public ones."""
 
     territory: Territory
     situation: Situation | None = None
@@ -94,11 +94,11 @@ def select_in_territories(scope: Scope, places: Any) -> QuerySet[Contribution]:
 @dataclass(frozen=True)
 class Counts:
     proposed: int  # in the last seven days
-    published: int  # among those proposed
-    rejected: int  # among those proposed
+    published: int  # of the contributions counted in `proposed`
+    rejected: int  # of the contributions counted in `proposed`
     waiting: int
     late: int  # overdue or unassigned
-    to_decide: int  # currently proposed; the daily backlog is derived from it
+    to_decide: int  # waiting for a decision now
 
     @property
     def undecided(self) -> int:

@@ -116,7 +116,10 @@ def _format_delays_title(slowest: DelayStats, limit: int) -> str:
 
 
 def _build_delay_range(delay: DelayStats) -> Range:
-    """Build a theme's range from median to 90th percentile; with too few decisions, both are the median."""
+    """Build a theme's chart row, from its median delay to its 90th percentile.
+
+    With too few decisions, the row shows the median only.
+    """
     extreme = delay.ninth if delay.ninth is not None else delay.median
     typical = (delay.median or 0) / SECONDS_PER_HOUR
     return Range(

@@ -15,7 +15,7 @@ from boucle.foundation.territories.models import Territory
 
 MINUTE, HOUR, DAY = 60, 3600, 86_400
 MAX_SECONDS_AS_HOURS = 96 * HOUR
-MAX_NAMED_COMMUNES = 3  # silent communes named in a title
+MAX_NAMED_COMMUNES = 3  # inactive communes named in a chart's title
 
 
 def build_labels(board: Dashboard) -> dict[str, Any]:

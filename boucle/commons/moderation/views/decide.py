@@ -28,7 +28,7 @@ SUCCESS_MESSAGES = {
     Verb.ARCHIVE: gettext_lazy("Archived: “%(title)s”."),
     Verb.RESTORE: gettext_lazy("Brought back: “%(title)s”."),
 }
-# Scroll to the flash message: without a fragment, browsers keep that of the form's action.
+# The fragment scrolls to the flash message. Without one, browsers would reuse the fragment of the form's URL.
 TOP_FRAGMENT = "#"
 
 

@@ -23,7 +23,7 @@ def require_coordinator(request: HttpRequest, slug: str) -> tuple[Territory, Use
 
 
 def get_own_situation_or_404(territory: Territory, slug: str) -> Situation:
-    """Return the situation if this territory activated it, since no other territory may manage it."""
+    """Return the situation, or raise Http404 if another territory activated it."""
     return get_object_or_404(queries.list_own_situations(territory), slug=slug)
 
 

@@ -98,10 +98,10 @@ def render_workspace(
 
 
 def _build_exercise_context(contribution: Contribution | None, *, is_start: bool) -> dict[str, bool]:
-    """Return the flags that mark an exercise's item and show the exercise ribbon.
+    """Return the template flags for an item that belongs to an exercise.
 
-    The ribbon says that nothing on the page is real. The staff home (`is_start`) lists real crises, so it gets no
-    ribbon.
+    `exercise` shows a ribbon saying that nothing on the page is real. It is false on the staff home page (`is_start`),
+    which also lists real crises.
     """
     is_exercise = contribution is not None and contribution.nature in EXERCISE_NATURES
     return {"exercise": is_exercise and not is_start, "is_exercise_item": is_exercise}

@@ -1,4 +1,4 @@
-"""Start imports and dry runs, and process their rows in batches; each row is atomic."""
+"""Start imports and dry runs, and process their rows in batches. Each row succeeds or fails alone."""
 
 from collections.abc import Mapping
 
@@ -48,7 +48,7 @@ def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
     importer = RowImporter(run, rows)
     for row in rows:
         _set_row_result(row, _try_import_row(importer, row))
-    ImportRow.objects.bulk_create(  # three times faster than `bulk_update` and its CASE per cell
+    ImportRow.objects.bulk_create(  # three times faster than `bulk_update`
         rows, update_conflicts=True, unique_fields=["id"], update_fields=RESULT_FIELDS
     )
     _save_unknown_places(run, importer.communes.unknown)
@@ -81,7 +81,7 @@ def _set_row_result(row: ImportRow, result: RowResult) -> None:
 
 
 def _save_unknown_places(run: ImportRun, unknown: Mapping[str, str]) -> None:
-    """Record unresolved places, so that one correction covers every row naming them."""
+    """Record the places that were not recognised, so that the user can correct each one once for all its rows."""
     new_places = {place: answer for place, answer in unknown.items() if place not in run.places}
     if new_places and len(run.places) < MAX_PLACES:
         run.places = {**run.places, **new_places}

@@ -8,10 +8,10 @@ from boucle.foundation.territories.models import Territory
 
 
 class CommuneResolver:
-    """Finds the code of the commune that a postal code and a name refer to, within one territory.
+    """Finds the commune that a postal code and a name refer to, within one territory.
 
-    `answers` holds the user's corrections. `unknown` collects the places that were not found. `overruled` collects the
-    (postal code, name) pairs that disagree on the first two digits of the postal code. For these, the name wins.
+    `answers` holds the user's corrections. `unknown` collects the places that were not found. If the named commune's
+    postal codes start with other digits than the given code, the name wins and the pair is added to `overruled`.
     """
 
     def __init__(self, territory: Territory, answers: Mapping[str, str]) -> None:
@@ -36,7 +36,10 @@ class CommuneResolver:
         return code
 
     def match_code_and_name(self, postal_code: str, name: str) -> str:
-        """Return a commune's code, matching postal code and name together, then the name alone; "" if none matches."""
+        """Return the code of the commune that matches both the postal code and the name, or else the name alone.
+
+        Return "" if no commune matches.
+        """
         codes = scalars.list_postal_codes(postal_code)
         if not name or name.isdecimal():
             return next(filter(None, map(self.lookup_code, scalars.list_postal_codes(name) or codes)), "")

@@ -26,7 +26,7 @@ class FicheMatcher:
         self.run = run
         self.uids = {draft.key: uid for draft in drafts if draft.has_identifier and (uid := _parse_uid(draft.key))}
         sources = {self.get_source(draft) for draft in drafts}
-        # The exclusions match the partial indexes; without them each batch scans every fiche.
+        # These exclusions let the database use the partial indexes. Without them, each batch scans every fiche.
         of_sources = Contribution.objects.filter(source__in=sources).exclude(source="")
         of_rows = of_sources.filter(source_key__in={draft.key for draft in drafts}).exclude(source_key="")
         keyed = _select_with_relations(of_rows)
@@ -68,12 +68,12 @@ def _select_with_relations(contributions: QuerySet[Contribution]) -> QuerySet[Co
 
 
 def find_earlier_source(run: ImportRun, drafts: Iterable[Draft]) -> str:
-    """Return the source under which at least half of these rows were already imported, or ""."""
+    """Return the name of an earlier import's source that already has at least half of these rows, or ""."""
     titles = {draft.key: text.fold(draft.data["title"]) for draft in drafts if not draft.source}
     earlier = ImportRun.objects.filter(territory=run.territory, kind=run.kind).exclude(pk=run.pk)
     sources = set(earlier.order_by("-pk").values_list("source", flat=True)[:MAX_EARLIER_RUNS])
     rows = Contribution.objects.filter(source__in=sources, source_key__in=titles, origin=Origin.IMPORT)
-    rows = rows.exclude(source_key="")  # matches the partial index
+    rows = rows.exclude(source_key="")  # lets the database use the partial index
     same = Counter(
         source
         for source, key, title in rows.values_list("source", "source_key", "title")

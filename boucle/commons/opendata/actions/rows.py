@@ -88,9 +88,9 @@ class RowImporter:
         return self._add_privacy_warning(result, details) if details else result
 
     def _add_privacy_warning(self, verdict: RowResult, details: list[str]) -> RowResult:
-        """Add a personal data warning to a row's result.
+        """Warn in a row's result that the row contains personal data.
 
-        The warning quotes the data only in a dry run, because the report of a real import is kept.
+        The warning quotes the data only in a dry run, because the report of a real import is stored.
         """
         fiche = verdict.contribution
         if self.run.stage == Stage.DRY_RUNNING:
@@ -144,7 +144,7 @@ class RowImporter:
         return notes
 
     def choose_theme(self, draft: drafts.Draft, notes: list[str]) -> str:
-        """Return the row's theme: the user's choice, else a guess from the row or file. A guess adds to `notes`."""
+        """Return the row's theme. If the user chose none, guess it and say so in `notes`."""
         decided = self.run.themes.get(draft.category) if draft.category else ""
         if decided or self.run.default_theme:
             return decided or self.run.default_theme
@@ -212,7 +212,7 @@ class RowImporter:
             return RowResult(Outcome.KNOWN, message, title, contribution)
         if any(_has_same_content(revision.content, content) for revision in contribution.revisions.all()):
             is_released = publishes and self.run.publishes_personal_data and self.run.stage != Stage.DRY_RUNNING
-            if is_released and contribution.state == State.PROPOSED:  # held back by an earlier import
+            if is_released and contribution.state == State.PROPOSED:  # an earlier import left it for moderation
                 contribution = lifecycle_actions.publish(contribution=contribution, by=self.by)
             return RowResult(Outcome.KNOWN, "", title, contribution)
         if self.run.user is None:
@@ -225,7 +225,7 @@ class RowImporter:
         if self.run.stage != Stage.DRY_RUNNING:
             by = lifecycle_rules.Principal(user=self.run.user)
             contribution = lifecycle_actions.revise(contribution=contribution, content=content, by=by)
-            if contribution.source_key and not draft.has_identifier:  # its place changed, and so did its key
+            if contribution.source_key and not draft.has_identifier:  # the key depends on the place, which has changed
                 Contribution.objects.filter(pk=contribution.pk).update(source_key=draft.key)
             if publishes:
                 contribution = lifecycle_actions.publish(contribution=contribution, by=by)

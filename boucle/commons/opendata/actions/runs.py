@@ -116,7 +116,10 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
 
 @transaction.atomic
 def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
-    """Save the choices and guess the rest. Raises ImportRefusedError for an unknown column or target."""
+    """Save the user's mapping choices, and guess those that are missing.
+
+    Raises ImportRefusedError for an unknown column or target.
+    """
     targets = imports.get_column_targets(run.kind)
     _check_columns(run, choices, targets)
     columns, sample = (
@@ -143,7 +146,7 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
 
 
 def _guess_source(run: ImportRun) -> str:
-    """Return the source of an earlier import of the same list, so that a renamed file makes no duplicates."""
+    """Return the source name of an earlier import of the same list, so that a renamed file creates no duplicates."""
     rows = run.rows.filter(problem="").values_list("cells", flat=True)[: matching.SAMPLE_ROWS]
     return matching.find_earlier_source(run, [drafts.build_draft(cells, run.mapping, run.namesakes) for cells in rows])
 
@@ -180,7 +183,7 @@ def delete_run(*, run: ImportRun) -> None:
 
 
 def purge_stale_runs() -> int:
-    """Delete the runs never started within a week; return how many."""
+    """Delete the runs that were created over a week ago and never started. Return how many."""
     stale = ImportRun.objects.filter(
         stage__in=[Stage.READ, Stage.DRY_RUN_DONE], created_at__lt=clock.now() - STALE_RUN_AGE
     )

@@ -22,7 +22,7 @@ api = NinjaAPI(
     title="Boucle",
     version="1",
     urls_namespace="api-1",
-    docs_url=None,  # /api/ is our own page: the packaged one needs inline scripts
+    docs_url=None,  # we serve our own page at /api/, because django-ninja's needs inline scripts
     openapi_url=None,
     renderer=OrjsonRenderer(),
 )

@@ -39,7 +39,10 @@ def normalize_boolean(value: str) -> str:
 
 
 def truncate_title(title: str) -> tuple[str, str]:
-    """Return the title, cut between words if it is too long, and the full title if it was cut (otherwise "")."""
+    """Return (title, full title). A title that is too long is cut between words.
+
+    The full title is "" if nothing was cut.
+    """
     title = text.clean_line(title)
     if len(title) <= MAX_TITLE_LENGTH:
         return title, ""
@@ -52,7 +55,10 @@ def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
 
 
 def normalize_postal_code(value: str) -> str:
-    """Strip the decimals that a spreadsheet adds. No leading zero is restored, because `1000` may be Brussels."""
+    """Remove the decimals that a spreadsheet adds to a postal code.
+
+    A four-digit code gets no leading zero, because it may be Belgian.
+    """
     return value.split(".")[0].strip()
 
 

@@ -30,7 +30,7 @@ NON_FORM_TARGETS = {
     synonyms.SOURCE,
     *synonyms.CONTACTS,
 }
-DESCRIPTION_FALLBACKS = ("theme", synonyms.KEYWORDS, synonyms.DETAILS)  # targets that can replace a missing description
+DESCRIPTION_FALLBACKS = ("theme", synonyms.KEYWORDS, synonyms.DETAILS)  # the columns used when a row has no description
 
 
 @dataclass
@@ -57,8 +57,7 @@ class Draft:
 def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Container[str] = ()) -> Draft:
     """Convert a row's cells to a draft, using the column mapping. The theme is not resolved yet.
 
-    `shared` lists the identifiers that several rows use. The row's title is appended to such an identifier, to make the
-    row's key unique.
+    `shared` lists the identifiers that several rows use. For those, the row's title is appended to make its key unique.
     """
     readings: list[ParsedCell[str]] = []
     fields = _group_cells(cells, mapping, readings)

@@ -67,7 +67,8 @@ def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
     has_first_names = any(name in synonyms.FIRST_NAME_HEADERS for name in folded.values())
     for column, name in folded.items():
         source = set(name.split()) - synonyms.LINKING_WORDS
-        if ":" not in column and source & synonyms.PERSON_WORDS:  # `contact:phone` is a shop's, in OpenStreetMap
+        # OpenStreetMap tags such as `contact:phone` describe a place, not a person.
+        if ":" not in column and source & synonyms.PERSON_WORDS:
             rest = source - synonyms.PERSON_WORDS
             reach = "phone" if rest & synonyms.PHONE_WORDS else "email" if rest & synonyms.EMAIL_WORDS else "name"
             guessed[column] = f"contact_{reach}" if reach != "name" or rest <= synonyms.NAME_WORDS else ""
@@ -89,7 +90,7 @@ def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
 
     Compare slugs, then names, then stems, then synonyms. If the matching theme is not offered, use its parent.
     """
-    value = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", value)  # as programs join words: `faceShields`
+    value = re.sub(r"(?<=[a-z])(?=[A-Z])", " ", value)  # split camel case, such as `faceShields`
     folded = text.fold(value).strip()
     if not folded:
         return ""
@@ -116,7 +117,10 @@ def _match_by_stems(source: set[str], themes: Sequence[ThemeNames]) -> str:
 
 
 def _score_stems(shared: Collection[str]) -> int:
-    """Score a set of shared stems. WEAK_STEMS count half, so that "a loan of bicycles" is classed under bicycles."""
+    """Score a set of shared stems.
+
+    WEAK_STEMS count half, so that "a loan of bicycles" matches the theme of bicycles rather than that of loans.
+    """
     return sum(1 if word in WEAK_STEMS else 2 for word in shared)
 
 
@@ -158,7 +162,7 @@ def _list_stems(names: Iterable[str]) -> list[str]:
 IGNORED_STEMS = frozenset(text.list_stems("aide accueil information reseau soutien urgence lieu activite aid support"))
 WEAK_STEMS = frozenset(text.list_stems("prêt don collecte domicile téléphone téléphonique atelier permanence matériel"))
 
-# Fallbacks for situations that offer only root themes.
+# Each theme's parent, which is used when a situation offers only root themes.
 PARENTS: Mapping[str, str] = {
     "courses-producteurs": "manger",
     "aide-alimentaire": "manger",

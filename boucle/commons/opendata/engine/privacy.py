@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
 
-# In a list of people, the private target that replaces a public one; empty: the column is left out.
+# In a list of people, maps each public field to the private field that replaces it. "" drops the column.
 PRIVATE_TARGETS = {
     "public_phone": "contact_phone",
     "public_email": "contact_email",
@@ -48,7 +48,10 @@ CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
 
 def is_list_of_people(mapping: Mapping[str, str], columns: Iterable[str], rows: Sequence[Mapping[str, str]]) -> bool:
-    """Return whether the headers or the titles show that each row is a person. Contact columns are not evidence."""
+    """Return whether each row of the file describes a person, judging by the headers and the titles.
+
+    Contact columns prove nothing, because lists of organisations have them too.
+    """
     headers = (name for name in map(files.normalize_header, columns) if not CONTACT_WORDS & set(name.split()))
     return any(map(PERSON_HEADER.search, headers)) or bool(_find_name_columns(mapping, rows))
 

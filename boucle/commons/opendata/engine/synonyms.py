@@ -1,10 +1,10 @@
 """French and English synonyms for the column headers and categories of real files."""
 
 ID, KEYWORDS, POSTAL_CODE, SOURCE = "id", "keywords", "postal_code", "source"
-DETAILS = "details"  # replaces a missing description, with its column name
+DETAILS = "details"  # a column with this target replaces a missing description
 CONTACTS = ("contact_name", "contact_email", "contact_phone", "contact_street")
 
-# Target → folded headers; the first one present in the file wins.
+# The folded headers of each target. The first one found in the file is used.
 HEADERS: dict[str, str] = {
     "id": "id|identifiant|uuid|code|ref|reference|numero|n|no|id structure|key|cle|pivot|id fiche",
     "title": "titre|title|nom de l initiative|nom initiative|nom de l action|nom du lieu|nom du service|intitule|nom"
@@ -56,7 +56,7 @@ HEADERS: dict[str, str] = {
 }
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
 
-# A title, if there is an address and no other title.
+# These columns serve as the title if the file has an address column and no title column.
 PLACE_HEADERS = frozenset("lieu place site location endroit".split())
 ADDRESS_HEADERS = frozenset({"adresse", "address", "adresse complete", "adresse postale", "rue", "numero et voie"})
 
@@ -77,7 +77,7 @@ EMAIL_WORDS = frozenset("courriel e email mail mel".split())
 NAME_WORDS = frozenset("civilite name nom prenom prenoms".split())
 FIRST_NAME_HEADERS = frozenset({"prenom", "prenoms", "first name", "firstname", "prenom du contact"})
 
-# Boucle's own export: the columns that identify it, then column → target.
+# To re-import Boucle's own export: the columns that identify such a file, then each column's target.
 EXPORT_SIGNATURE = frozenset({"reference", "kind", "state", "published_at", "review_on"})
 EXPORT_MAPPING: dict[str, str] = {
     **{name: name for name in "id title text theme address lat lon source language variety side audiences".split()},

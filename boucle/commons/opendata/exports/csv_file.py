@@ -9,7 +9,7 @@ from boucle.commons.opendata.queries.records import Record
 from boucle.foundation.core import csv_writer
 from boucle.foundation.lifecycle import registry
 
-# Columns whose values Boucle generates: they cannot hold a formula, and skipping them speeds up large exports.
+# Boucle generates the values of these columns, so they need no formula escaping. This speeds up large exports.
 TRUSTED_COLUMNS = frozenset(
     "id reference kind theme territory lat lon url state review_on licence nature language".split()
 )

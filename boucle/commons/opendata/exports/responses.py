@@ -90,7 +90,7 @@ def stream_records(search_filter: BaseFilter) -> Iterator[Record]:
 
 
 def _prefetch_first(records: Iterator[Record]) -> Iterator[Record]:
-    """Read the first record now, so that an early failure is an HTTP error and not an empty file."""
+    """Read the first record before streaming, so that an early failure gives an HTTP error, not an empty file."""
     return chain(list(islice(records, 1)), records)
 
 

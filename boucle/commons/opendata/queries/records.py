@@ -23,7 +23,7 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 SHARED_FILTER_VALUE = "1"  # selects rows that may be shared as open data
 CHUNK_SIZE = 100  # beyond this, PostgreSQL scans tables instead of using indexes
 FIRST_CHUNK_SIZE = 50  # small, for a fast first byte
-FULLTEXT_CHUNK_SIZE = COUNT_LIMIT + 1  # matches are computed together: smaller chunks would repeat the search
+FULLTEXT_CHUNK_SIZE = COUNT_LIMIT + 1  # large, because each chunk repeats the full-text search
 SHARED_FIELDS = {  # record attribute → column of the search projection
     "pk": "c.id",
     "kind": "c.kind",
@@ -47,7 +47,7 @@ SHARED_FIELDS = {  # record attribute → column of the search projection
     "language": "c.language",
 }
 
-Record = Any  # a named tuple of `SHARED_FIELDS`, plus an attribute named like its kind: the kind's own row
+Record = Any  # a named tuple of `SHARED_FIELDS`, plus the kind's own row under the kind's code
 
 
 def iter_records(search_filter: filters.BaseFilter) -> Iterator[Record]:
@@ -85,7 +85,7 @@ def get_record(contribution: Contribution) -> Record | None:
 
 
 def restrict_to_shareable(search_filter: filters.BaseFilter) -> filters.BaseFilter:
-    """Narrow a single-kind filter to the rows whose authors agreed to open data. Other filters are unchanged."""
+    """Restrict a filter to the rows whose authors agreed to open data. A filter on several kinds is left unchanged."""
     if not isinstance(search_filter, filters.Filter):
         return search_filter
     name = registry.get_kind(search_filter.kind).open_data_filter

@@ -26,7 +26,7 @@ PERSONAL_DATA = re.compile(r"\S*@\S*|\S*\d\S*|\S*//\S*|\bwww\.\S*")  # emails, U
 MAX_QUERY_LENGTH = 80
 EMPTY_SEARCHES = "empty searches"
 SEARCHER_RETENTION = timedelta(days=14)
-IPV6_PREFIX_LENGTH = 64  # the part of an address that survives address rotation
+IPV6_PREFIX_LENGTH = 64  # IPv6 clients keep this prefix when they rotate their address
 
 
 def record_empty_search(*, territory: Territory, q: str, address: str) -> None:
@@ -59,7 +59,10 @@ def _anonymize_query(q: str) -> str:
 
 @transaction.atomic
 def save_searchers(counts: Mapping[tuple[int, str, date, str], int]) -> None:
-    """Save zero-result searches as hashes. The query's text is stored only once MIN_SEARCHERS people have made it."""
+    """Save zero-result searches as hashes.
+
+    A query's text is stored only once MIN_SEARCHERS different people have searched for it.
+    """
     Searcher.objects.bulk_create(
         (
             Searcher(territory_id=territory, words=_compute_hmac(words), person=person, day=day)
@@ -76,7 +79,7 @@ def save_searchers(counts: Mapping[tuple[int, str, date, str], int]) -> None:
 
 @transaction.atomic
 def purge_searchers() -> None:
-    """Delete expired hashes, and any query made by fewer than MIN_SEARCHERS people."""
+    """Delete the expired hashes, and the queries that fewer than MIN_SEARCHERS people searched for."""
     Searcher.objects.filter(day__lte=clock.today() - SEARCHER_RETENTION).delete()
     counted = EmptySearch.objects.order_by().values("territory", "words").annotate(people=Sum("count"))
     for rare in counted.filter(people__lt=MIN_SEARCHERS):

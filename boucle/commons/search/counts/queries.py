@@ -22,14 +22,14 @@ class ThemeCount:
     theme: Theme
     count: int  # up to 1,000
     is_more: bool
-    open_count: int | None  # among those counted; None if the kind has no hours
+    open_count: int | None  # how many of `count` are open now; None if the kind has no opening hours
 
 
 @dataclass(frozen=True)
 class Totals:
     count: int  # up to 1,000
     is_more: bool
-    communes: int  # that have at least one
+    communes: int  # number of communes with at least one fiche
 
 
 def _build_base_filter(territory: Territory, situation: Situation | None = None, kind: str = "") -> Filter:

@@ -8,12 +8,12 @@ from boucle.foundation.core import text
 
 QUOTED = re.compile(r'["«“]([^"«»“”]+)["»”]')
 WORD = re.compile(r"[^\W_]+")
-EXCERPT_LENGTH, LEAD_LENGTH = 200, 60  # characters: in all, and before the first match
+EXCERPT_LENGTH, LEAD_LENGTH = 200, 60  # in characters: the whole excerpt, and the part before the first match
 MAX_SCANNED_LENGTH = 20_000
 
 
 def list_phrases(query: str) -> list[str]:
-    """Return each quoted phrase in the form that `has_phrases` compares."""
+    """Return the quoted phrases of a query, normalised for `has_phrases`."""
     return [_normalize(each) for each in QUOTED.findall(query) if text.tokenize(each)]
 
 

@@ -22,7 +22,7 @@ MAX_FULL_SCORED = 40  # two pages of results
 FIRST_PAGE_LIMIT = 300  # also the cap on a text search's count
 MIN_FULL_MATCHES = 5  # with fewer, partial matches are shown too
 FULL_MATCH_BONUS = 1 << 40  # ranks full matches before partial ones
-MAX_FILTERED_ROWS = 5000  # newest matches tested against the kind's filters
+MAX_FILTERED_ROWS = 5000  # only this many of the newest matches are tested against the kind's filters
 MAX_SCANNED_DOCUMENTS = 20_000  # newest documents scanned for very common words
 COLUMNS = "s.rank, s.tile"
 MIN_PARTIAL_SCORE_RATIO = 0.35  # relative to the best partial match
@@ -39,7 +39,7 @@ class Matches(NamedTuple):
     total: int  # up to COUNT_LIMIT + 1
     is_close: bool  # some rows match only part of the query
     groups: tuple[engine.StemGroup, ...]
-    rest: int = 0  # more may match below this id; 0: none
+    rest: int = 0  # older matches may exist below this id; 0 if there are none
 
 
 class MatchBatch(NamedTuple):
@@ -48,9 +48,10 @@ class MatchBatch(NamedTuple):
 
 
 def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matches:
-    """Return up to COUNT_LIMIT + 1 matches, or FIRST_PAGE_LIMIT + 1 for a first page by relevance.
+    """Return the rows that match the filter's text, up to COUNT_LIMIT + 1.
 
-    The order is the same with either limit: the scored rows come first, then the others from newest to oldest.
+    The first page of a search sorted by relevance gets at most FIRST_PAGE_LIMIT + 1. The order is the same with either
+    limit: the scored rows come first, then the others from newest to oldest.
     """
     is_first = after is None and search_filter.sort == Sort.RELEVANCE
     below = after.below if after else 0
@@ -143,10 +144,10 @@ def _fetch_matches(
 def _scan_newest_documents(
     groups: Sequence[engine.StemGroup], where: conditions.Conditions, limit: int, below: int
 ) -> list[Match]:
-    """Search only the newest documents. Return [] if the words are too rare for that to find enough matches.
+    """Search only the newest documents, as a shortcut for very common words.
 
-    This is a shortcut for common words: PostgreSQL reads every GIN match before sorting, and there may be hundreds of
-    thousands.
+    PostgreSQL would otherwise read every match before sorting, and there may be hundreds of thousands. Return [] if the
+    words are too rare to give enough matches this way.
     """
     share = math.prod(min(1.0, sum(engine.estimate_document_frequency(word) for word in group)) for group in groups)
     number = round(2 * limit / share)
@@ -160,7 +161,8 @@ def _scan_newest_documents(
 def list_scope_tokens(search_filter: BaseFilter) -> tuple[list[list[str]], list[str]]:
     """Return the full-text tokens and stem suffixes that restrict a search to the filter's territory and theme.
 
-    A row must have one token of each group. A whole region or department is selected by its suffix alone.
+    The tokens come in groups, and a row must have one token of each group. A region or department needs no token,
+    because its suffix selects it.
     """
     territory, theme = conditions.get_territory_and_theme(search_filter)
     themes = [[engine.theme_token(theme)]] if theme else []

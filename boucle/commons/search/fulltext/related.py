@@ -31,8 +31,8 @@ from boucle.foundation.territories.models import Territory
 
 MAX_KEY_STEMS = 12
 MAX_TEXT_LENGTH = 20_000  # characters
-MIN_SHARED_WEIGHT = 0.2  # share of the text's key stem weight; below it, overlap is chance
-MIN_SHARED_WEIGHT_WITH_MODEL = 0.1  # lower, since the model re-ranks
+MIN_SHARED_WEIGHT = 0.2  # texts that share less of the key stems' weight are unrelated
+MIN_SHARED_WEIGHT_WITH_MODEL = 0.1  # lower, because the model re-ranks the candidates
 DEFAULT_LIMIT = 5
 CANDIDATES_PER_STEM, ENOUGH_CANDIDATES = 30, 45  # reading more would cost more than it helps
 MODEL_FILES = ("model.safetensors", "tokenizer.json", "config.json")
@@ -111,10 +111,10 @@ def _weigh_shared_stems(weights: Mapping[str, int], stems: str) -> int:
 
 
 def _extract_key_stems(text: str, *, known_once: bool = True) -> tuple[tuple[engine.StemGroup, ...], int]:
-    """Return a text's most distinctive indexed stems (by TF-IDF), rarest first, and a total weight.
+    """Return a text's most distinctive indexed stems by TF-IDF, rarest first, and their total weight.
 
-    The total also counts the distinctive stems that are not indexed. Pass `known_once=False` if the text is itself
-    indexed, to ignore the stems that occur in only one document.
+    The total also includes distinctive stems that are not in the index. If the text is itself indexed, pass
+    `known_once=False` to ignore the stems that no other document has.
     """
     frequencies = Counter(engine.stem_text(text[:MAX_TEXT_LENGTH]).split())
     return select_key_stems(frequencies, vocabulary.estimate_document_count(), known_once=known_once)
@@ -170,7 +170,7 @@ def load_model(given: str) -> Any | None:
         from model2vec import StaticModel
 
         return StaticModel.from_pretrained(given)
-    except Exception as error:  # third-party file, any failure: fall back on stems
+    except Exception as error:  # a third-party model can fail in any way; search then uses stems only
         logger.warning("model unreadable", extra={"error": type(error).__name__})
         return None
 

@@ -31,7 +31,7 @@ SIMILAR_TEXT_SCORE = 0.35
 MAX_KEY_STEMS = 6  # two stems must match, which makes fifteen pairs
 MAX_CANDIDATES = 60
 MAX_RELATED = 4
-MIN_SHARED_WEIGHT = 0.35  # share of the key stems' weight; below it, overlap is chance
+MIN_SHARED_WEIGHT = 0.35  # texts that share less of the key stems' weight are unrelated
 OWN_DOCUMENT_SQL = (
     "SELECT title, body, (SELECT max(contribution_id) FROM search_document)"
     " FROM search_document WHERE contribution_id = %s"
@@ -92,7 +92,10 @@ def list_similar(
 
 
 def _find_exercise(situation: Situation | None) -> Situation | None:
-    """Return the situation if it is an exercise or a test, else None. Exercises are searched in isolation."""
+    """Return the situation if it is an exercise or a test, else None.
+
+    A search in an exercise finds only its own data.
+    """
     return situation if situation is not None and situation.nature not in PUBLIC_NATURES else None
 
 

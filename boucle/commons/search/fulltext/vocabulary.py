@@ -16,7 +16,7 @@ from boucle.foundation.territories.models import Territory
 LARGE_LEVELS = (Level.DEPARTMENT, Level.REGION)  # levels that get suffixed stems, smallest first
 NARROWER_LEVELS = frozenset({Level.EPCI, Level.BASIN, Level.COMMUNE})
 ENCLOSING_CACHE_SIZE = 4096  # territories
-# An intercommunality can straddle departments or regions: require one that contains all of its members.
+# An intercommunality can span several departments or regions. Find an area that contains all of its communes.
 ENCLOSING_SQL = """
     SELECT large.id, large.level FROM territories_within here
     JOIN territories_within outward ON outward.inside_id = here.inside_id
@@ -55,7 +55,7 @@ def expand_query(query: str) -> tuple[engine.StemGroup, ...]:
 def expand_alert_query(query: str) -> list[list[str]]:
     """Return the stems that a saved search should match for each query word, rarest word first.
 
-    A word that is not indexed yet gets both its own stems and its prefix or typo matches.
+    A word that is not in the index yet keeps its own stems, and also gets its prefix and typo matches.
     """
     words = [engine.stem_variants(word) for word in engine.tokenize_query(query)]
     counts = get_document_frequencies(stem for stems in words for stem in stems)
@@ -82,7 +82,10 @@ def get_document_frequencies(stems: Iterable[str]) -> dict[str, int]:
 
 
 def _guess_stems(stems: Sequence[str]) -> list[tuple[str, int, int]]:
-    """Return (stem, document count, weight) for the terms that start with these stems, or else are one typo away."""
+    """Return the terms that start with these stems or, if there are none, the terms that are one typo away.
+
+    Each term is returned as (stem, document count, weight).
+    """
     for find, share in ((_find_prefix_matches, PREFIX_WEIGHT), (_find_typo_matches, TYPO_WEIGHT)):
         found = {word: number for stem in stems for word, number in find(stem)}
         if found:
@@ -115,6 +118,9 @@ def find_enclosing_area(place: Territory) -> int | None:
 
 @lru_cache(maxsize=ENCLOSING_CACHE_SIZE)
 def load_enclosing_area(territory_id: int, revision: int) -> int | None:
-    """Return the id of the department, else region, that contains the territory. `revision` is only a cache key."""
+    """Return the id of the department that contains the territory or, failing that, of its region.
+
+    `revision` is only used as a cache key.
+    """
     found = {level: id_ for id_, level in fetch_rows(ENCLOSING_SQL, [*LARGE_LEVELS, territory_id, territory_id])}
     return next((found[level] for level in LARGE_LEVELS if level in found), None)

@@ -25,12 +25,12 @@ from boucle.foundation.messages.enums import Frequency
 from boucle.foundation.messages.models import Subscription
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 
-HIT_RETENTION = timedelta(days=90)  # after this, a republished fiche is notified again
+HIT_RETENTION = timedelta(days=90)  # after this, a fiche that is published again triggers a new alert
 
 
 @transaction.atomic
 def save_search(*, search_filter: GlobalFilter, email: str, rhythm: Frequency, language: str) -> Subscription | None:
-    """Create an unconfirmed subscription and its alert; None if the address is rate-limited."""
+    """Create an unconfirmed subscription and its alert. Return None if the email address has too many already."""
     alert_filter = build_alert_filter(search_filter)
     subscription = messages_actions.subscribe(
         email=email,
@@ -67,7 +67,7 @@ def _create_alert(subscription: Subscription, search_filter: GlobalFilter) -> Al
 
 @transaction.atomic
 def match_alerts(*, transition: Transition) -> int:
-    """Record a hit for each alert that a new publication matches; return the count. Exercises never match."""
+    """Record a hit for each alert that a new publication matches, and return the count. Exercises never match."""
     if not Alert.objects.exists():  # skip the indexing work below
         return 0
     contribution = next(update.iter_published([transition.contribution_id], [transition.contribution.kind]), None)

@@ -1,7 +1,7 @@
-"""Saved searches, matched against each contribution when it is published.
+"""Saved searches (alerts), matched against each contribution when it is published.
 
-Searches are never re-run: a new contribution looks up candidate alerts by its territories and stems, so the cost
-depends on its length and not on the number of alerts.
+A saved search is never run again. Instead, each new contribution looks up the alerts that share its territories and
+stems. The cost therefore does not grow with the number of alerts.
 """
 
 from collections.abc import Collection
@@ -69,8 +69,8 @@ def build_alert_url(subscription: Subscription) -> str:
 class NewContribution:
     kind: str
     situation_id: int | None
-    territories: Collection[int]  # its own and the enclosing ones
-    themes: Collection[int]  # its own and its ancestors
+    territories: Collection[int]  # the contribution's territory and its ancestors
+    themes: Collection[int]  # the contribution's theme and its ancestors
     phases: Collection[str]
     stems: Collection[str]
     tile: int
@@ -92,9 +92,9 @@ def build_new_contribution(contribution: Contribution) -> NewContribution:
 
 
 def _compute_phases(contribution: Contribution) -> frozenset[str]:
-    """Return the contribution's crisis phases.
+    """Return the crisis phases that a contribution applies to.
 
-    If its kind has a phase filter, the filter decides. Otherwise the kind's own phase applies, or every phase if the
+    If its kind has a phase filter, that filter decides. Otherwise the result is the kind's phase, or every phase if the
     kind has none.
     """
     kind = registry.get_kind(contribution.kind)

@@ -31,9 +31,9 @@ def list_searchable_kinds() -> list[registry.Kind]:
 @dataclass(frozen=True, kw_only=True)
 class GlobalFilter(filters.BaseFilter):
     kind: str = ""  # empty: every kind
-    besides: str = ""  # not part of the URL
+    besides: str = ""  # code of a kind to leave out; not part of the URL
     phase: str = ""
-    first: date | None = None  # range of last verification, inclusive
+    first: date | None = None  # `first` and `last` bound the date of last verification, inclusive
     last: date | None = None
 
     @property

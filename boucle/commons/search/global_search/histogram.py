@@ -20,7 +20,7 @@ MAX_MONTHS = 24
 
 @dataclass(frozen=True)
 class Month:
-    first: date  # its first day
+    first: date  # the month's first day
     last: date
     count: int
     is_more: bool  # there are more than `count`
@@ -29,16 +29,16 @@ class Month:
 
 @dataclass(frozen=True)
 class MonthHistogram:
-    """Consecutive months, oldest first, with no empty month before the first result or after the last."""
+    """Result counts for consecutive months, oldest first. The first and last months are never empty."""
 
     rows: list[Month]
     has_older: bool  # there are results before the first month
 
 
 def build_histogram(search_filter: GlobalFilter, matches: TextMatches | None) -> MonthHistogram:
-    """Count results by month of last verification, for up to MAX_MONTHS.
+    """Count the results by month of last verification, over at most MAX_MONTHS.
 
-    With a text query (`matches`) or a circle, only the newest 1,000 rows are counted.
+    With a text query (`matches`) or a search radius, only the newest 1,000 rows are counted.
     """
     assert search_filter.sort == Sort.FRESHNESS, "the months are those of ranks, which rows by relevance do not have"
     base_filter = search_filter.changed(after=None)

@@ -1,4 +1,4 @@
-"""Global search results. The text query runs once, and serves the page, the counts by kind and the histogram."""
+"""Global search results. The text query runs once, and is reused for the page, the counts and the histogram."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -33,7 +33,7 @@ class TextMatches:
 def find_text_matches(search_filter: GlobalFilter) -> TextMatches | None:
     """Run the full-text query. Return None if the filter has no search text.
 
-    If the user chose a kind, that kind is also searched alone, so that partial matches come from it.
+    If the user chose a kind, a second search is limited to that kind, so that it can fall back on partial matches.
     """
     if not search_filter.q:
         return None
@@ -48,17 +48,17 @@ def find_text_matches(search_filter: GlobalFilter) -> TextMatches | None:
 @dataclass(frozen=True)
 class SearchResult:
     id: int
-    kind: str  # its code
+    kind: str  # the kind's code
     label: Any  # the kind's lazy label
     title: str
     summary: str  # empty if it only repeats the title
     place: str
     theme: str
-    situation: str  # its name
+    situation: str  # the situation's name
     url: str
     published_at: datetime
     verified_at: datetime
-    is_trial: bool  # of an exercise or a test
+    is_trial: bool  # belongs to an exercise or a test
     excerpt: Sequence[tuple[str, bool]]  # see `excerpts.build_excerpt`
 
 

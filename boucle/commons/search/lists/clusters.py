@@ -16,7 +16,7 @@ from boucle.foundation.territories.models import Territory
 
 MAX_CELLS = 256
 CELL_COUNT_LIMIT = 1000
-MAX_MEASURED_ROWS = 20_000  # in a circle, tested one by one
+MAX_MEASURED_ROWS = 20_000  # rows tested one by one against a search radius
 MARGIN_DEGREES = 0.03  # around the outermost commune centres
 Cell = tuple[int, int, int, int, int]  # cell, count, lowest tile, highest tile, one contribution id
 
@@ -34,10 +34,11 @@ class Cluster:
 def list_clusters(
     search_filter: Filter, zoom: int | None = None, box: tiles.Box | None = None, *, has_rows: bool = True
 ) -> list[Cluster]:
-    """Return one cluster per non-empty grid cell. A one-row cluster includes its row if `has_rows` is true.
+    """Return one cluster per non-empty grid cell.
 
-    The area is the filter's box, else `box`, else the whole territory. The cell size depends on `zoom`, and is
-    increased if there would be more than MAX_CELLS.
+    The area is the filter's box if it has one, else `box`, else the whole territory. The cell size depends on `zoom`,
+    and is increased if there would be more than MAX_CELLS. With `has_rows`, a cluster of a single row includes that
+    row.
     """
     viewport = search_filter.box or box or find_territory_box(search_filter.narrowest)
     if viewport is None:
@@ -103,9 +104,9 @@ def find_territory_box(territory: Territory) -> tiles.Box | None:
 
 
 def _count_cells(search_filter: Filter, bits: int, box: tiles.Box) -> list[Cell]:
-    """Count rows per map cell, within the search radius if there is one.
+    """Count the rows in each map cell, within the search radius if there is one.
 
-    When there are too many rows to measure, a whole cell is kept or dropped according to its centre.
+    If there are too many rows to test one by one, a cell counts in full when its centre is within the radius.
     """
     if search_filter.point is None or search_filter.distance is None:
         return _count_cells_in_index(search_filter, bits, box)

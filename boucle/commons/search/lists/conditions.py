@@ -12,13 +12,13 @@ from boucle.commons.search import engine
 from boucle.commons.search.lists.filters import BaseFilter, Cursor
 from boucle.foundation.core import tiles
 
-MAX_KEY = 1 << 62  # above every key
+MAX_KEY = 1 << 62  # greater than every sort key
 COUNT_LIMIT = 1000  # larger totals are shown as "more than 1,000", because counting is slow
 Ranges = list[tuple[int, int]]
 
 
 class FoundRow(NamedTuple):
-    """A contribution id and its sort key: rank, score, or negated distance in decimetres."""
+    """A contribution's id and its sort key. The key is a rank, a score, or a negated distance in decimetres."""
 
     key: int
     id: int
@@ -102,8 +102,7 @@ def add_extras_column(
 ) -> tuple[str, list[Any]]:
     """Wrap the query `inner`, adding a column that says whether each row matches the kind's own filters.
 
-    A column is used instead of a WHERE clause. When few rows match, a WHERE clause could make the database scan far
-    past the inner query's limit.
+    A WHERE clause is avoided here: if few rows matched, the database could scan far past the inner query's limit.
     """
     extras = match_extras(search_filter)
     return f"SELECT {columns}, ({extras.sql}) FROM ({inner}) s", [*extras.parameters, *parameters]
@@ -129,7 +128,10 @@ def _find_circle_box(search_filter: BaseFilter) -> tiles.Box | None:
 
 
 def match_box(box: tiles.Box) -> Conditions:
-    """Match the tiles in a box, to about 2 m. Masking a Morton code isolates its column or row for comparison."""
+    """Match the tiles inside a box, to within about 2 m.
+
+    A tile's column and row are compared by masking the bits of its Morton code.
+    """
     left, right, top, bottom = engine.compute_box_masks(box)
     conditions = Conditions().add("(s.tile & %s) BETWEEN %s AND %s", engine.COLUMN_MASK, left, right)
     return conditions.add("(s.tile & %s) BETWEEN %s AND %s", engine.ROW_MASK, top, bottom)

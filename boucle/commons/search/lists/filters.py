@@ -36,9 +36,9 @@ class Cursor:
     sort: str
     key: int
     id: int
-    is_back: bool = False  # the page ends before it, instead of beginning after it
+    is_back: bool = False  # True: the page ends before this position instead of starting after it
     groups: tuple[engine.StemGroup, ...] = ()  # the query's stems, as resolved on the first page
-    below: int = 0  # deep text search: read only ids below this; 0: from the newest
+    below: int = 0  # later pages of a text search read only ids below this; 0: start from the newest
 
 
 def encode_cursor(cursor: Cursor) -> str:
@@ -57,7 +57,8 @@ def decode_cursor(value: str) -> Cursor | None:
     signature, body = signed[:SIGNATURE_BYTES], signed[SIGNATURE_BYTES:]
     if not crypto.constant_time_compare(signature, _sign_cursor(body)):
         return None
-    sort, key, id_, is_back, words, *below = orjson.loads(body)  # older bookmarked cursors lack the last field
+    # Older cursors, which may be bookmarked, have no `below`.
+    sort, key, id_, is_back, words, *below = orjson.loads(body)
     groups = tuple(tuple(engine.WeightedStem(*word) for word in group) for group in words)
     return Cursor(sort, key, id_, bool(is_back), groups, *below)
 
@@ -68,7 +69,7 @@ def _sign_cursor(body: bytes) -> bytes:
 
 @dataclass(frozen=True)
 class BaseFilter(ABC):
-    territory: Territory  # of the page
+    territory: Territory  # the territory whose page shows the list
     q: str = ""
     ou: str = ""  # the place, as entered
     place: Territory | None = None  # what `ou` resolves to, if unambiguous
@@ -111,7 +112,7 @@ class BaseFilter(ABC):
 
     @abstractmethod
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return querysets that together hold the rows that match `extras`. An empty result means no restriction."""
+        """Return the querysets whose union is the rows that match `extras`. Return none if there is no restriction."""
 
     @abstractmethod
     def list_parameters(self) -> dict[str, object]:
@@ -126,7 +127,7 @@ class BaseFilter(ABC):
     def narrowest(self) -> Territory:
         """The territory to search in.
 
-        This is the chosen `place`. If there is none, or if the search is around a point, it is the page's territory.
+        This is the chosen `place`, or the page's territory if no place was chosen or the search is around a point.
         """
         return self.territory if self.place is None or self.point is not None else self.place
 
@@ -139,7 +140,10 @@ class BaseFilter(ABC):
         return {name: str(value) for name, value in {**known, **changes}.items() if value not in (None, "")}
 
     def to_query(self, **changes: object) -> str:
-        """Return the filter as a query string that starts with `?`. Passing any change resets the pagination."""
+        """Return the filter as a query string that starts with `?`.
+
+        If any parameter is changed, the cursor is dropped.
+        """
         return "?" + urlencode(self.parameters(**changes), safe=",")
 
     def changed(self, **fields: Any) -> Self:

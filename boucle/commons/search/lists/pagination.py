@@ -27,7 +27,7 @@ class ListPage:
     filter: Filter
     ids: list[int]  # in list order
     total: int
-    is_more: bool  # there are more than `total`
+    is_more: bool  # there are more rows than `total`
     is_close: bool  # text search: some rows match only part of the query
     next: str
     previous: str
@@ -41,13 +41,13 @@ class ListPage:
 @dataclass(frozen=True)
 class RowBatch:
     found: list[FoundRow]  # in list order
-    is_more: bool  # in the requested direction
+    is_more: bool  # more rows exist in the requested direction
     total: int | None  # if known
     is_close: bool = False
     groups: tuple[engine.StemGroup, ...] = ()
     stop: FoundRow | None = None  # a long scan stopped here before filling the page
-    below: int = 0  # text search: only lower ids were read; see Cursor
-    rest: int = 0  # text search: more may match below this id
+    below: int = 0  # text search: only ids below this were read; see `Cursor.below`
+    rest: int = 0  # text search: older matches may exist below this id
     is_top: bool = False  # text search: no fetched row precedes these
 
     @property

@@ -144,7 +144,7 @@ class FilterParser:
     def parse_distance(self, fields: dict[str, Any]) -> dict[str, Any]:
         """Parse the search radius.
 
-        Around a chosen commune, the default radius covers that commune. For a text search around any other point, the
+        If a commune was chosen, the default radius covers that commune. For a text search around any other point, the
         default is AROUND_ME_KM.
         """
         raw, point, place = self.get_text("distance"), fields.get("point"), fields.get("place")

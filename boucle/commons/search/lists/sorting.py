@@ -18,9 +18,9 @@ from boucle.commons.search.lists.conditions import (
 from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
 from boucle.foundation.core import tiles
 
-MAX_SORTED_ROWS = 2000  # in a denser area, an index scan soon finds a full page
+MAX_SORTED_ROWS = 2000  # with more rows in the area, scanning the index finds a full page sooner than sorting
 FIRST_SCAN_SIZE, SCAN_GROWTH, MAX_SCAN_SIZE = 64, 4, 4000  # batch sizes while a filter matches few rows
-MAX_SCANNED_ROWS = 20_000  # then the page ends early, and the next one resumes there
+MAX_SCANNED_ROWS = 20_000  # after this many, the page ends early and the next page resumes the scan
 MAX_ROWS_TO_COUNT = 4 * COUNT_LIMIT
 COLUMNS = "s.rank, s.contribution_id, s.tile"
 FIRST_RADIUS_M = 300.0
@@ -34,7 +34,7 @@ SELECT_TILES = f"SELECT {TILE_COLUMNS}"
 
 class ScanResult(NamedTuple):
     rows: list[FoundRow]
-    stop: FoundRow | None = None  # where a scan that found too few rows stopped
+    stop: FoundRow | None = None  # the row at which the scan stopped, if it found too few matches
     total: int | None = None  # count of all matches, if known
 
 
@@ -141,7 +141,7 @@ def _fetch_area_filtered(
 def count_matching(search_filter: BaseFilter) -> int:
     """Count the matching rows, up to COUNT_LIMIT + 1.
 
-    COUNT_LIMIT + 1 is also returned if some rows match but there are too many candidates to test them all.
+    If there are too many candidates to test them all and at least one matches, COUNT_LIMIT + 1 is returned.
     """
     if _is_sql_only(search_filter):
         inner, parameters = build_candidates_sql(search_filter, "1", COUNT_LIMIT + 1)

@@ -9,14 +9,14 @@ from boucle.during.exchange.models import Notification
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 
-# These events name the volunteer concerned, since staff may read them out after another volunteer was found.
+# These events name the volunteer, because another volunteer may have been found by the time staff phone.
 EVENTS_WITH_DETAILS = (Event.AGREED, Event.CHANGED, Event.UPCOMING, Event.PAUSED, Event.ENDED)
 
 
 @dataclass(frozen=True)
 class Callback:
     notification: Notification
-    match_details: disclosure.VisibleMatch | None  # what their private page would show
+    match_details: disclosure.VisibleMatch | None  # what the recipient's private page would show
 
 
 def list_callbacks_and_log_access(notifications: Iterable[Notification], reader: User) -> list[Callback]:

@@ -20,7 +20,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
-# These record a fact, and do not mean that the dispatcher has read the request.
+# These commands only record a fact. They do not show that the dispatcher has read the request.
 NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write", "read")
 
 
@@ -30,12 +30,14 @@ class DeadlineForm(forms.Form):
 
 
 def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str) -> None:
-    """Run a dispatcher's command. Most commands also acknowledge the need and claim it if it has no owner.
+    """Run a dispatcher's command on a need.
 
-    `seen` is the length of the `danger_text` that the page showed. If the need is urgent and that text has changed
-    since, NotAllowedError is raised, so that the dispatcher reads the new text first.
+    Most commands also acknowledge the need, and claim it if it has no owner. `seen` is the length of the `danger_text`
+    that the page showed. If the need is urgent and that text has since changed, raise NotAllowedError so that the
+    dispatcher reads the new text first.
     """
-    if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:  # the callback list does not show the request
+    # Sent from the callback list, which does not show the request.
+    if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:
         COMMANDS[name](data, need, user)
         if name not in NON_ACKNOWLEDGING_COMMANDS:
             _record_call(data, need, user, is_reached=True)
@@ -62,7 +64,7 @@ def _get_offer(data: QueryDict) -> Offer:
 
 
 def _get_match(data: QueryDict, need: Need) -> Match:
-    """Return the match that the page showed, so that a late answer is not applied to the next volunteer."""
+    """Return the match that the page showed, which may no longer be the need's current match."""
     pk = parse_int(data.get("match"), 0)
     match = (need.matches.filter(pk=pk) if pk else need.matches.active()).first()
     if match is None:

@@ -40,7 +40,8 @@ def _select_needs(territory: Territory, user: accounts_queries.AnyUser) -> Query
 def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
     """Return the needs for the dispatcher's board, in priority order.
 
-    Emergencies come first, then reported needs (even closed ones), then the rest by deadline, then possible spam.
+    Emergencies come first. Next come the needs with a reported match, even if closed, then the others by deadline.
+    Possible spam comes last.
     """
     is_open = queries.UNRESOLVED_NEED
     needs = queries.annotate_warnings(_select_needs(territory, user))

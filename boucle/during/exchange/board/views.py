@@ -162,7 +162,8 @@ def need_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[str, object]:
     """Build the context of a need's staff page.
 
-    Contact details are included on request, or always for an emergency or a report. That access is logged.
+    Contact details are included if the user asks for them, or if the need is an emergency or has a reported match. Each
+    such access is logged.
     """
     cares, reference = list_sensitivities(need), need.contribution.reference
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))

@@ -115,7 +115,8 @@ def record_call(
     """Record the outcome of a call or a visit, and schedule the next call in `hours`.
 
     `has_answered` is True if the person answered and asked to be called again. `knows_emergency` is True if the user's
-    page showed the callee's emergency. Only then can a safe outcome end that emergency.
+    page showed that the person has an emergency. If it is False, recording the person as safe does not end the
+    emergency.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.now()
@@ -153,7 +154,7 @@ def _announce_if_all_called(callee: Callee) -> None:
 def _apply_outcome(callee: Callee, outcome: Outcome, *, is_unanswered: bool) -> None:
     if is_unanswered:
         callee.unanswered += 1
-    elif outcome != Outcome.VISIT:  # requesting a visit is not news of the person
+    elif outcome != Outcome.VISIT:  # asking for a visit does not mean that the person was reached
         callee.unanswered = 0
     if not (is_unanswered and callee.outcome == Outcome.VISIT):
         callee.outcome = outcome
@@ -174,9 +175,9 @@ def _apply_outcome(callee: Callee, outcome: Outcome, *, is_unanswered: bool) -> 
 
 @transaction.atomic
 def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
-    """End the campaign.
+    """End the campaign. Raise NotAllowedError if an emergency or a visit is pending.
 
-    Raise NotAllowedError if an emergency or a visit is pending, or if nobody takes over the people not yet reached.
+    Also raise if some people were not reached and nobody is named to take over.
     """
     locked = Campaign.objects.select_for_update().get(pk=campaign.pk)
     if locked.ended_at is not None:

@@ -71,7 +71,7 @@ def post_note(
 
 
 def resolve_or_delete_note(*, note: CircleNote, member: Member) -> None:
-    """Mark the note settled if the member wrote it; delete it if the member moderates the circle."""
+    """Mark a note as settled if the member wrote it, or delete it if the member is the circle's moderator."""
     if note.member_id == member.pk:
         note.is_settled = True
         note.save(update_fields=["is_settled"])

@@ -12,7 +12,7 @@ _CODE_WITH_CUE = re.compile(
     r"|\bcode\W+(?!postal)(?:\w+\W+){0,3}?(?:[a-z]?\d|porte|portail|entree|immeuble|acces|alarme)"
     rf"|\b{_CUE}\W+(?:(?:le|c.est)\W+)?(?:\d{{4,6}}|[a-f]\d{{3,}}|\d{{3,}}[a-f]|\d+ ?[ab] ?\d\d+)\b(?![ ./-]?\d\d)"
 )
-# Without a cue, D906 and E411 are roads, and 100e is an ordinal.
+# Without a keyword such as "code", these are not door codes: D906 and E411 are roads, and 100e is an ordinal.
 _BARE_CODE = re.compile(r"\b(?:\d{3,}[a-df]|\d{4,}e|[abcf]\d{3,}|e\d{4,}|\d+[ab]\d+)\b|\b\d{4,6}[#*]|[#*]\d{4,6}\b")
 _FALSE_POSITIVE = re.compile(
     rf"\b\d{{1,4}}[a-f]?[\s,]+(?:{STREET_TYPES})\b"
@@ -20,7 +20,7 @@ _FALSE_POSITIVE = re.compile(
     r"|\b(?:appart\w*|app?t|bat|batiment|logement|bte|chambre|bus|ligne)\W+(?:n\W+)?[a-f]?\d{1,3}[a-f]?\b"
     r"|\b(?:l.|autoroute )a\d{3}\b"
 )
-# No list of cues is complete, so a number counts as a code unless its context explains it.
+# No list of keywords is complete, so any number counts as a door code unless its context explains it.
 _MONTHS = "janvier|fevrier|mars|avril|mai|juin|juillet|aout|septembre|octobre|novembre|decembre"
 _LINK_WORDS = "puis|et|ensuite|pour|a|au|sur|en|si|ou|c|svp|merci|then|and|to|at"
 _DIGIT = "zero|un|deux|trois|quatre|cinq|six|sept|huit|neuf"
@@ -34,7 +34,7 @@ _EXPLAINED_NUMBER = re.compile(
 _NUMBER = re.compile(rf"\b\d{{4,6}}\b|\b{_NUMBER_WORD}(?:[ -]{_NUMBER_WORD}){{2,}}\b")
 
 
-# Digits in groups, "19 42 b", unless a unit or more groups show a quantity, a date or a phone number.
+# Grouped digits such as "19 42 b" count as a code, unless they are a quantity, a date or a phone number.
 _SPACED_CODE = re.compile(
     r"(?<![\d:h])(?<!\d[ ./-])(?:\d\d[ .-]\d\d(?:[ .-]\d\d)?|\d(?:[ .-]\d){3,5})"
     rf"(?![ ./-]?\d| ?(?:€|%|(?:h|heures?|min\w*|ans|euros?|kg|kilos|litres|km|personnes|jours|{_MONTHS})\b))"

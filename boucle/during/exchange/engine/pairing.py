@@ -19,8 +19,8 @@ PENALTY_PER_REQUEST = 0.1  # for each time the volunteer was asked
 UNMET_COST, UNMET_COST_PER_DAY = 40.0, 4.0
 JITTER_KM = 0.005
 MAX_REACH_KM = 100.0
-MAX_SLOTS = 3  # simultaneous proposals to one volunteer, whatever their capacity
-COST_TOLERANCE = 0.01  # fraction of the cost traded for speed
+MAX_SLOTS = 3  # the most proposals that one volunteer gets at once, whatever their capacity
+COST_TOLERANCE = 0.01  # the result may cost this fraction more than the optimum
 
 
 class Needs(NamedTuple):
@@ -45,7 +45,7 @@ class Offers(NamedTuple):
     reach: np.ndarray  # kilometres
     free: np.ndarray
     helped: np.ndarray
-    asked: np.ndarray  # times
+    asked: np.ndarray  # number of times that the volunteer was asked
 
 
 class Pairs(NamedTuple):
@@ -94,7 +94,7 @@ def rank_offers(needs: Needs, offers: Offers, limit: int = 5) -> Pairs:
 def list_feasible_pairs(needs: Needs, offers: Offers, nearest: int = NEAREST_OFFERS) -> Pairs:
     """Return the feasible pairs between each need and its nearest offers, theme by theme.
 
-    Points are jittered by a few metres, so that people in one building or without coordinates get different nearest
+    Each point is moved by a few random metres. Otherwise all the people at one position would get the same nearest
     offers.
     """
     mean_lat = float(np.mean(needs.lat)) if len(needs.lat) else 0.0

@@ -25,7 +25,7 @@ _COMMON = re.compile(
 def find_private_detail(text: str, *, identity: str, public: str) -> str:
     """Return the first private detail found in `text`, or "". All arguments are lower-case and unaccented.
 
-    Words of `identity` (the requester's names and street) count as private unless they also occur in `public`.
+    `identity` holds the requester's names and street. Its words are private unless they also occur in `public`.
     """
     if found := _PRIVATE.search(text):
         return found.group()

@@ -45,7 +45,10 @@ _AMOUNT = re.compile(r"(\d+(?:[ .]\d{3})*)(?:[,.]\d\d?)? ?(?:€|eur(?:os?)?\b|b
 
 
 def is_suspicious(text: str) -> bool:
-    """Return whether the text threatens, insults, or asks for a bank card, a PIN, secrecy or cash (except a refund)."""
+    """Return whether the text is a threat, an insult or a likely scam.
+
+    A scam asks for a bank card, a PIN, secrecy or cash. Asking to be refunded for shopping is allowed.
+    """
     has_card = any(not _HARMLESS.search(text[: found.start()]) for found in _CARD.finditer(text))
     return has_card or bool(_SECRECY.search(text) or _ABUSE.search(text)) or _asks_for_cash(text)
 

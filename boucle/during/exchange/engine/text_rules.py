@@ -69,6 +69,6 @@ def is_for_today(text: str) -> bool:
 def asks_for_payment(text: str) -> bool:
     """Return whether the text asks for money.
 
-    A refusal ("sans rémunération") or an offer to pay ("je peux avancer 20 €") does not count.
+    Declining payment ("sans rémunération") or offering to pay ("je peux avancer 20 €") does not count.
     """
     return any(not _FREE.search(text[: found.start()]) for found in _PRICE.finditer(text))

@@ -22,7 +22,7 @@ from boucle.foundation.messages.enums import Template
 from boucle.foundation.territories.models import Territory
 
 MAX_SCORE = 3
-CONTACT_RETENTION = timedelta(days=120)  # after the last day of the call
+CONTACT_RETENTION = timedelta(days=120)  # counted from the call's closing date
 MAX_ANSWER_LENGTH = 1000
 
 

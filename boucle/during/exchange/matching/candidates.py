@@ -29,7 +29,8 @@ class Candidate:
 
 def _select_available(need: Need) -> QuerySet[Offer]:
     is_open = Q(contribution__state__in=(State.PROPOSED, State.PUBLISHED))
-    if situation := need.contribution.situation_id:  # closing it archives its offers, but leaves its needs open
+    # Closing a situation archives its offers, but leaves its needs open.
+    if situation := need.contribution.situation_id:
         is_open |= Q(contribution__state=State.ARCHIVED, contribution__situation=situation)
     helping = Count("matches", filter=Q(matches__standing__in=ACTIVE_STATUSES), distinct=True)
     offers = Offer.objects.filter(
@@ -67,7 +68,10 @@ def _select_eligible(need: Need) -> QuerySet[Offer]:
 
 
 def list_candidates(need: Need, *, is_automatic: bool = False) -> list[Candidate]:
-    """Return the best offers first: nearby, at a suitable time, and not always the same people."""
+    """Return the offers that fit a need, best first.
+
+    The best volunteers are nearby, free at a suitable time, and not often asked.
+    """
     required = get_safe_trust(need) if is_automatic else get_required_trust(need)
     return _list_nearest(need, _select_eligible(need).filter(trust__gte=required))
 
@@ -106,7 +110,10 @@ def _rank_candidates(need: Need, offers: list[Offer]) -> list[Candidate]:
 
 
 def _build_need_arrays(need: Need) -> pairing.Needs:
-    """Build the engine's arrays for a need, without its verification level: the offers are already filtered by it."""
+    """Build the engine's arrays for a need.
+
+    Verification levels are left out, because the query already checked them.
+    """
     row = need.contribution
     waited = (clock.now() - row.created_at).total_seconds() / 86400
     values = (row.lat, row.lon, 1, need.moments, int(TrustLevel.NEW), waited)
@@ -114,7 +121,7 @@ def _build_need_arrays(need: Need) -> pairing.Needs:
 
 
 def _build_offer_arrays(offers: list[Offer]) -> pairing.Offers:
-    """Build the engine's arrays for offers, without their themes: the offers are already filtered by theme."""
+    """Build the engine's arrays for offers. Themes are left out, because the query already checked them."""
     rows = [
         (
             offer.contribution.lat,

@@ -12,14 +12,14 @@ from boucle.during.exchange.policy.queries import get_safe_trust
 class VisibleMatch:
     """The details of a match that one side may see.
 
-    `name` is set once both have agreed. The fields after it are set only while the match is active.
+    `name` is set once both sides have agreed. The other details are set only while the match is active.
     """
 
     match: Match
     is_helper: bool
-    name: str = ""  # of the other side
-    street: str = ""  # of the requester
-    text: str = ""  # of the request
+    name: str = ""  # the other side's name
+    street: str = ""  # the requester's address
+    text: str = ""  # the request's text
     notes: list[tuple[Note, Notification | None]] = field(default_factory=list)
     is_withheld: bool = False  # see `is_text_withheld`
 

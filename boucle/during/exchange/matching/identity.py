@@ -19,7 +19,7 @@ def list_identifiers(contribution: Contribution) -> set[str]:
 
 
 def list_legacy_identifiers(contribution: Contribution) -> set[str]:
-    """Return the incorrect forms of the author's phone number that earlier versions may have hashed."""
+    """Return the incorrect forms of the author's phone number that earlier versions of Boucle may have hashed."""
     contact, country = find_author_contact(contribution), contribution.territory.country
     if contact is None:
         return set()
@@ -27,7 +27,7 @@ def list_legacy_identifiers(contribution: Contribution) -> set[str]:
     written = re.sub(r"^00", "+", re.sub(r"[^\d+]", "", contact.phone.replace("(0)", "")))
     found = {written if written.startswith("+") else code + written.removeprefix("0")} if len(written) > 5 else set()
     for number in phones.list_numbers(contact.phone, country):
-        # An overseas number under +33, a zero kept after the calling code, a calling code without its plus.
+        # The errors were: an overseas number under +33, a zero after the calling code, and a missing plus sign.
         spellings = (f"+33{number[-9:]}", f"{number[:3]}0{number[3:]}")
         found |= {each for each in spellings if phones.to_e164(each) == number} | {code + number[1:]}
     return found
@@ -42,7 +42,10 @@ def list_ids_by_same_author(contribution: Contribution) -> set[int]:
 
 
 def list_blocked_offer_ids(need: Need) -> set[int]:
-    """Return the offers of volunteers blocked from this requester, across all the needs and offers of both."""
+    """Return the ids of the offers whose volunteers must never be matched with this requester.
+
+    A block applies to every need and every offer of the two people.
+    """
     matches = Match.objects.filter(keeps_apart=True)
     if not matches.exists():
         return set()

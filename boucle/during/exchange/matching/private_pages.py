@@ -47,9 +47,10 @@ class HelpPages(ContributionPages):
         act: Callable[..., object],
         done: str = "",
     ) -> HttpResponseBase:
-        """Handle erasure, withdrawal and restoration from the private page.
+        """Erase, withdraw or restore the contribution from its private page.
 
-        Unlike the base class, this allows for a delayed erasure and for an urgent need that staff will still check.
+        Two cases differ from the base class: an erasure may be delayed, and staff still check on an urgent need after
+        it is withdrawn.
         """
         if what == "erase" and request.method == "POST":
             if erasure.request_erasure(contribution=own.contribution, by=by):

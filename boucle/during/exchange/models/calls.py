@@ -43,7 +43,8 @@ class RegisterAccess(models.Model):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     action = models.CharField(max_length=6, choices=Access.choices)
-    contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")  # if only one
+    # Set if the access concerned a single person.
+    contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     count = models.PositiveIntegerField()
     at = models.DateTimeField()
 
@@ -55,7 +56,7 @@ class RegisterAccess(models.Model):
 
 
 class Campaign(models.Model):
-    """Welfare calls to people of the register. A month after it ends, only its counts remain."""
+    """A campaign of welfare calls to people in the register. A month after it ends, only its counts are kept."""
 
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -87,7 +88,7 @@ class Callee(models.Model):
     due_at = models.DateTimeField()  # earliest time of the next call
     unanswered = models.PositiveSmallIntegerField(default=0)  # consecutive calls
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    attention_at = models.DateTimeField(null=True, blank=True)  # staff are notified from then on
+    attention_at = models.DateTimeField(null=True, blank=True)  # the time from which staff are notified
     taken_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     taken_until = models.DateTimeField(null=True, blank=True)  # end of the caller's claim
 
@@ -126,7 +127,7 @@ class CallAttempt(models.Model):
     outcome = models.CharField(max_length=9, choices=Outcome.choices)
     is_unanswered = models.BooleanField(default=False)
     note = models.TextField(blank=True)
-    is_reviewed = models.BooleanField(default=False)  # seen by the user who ended the emergency
+    is_reviewed = models.BooleanField(default=False)  # the user who ended the emergency has seen this call
     at = models.DateTimeField()
 
     class Meta:

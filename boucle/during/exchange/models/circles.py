@@ -12,7 +12,8 @@ class Circle(models.Model):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     name = models.CharField(max_length=80)
     code = models.CharField(max_length=6, unique=True)
-    needs_approval = models.BooleanField(default=False)  # once somebody was removed: they still know the code
+    # Set after a removal, because the removed member still knows the code.
+    needs_approval = models.BooleanField(default=False)
     opened_at = models.DateTimeField()
 
     class Meta:

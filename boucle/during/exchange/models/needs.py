@@ -42,16 +42,18 @@ class Need(models.Model):
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="need")
     stage = models.CharField(max_length=8, choices=Stage.choices, default=Stage.WAITING)
-    due_on = models.DateField(null=True, blank=True)  # as requested
+    due_on = models.DateField(null=True, blank=True)  # the date that the requester asked for
     due_time = models.TimeField(null=True, blank=True)
-    due_at = models.DateTimeField()  # the deadline that applies, requested or not
+    due_at = models.DateTimeField()  # the deadline that applies, even if the requester gave no date
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    attention_at = models.DateTimeField(null=True, blank=True)  # the last event that staff have not acknowledged
+    # Time of the last event that staff have not acknowledged.
+    attention_at = models.DateTimeField(null=True, blank=True)
     acknowledged_at = models.DateTimeField(null=True, blank=True)
     needs_review = models.BooleanField(default=False)  # possibly spam
     text_changed_at = models.DateTimeField(null=True, blank=True)
     urgent_since = models.DateTimeField(null=True, blank=True)
-    danger_text = models.TextField(blank=True)  # what raised the alarm: a later correction cannot hide it
+    # The text that raised the alarm, stored so that a later correction cannot hide it.
+    danger_text = models.TextField(blank=True)
     urgency_lowered_at = models.DateTimeField(null=True, blank=True)
     urgency_lowered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_weekly = models.BooleanField(default=False)
@@ -60,12 +62,12 @@ class Need(models.Model):
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
     cares = models.JSONField(default=list)  # the requester's answer: Sensitivity values or NOT_SENSITIVE
     reviewed_cares = models.JSONField(default=list)  # a dispatcher's answer
-    are_cares_reviewed = models.BooleanField(default=False)  # false again once the request changes
+    are_cares_reviewed = models.BooleanField(default=False)  # reset to False when the request changes
     cares_reviewed_at = models.DateTimeField(null=True, blank=True)
     cares_reviewed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     erasure_requested_at = models.DateTimeField(null=True, blank=True)
-    service = models.CharField(max_length=120, blank=True)  # where it was referred
-    outcome = models.CharField(max_length=500, blank=True)  # what the service answered, or why it stays unmet
+    service = models.CharField(max_length=120, blank=True)  # the service that the need was referred to
+    outcome = models.CharField(max_length=500, blank=True)  # the service's answer, or why the need stays unmet
     ended_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
@@ -165,7 +167,8 @@ class Offer(models.Model):
     rests_until = models.DateField(null=True, blank=True)  # paused until this date
     suspended_at = models.DateTimeField(null=True, blank=True)
     suspended_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    suspension_reason = models.CharField(max_length=300, blank=True)  # empty: automatic, until a report is reviewed
+    # Empty if suspended automatically, pending a report's review.
+    suspension_reason = models.CharField(max_length=300, blank=True)
     erasure_requested_at = models.DateTimeField(null=True, blank=True)
     times_asked = models.PositiveSmallIntegerField(default=0)
     last_asked_at = models.DateTimeField(null=True, blank=True)
@@ -213,23 +216,25 @@ class Match(models.Model):
     standing = models.CharField(max_length=6, choices=MatchStatus.choices, default=MatchStatus.ASKED)
     proposed_at = models.DateTimeField()
     proposed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    summary = models.CharField(max_length=300, blank=True)  # by a dispatcher: the only free text shown before consent
+    # Written by a dispatcher; the only free text shown before both sides agree.
+    summary = models.CharField(max_length=300, blank=True)
     needy_agrees = models.BooleanField(null=True)  # null: no answer yet
     helper_agrees = models.BooleanField(null=True)
     agreed_at = models.DateTimeField(null=True, blank=True)
-    checked_at = models.DateTimeField(null=True, blank=True)  # both were asked whether it happened
-    needy_says = models.BooleanField(null=True)  # whether it happened
+    checked_at = models.DateTimeField(null=True, blank=True)  # when both sides were asked whether the help took place
+    needy_says = models.BooleanField(null=True)  # the requester's answer on whether the help took place
     helper_says = models.BooleanField(null=True)
     ended_at = models.DateTimeField(null=True, blank=True)
     reason = models.CharField(max_length=300, blank=True)  # why it ended without help
     is_reported = models.BooleanField(default=False)  # paused until a dispatcher decides
     reported_at = models.DateTimeField(null=True, blank=True)
     report_text = models.TextField(blank=True)
-    reported_by_helper = models.BooleanField(null=True)  # which side reported; the other is not told
+    # True if the volunteer reported the match; the other side is not told.
+    reported_by_helper = models.BooleanField(null=True)
     confirmed_at = models.DateTimeField(null=True, blank=True)  # weekly needs: last confirmed visit
     keeps_apart = models.BooleanField(default=False)  # this pair is never matched again
 
-    helper_name = ""  # set by views that log the access
+    helper_name = ""  # set only by views that log the access
 
     objects = MatchQuerySet.as_manager()
 
@@ -274,7 +279,11 @@ class Match(models.Model):
 
     @property
     def status_label(self) -> str:
-        """Return the status to display. An agreed match that ended without a "no" shows as "help not confirmed"."""
+        """Return the status to display.
+
+        A match that ended after both sides agreed shows as "help not confirmed", unless one side said that no help
+        came.
+        """
         if self.standing == MatchStatus.ENDED and self.agreed_at and False not in (self.needy_says, self.helper_says):
             return str(_("help not confirmed"))
         return self.get_standing_display()
@@ -283,8 +292,8 @@ class Match(models.Model):
     def answer_delay(self) -> timedelta:
         """Return the time allowed to answer a proposal.
 
-        It is half of the time left before the need's deadline, so that somebody else can still be asked. A minimum and
-        a maximum apply.
+        It is half of the time left before the need's deadline, within fixed limits, so that another volunteer can still
+        be asked.
         """
         return min(max((self.need.due_at - self.proposed_at) / 2, MIN_ANSWER_DELAY), MAX_ANSWER_DELAY)
 
@@ -329,7 +338,8 @@ class Notification(models.Model):
     letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     created_at = models.DateTimeField()
     is_obsolete = models.BooleanField(default=False)  # answered or superseded
-    unanswered = models.PositiveSmallIntegerField(default=0)  # for a requester: consecutive, on any subject
+    # Consecutive unanswered calls; for a requester, counted across all notifications.
+    unanswered = models.PositiveSmallIntegerField(default=0)
     due_at = models.DateTimeField()  # of the next call
     called_at = models.DateTimeField(null=True, blank=True)
     called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -360,7 +370,11 @@ class Notification(models.Model):
 
 
 class HelpRules(models.Model):
-    """A territory's required verification level for each `Sensitivity`, and the themes matched without a dispatcher."""
+    """A territory's rules for mutual aid.
+
+    They set the verification level that each `Sensitivity` requires, and the themes that are matched without a
+    dispatcher.
+    """
 
     territory = models.OneToOneField(Territory, models.CASCADE, related_name="+")
     phone = models.CharField(max_length=30, blank=True)  # public: where residents reach a dispatcher

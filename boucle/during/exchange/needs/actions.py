@@ -78,10 +78,10 @@ def revise_need(
     alarm: str = "",
     contact: dict[str, str] | None = None,
 ) -> None:
-    """Save the requester's revision of a need, reopen it if it was closed, and flag it for staff.
+    """Save the requester's revision of a need, reopen the need if it was closed, and flag it for staff.
 
-    `alarm` is any text in which the form detected danger. If it is set, a stale `seen` is ignored. `contact` holds the
-    `ContactDetails` fields to change.
+    `alarm` is any text in which the form detected danger. A revision with an alarm is saved even if `seen` is stale.
+    `contact` holds the `ContactDetails` fields to change.
     """
     previous = lock_need(need)
     former_contact = identity.find_author_contact(previous.contribution)
@@ -109,7 +109,7 @@ def revise_need(
 
 
 def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
-    """Flag a revised emergency again if its address changed, or if staff had referred it to another service.
+    """Alert staff again if a revised emergency has a new address, or had been referred to another service.
 
     Rescuers may be on their way to the wrong place, or may never have come.
     """
@@ -126,7 +126,10 @@ def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
 
 @transaction.atomic
 def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
-    """Save a dispatcher's assessment of what the request involves, ending matches that now need a higher level."""
+    """Save a dispatcher's assessment of what the request involves.
+
+    A match ends if its volunteer's verification level is no longer high enough.
+    """
     save_need_fields(
         need, reviewed_cares=cares, are_cares_reviewed=True, cares_reviewed_at=clock.now(), cares_reviewed_by=user
     )
@@ -174,7 +177,7 @@ def _create_need(
     is_by_agent: bool,
     form_key: UUID | None,
 ) -> lifecycle_actions.ProposalResult:
-    # After the Back button, the same form may carry new information: only a true repeat is dropped.
+    # A form sent again after the Back button may hold new information, so only an identical form is ignored.
     earlier = Contribution.objects.filter(form_key=form_key).first() if form_key else None
     is_edited = earlier is not None and (
         earlier.kind != "need"

@@ -10,7 +10,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.danger.forms import DangerForm
 
 MAX_TEXT_LENGTH = 10_000
-TRUNCATED_FIELDS = {"name": 80, "phone": 30, "address": 200}  # truncated to their column lengths
+TRUNCATED_FIELDS = {"name": 80, "phone": 30, "address": 200}  # these fields are truncated to their column lengths
 
 
 class EmergencyForm(DangerForm):

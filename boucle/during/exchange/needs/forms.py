@@ -75,7 +75,8 @@ class HelpForm(PlaceForm):
     def contact(self) -> ContactDetails:
         form_data = self.cleaned_data
         details = ContactDetails(form_data["name"], form_data["email"], form_data["phone"], form_data["address"])
-        # Details without a name or number are not stored, so add a placeholder name to keep an emergency's address.
+        # A contact without a name or phone is not stored. Add a placeholder name, so that an emergency keeps its
+        # address.
         return details if details or not details.street else replace(details, name="—")
 
 
@@ -101,7 +102,7 @@ def list_theme_choices() -> list[tuple[str, str]]:
 
 
 def list_time_slots(bits: int) -> list[int]:
-    """Return the slots to tick for a bit mask; none if any time suits."""
+    """Convert a bitmask to the time slots to tick in the form. Return [] if any time suits."""
     return [] if bits == ANY_TIME_SLOT else [slot.value for slot in TimeSlot if slot & bits]
 
 
@@ -164,7 +165,7 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
         return day
 
     def format_title(self, place: Territory) -> str:
-        """Return a title that quotes none of the requester's words, because titles appear in emails."""
+        """Return the need's title. It quotes none of the requester's words, because titles appear in emails."""
         theme = self.themes.get(self.cleaned_data["theme"]) or _("Request for help")
         return f"{theme}, {place.name}"[:120]
 

@@ -101,7 +101,7 @@ def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
 def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Request help, without an account."""
     territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
-    draft = request.POST.get("draft")  # a note from a circle; posted, to keep it out of the URL
+    draft = request.POST.get("draft")  # text copied from a circle's note; it is posted to keep it out of the URL
     if draft is None:
         form = RequestHelpForm(form_actions.get_post_data(request), territory=territory, visitor=visitor)
     else:
@@ -120,7 +120,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
             form_key=form.cleaned_data["key"],
             follow=None
             if visitor.is_blocked
-            else PAGES.build_private_path,  # a flood of requests sends no flood of emails
+            else PAGES.build_private_path,  # no receipt for a blocked visitor, so that spam triggers no emails
             alarm=form.alarm,
             needs_review=form.needs_review,
         )
@@ -140,7 +140,7 @@ def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
     territory = territories_queries.find_by_slug(slug)
     if territory is None:
         raise Http404
-    # A commune without its own pages has its name and number on the slip, but uses the enclosing territory's form.
+    # If a commune has no pages of its own, the slip shows its name and phone, but the enclosing territory's URL.
     home = layout.enter_territory(request, territories_queries.find_nearest_open(territory).slug)
     url = request.build_absolute_uri(reverse("exchange:ask", args=[home.slug]))
     response = HttpResponse(paper.render_slip_pdf(territory, url), content_type="application/pdf")

@@ -28,9 +28,9 @@ def find_help_phone(territory: Territory) -> str:
 
 
 def list_sensitivities(need: Need) -> list[Sensitivity]:
-    """Return the sensitivities implied by the theme, the requester's answer and the text.
+    """Return what makes a need sensitive, judging by its theme, the requester's answer and its text.
 
-    Once a dispatcher has reviewed the need, the review replaces the requester's answer and the text.
+    Once a dispatcher has reviewed the need, only the theme and that review count.
     """
     theme, cares = need.contribution.theme, set(need.reviewed_cares)
     if not need.are_cares_reviewed:
@@ -62,7 +62,7 @@ def get_required_trust(need: Need) -> TrustLevel:
 def get_safe_trust(need: Need) -> TrustLevel:
     """Return the verification level that a volunteer needs, assuming the worst until a dispatcher reviews the need.
 
-    The requester's answer and the keyword lists miss some sensitive needs.
+    This is stricter than `get_required_trust`, because requesters and keyword lists both miss some sensitive needs.
     """
     return (
         get_required_trust(need) if need.are_cares_reviewed else _get_trust_for_sensitivities(need, list(Sensitivity))
@@ -84,9 +84,9 @@ def _get_trust_for_sensitivities(need: Need, cares: list[Sensitivity]) -> TrustL
 
 
 def list_auto_matchable() -> list[Need]:
-    """Return a batch of waiting needs to match without a dispatcher.
+    """Return a batch of waiting needs that may be matched without a dispatcher.
 
-    The batch is random, so that needs nobody can meet do not starve the others.
+    The batch is random, so that needs that nobody can meet do not fill it every time.
     """
     waiting = select_open_needs().filter(
         stage=Stage.WAITING,

@@ -107,7 +107,7 @@ def log_view(*, people: Iterable[RegisteredPerson], user: User | None) -> None:
 @transaction.atomic
 def purge_register() -> int:
     old_calls = Callee.objects.filter(campaign__ended_at__lt=clock.now() - CALLS_RETENTION)
-    # Campaigns older than the register own their contacts.
+    # In campaigns created before the register existed, each callee has a contact of their own to delete.
     Contact.objects.filter(pk__in=old_calls.values("contact"), registration=None).delete()
     old_calls.delete()
     expired = RegisteredPerson.objects.filter(confirmed_on__lt=clock.today() - REGISTER_RETENTION)

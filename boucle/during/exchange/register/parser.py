@@ -75,7 +75,10 @@ class ListedPerson:
     source: str = ""  # position in the file
 
     def build_key(self, country: str) -> tuple[str, ...]:
-        """Return the deduplication key: the name and the address, or the first phone number if there is no address."""
+        """Return the person's deduplication key, made of their name and address.
+
+        Without an address, the first phone number is used instead.
+        """
         place = text.tokenize(self.address) or [phones.normalize(phone, country) for phone in self.phones[:1]]
         return (*sorted(text.tokenize(self.name)), "@", *sorted(place))
 
@@ -230,7 +233,7 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
     if not name and not {"full_name", "last_name"} & set(roles.values()):
         name = " ".join([cell for cell in cells.values() if not re.search(r"\d", cell)][:2])
     street = ", ".join(parts["street"])
-    if re.match(r"\d", street):  # the number column then holds row numbers
+    if re.match(r"\d", street):  # the street already starts with a house number, so the number column holds row numbers
         parts["number"] = []
     address = ", ".join(
         filter(None, [" ".join([*parts["number"], street]).strip(), *parts["flat"], " ".join(parts["town"])])
@@ -246,6 +249,6 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
 
 
 def _is_next_to_street(column: str, roles: dict[str, str]) -> bool:
-    """Return whether a number column adjoins the street column, and so holds house numbers rather than row numbers."""
+    """Return whether a column of numbers is next to the street column. If so, it holds house numbers."""
     position = list(roles).index(column)
     return "street" in list(roles.values())[max(0, position - 1) : position + 2]

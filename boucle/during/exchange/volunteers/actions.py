@@ -1,4 +1,4 @@
-"""Verify, suspend and reinstate volunteers. A suspension applies to all of a person's present and future offers."""
+"""Verify, suspend and reinstate volunteers. A suspension covers all of a person's offers, including future ones."""
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
@@ -17,9 +17,9 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 @transaction.atomic
 def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
-    """Record a volunteer's verification level, and end the matches that require a higher one.
+    """Record a volunteer's verification level, and end the matches that require a higher level.
 
-    Lowering the level also ends pending proposals, because the requester was shown the higher level.
+    Lowering the level also ends pending proposals, because their requesters were shown the old level.
     """
     is_lowered = trust < offer.trust
     offer.trust, offer.trusted_at, offer.trusted_by = trust, clock.now(), user

@@ -55,7 +55,7 @@ def refresh_spans() -> int:
     for initiative in varying.iterator(chunk_size=CHUNK_SIZE):
         with transaction.atomic():
             _rebuild_spans(initiative)
-            if not semantics.varies_by_week(initiative.hours):  # flagged by a migration, for one refresh
+            if not semantics.varies_by_week(initiative.hours):  # a migration flagged it for a single refresh
                 varying.filter(pk=initiative.pk, hours=initiative.hours).update(has_varying_hours=False)
         count += 1
     return count

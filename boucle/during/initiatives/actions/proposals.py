@@ -21,7 +21,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 CONFIRMATION_TIMEOUT = timedelta(days=2)
-URGENT_REPORT_RETENTION = timedelta(days=30)  # once handled: it may hold a name and a home address
+URGENT_REPORT_RETENTION = timedelta(days=30)  # counted from when it is handled; it may hold a name and a home address
 
 
 @transaction.atomic

@@ -21,10 +21,10 @@ Interval = tuple[datetime, datetime, str]  # start, end, comment such as "by app
 
 @dataclass(frozen=True)
 class OpenState:
-    """Whether a place is open at a given time, when that next changes, and its later opening hours that day.
+    """Whether a place is open at a given time, when that will change, and its later opening hours that day.
 
-    `unknown_comment` is None unless the current or next opening is uncertain. It then holds the rule's comment, such as
-    "by appointment", or "".
+    `unknown_comment` is None if the hours are certain. If the current or next opening is uncertain, it is the rule's
+    comment, such as "by appointment", or "" if the rule has none.
     """
 
     is_open: bool
@@ -46,7 +46,7 @@ class DaySpan:
 def _parse_expression(expression: str, country: str = "FR") -> OpeningHours:
     try:
         return OpeningHours(semantics.rewrite_for_evaluation(expression), country=country, max_interval_days=366)
-    except ParserError:  # the rewrite can be invalid (`24/7` between two times): use the original
+    except ParserError:  # the rewritten expression can be invalid, so fall back on the original
         return OpeningHours(expression, country=country, max_interval_days=366)
 
 
@@ -94,7 +94,7 @@ def _merge_intervals(ordered: Iterator[Interval]) -> Iterator[Interval]:
 
 
 def _split_at_midnight(ordered: Iterator[Interval]) -> Iterator[Interval]:
-    """Split intervals at midnight. An interval stays whole if it lasts under a day and ends by the next noon."""
+    """Split intervals at midnight. An overnight interval stays whole if it lasts under a day and ends by noon."""
     for begins, ends, comment in ordered:
         while True:
             midnight = datetime.combine(begins.date() + timedelta(days=1), datetime.min.time())

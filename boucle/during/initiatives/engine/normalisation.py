@@ -22,7 +22,7 @@ def normalise(expression: str) -> str:
     text = " ".join(expression.split())
     if not text:
         return ""
-    if " / " in text:  # in that dialect a comma starts the next days' rule
+    if " / " in text:  # in this variant, a comma starts the rule for the next days
         text = re.sub(rf",\s*(?=(?:{DAY_NAMES})\b)", "; ", text).replace(" / ", ",")
     text = semantics.fix_list_spacing(re.sub(r"\b00:00-00:00\b", "off", text))
     try:
@@ -36,10 +36,11 @@ def normalise(expression: str) -> str:
 
 
 def _preserve_meaning(text: str, normalised: str) -> str:
-    """Return the library's normalised expression, or a replacement if normalising changed the meaning.
+    """Return the library's normalised expression, unless normalising changed its meaning.
 
-    The original text is kept in two cases that the library gets wrong: `open` before a comment, and holidays that fall
-    on given weekdays. Overnight hours are reformatted, so that the next day's rule does not end them at midnight.
+    The library mishandles `open` before a comment, and holidays that fall on given weekdays. In those cases the
+    original text is returned. Overnight hours are reformatted, so that the next day's rule does not end them at
+    midnight.
     """
     if re.search(r'\bopen\s*"', text) or semantics.HOLIDAY_ON_WEEKDAY.search(text):
         return text

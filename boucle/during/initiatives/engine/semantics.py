@@ -1,8 +1,8 @@
-"""Rewrite OpenStreetMap expressions where opening-hours-py would not evaluate them as people intend.
+"""Rewrite OpenStreetMap expressions that opening-hours-py would not evaluate as their authors intend.
 
-The specification (https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification) applies rules to whole days, but
-an overnight opening belongs to the evening it begins: the next day's rule must not end it at midnight. A rule with only
-a comment, such as `"by appointment"`, has the state unknown (section "rule modifiers").
+The specification (https://wiki.openstreetmap.org/wiki/Key:opening_hours/specification) applies rules to whole days.
+People, however, expect an overnight opening to continue past midnight, whatever the next day's rule says. Also, a rule
+with only a comment, such as `"by appointment"`, must have the state "unknown" (section "rule modifiers").
 """
 
 import re
@@ -74,7 +74,7 @@ def fix_list_spacing(expression: str) -> str:
 def rewrite_for_evaluation(expression: str) -> str:
     """Rewrite an expression so that opening-hours-py evaluates it as its author intended."""
     all_rules = _parse_rules(expression)
-    # The library would match all holidays and all such days.
+    # The library would read this as every holiday plus every such weekday.
     parsed = [rule for rule in all_rules if not HOLIDAY_ON_WEEKDAY.search(rule.days)]
     day_start = max((_get_overnight_end(rule.times) for rule in parsed), default=0)
     if (
@@ -101,7 +101,7 @@ def _rewrite_rule(rule: Rule, day_start: int) -> str:
     earlier rules only from that minute.
     """
     state = "unknown" if rule.is_uncertain else rule.state
-    if rule.separator == "||" and rule.days == "24/7":  # `24/7` would end the evaluation
+    if rule.separator == "||" and rule.days == "24/7":  # the library would stop evaluating at `24/7`
         return " || " + rule._replace(days="Mo-Su").serialize(state=state)
     if rule.separator != ";" or not day_start:
         return SEPARATORS[rule.separator] + rule.serialize(state=state)
@@ -136,9 +136,10 @@ def varies_by_week(expression: str) -> bool:
 
 
 def extract_school_holiday_hours(expression: str) -> str:
-    """Return the hours that apply during school holidays: "" if none are given, "unknown" if they vary by day.
+    """Return the hours that apply during school holidays.
 
-    They are extracted because the library has no school calendar and ignores such rules.
+    The result is "" if none are given, and "unknown" if they vary by day. The library cannot evaluate these rules,
+    because it has no school calendar.
     """
     holiday_rules = (
         [rule for rule in _parse_rules(expression) if re.search(r"\bSH\b", rule.days)] if "SH" in expression else []

@@ -6,7 +6,7 @@ from django import forms
 
 
 class ThemeField(forms.ChoiceField):
-    """Shows only the broadest themes, but accepts any slug in `known`, since imports may use narrower ones."""
+    """A field that offers only root themes, but accepts any slug in `known`, because imports may use subthemes."""
 
     known: frozenset[str] = frozenset()
 

@@ -28,7 +28,8 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
             " back at any time."
         )
     )
-    is_seen = forms.BooleanField(required=False, widget=forms.HiddenInput)  # the similar fiches were shown
+    # The user has already seen the similar fiches.
+    is_seen = forms.BooleanField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -47,7 +48,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
         return data
 
     def handle_missing_proof(self) -> None:
-        """Require an email address, to which a confirmation link is sent in place of the proof of work."""
+        """Require an email address, so that the user can confirm by email instead of computing a proof of work."""
         if not self.cleaned_data.get("email"):
             self.add_error(
                 "email",

@@ -10,13 +10,16 @@ from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 
-# `side` describes the reader: a fiche for readers in need offers help.
+# `side` is the reader's side: a fiche with the side NEED is for people in need, so it offers help.
 SEEKS_HELPERS = Q(side__in=[Side.GIVE, Side.BOTH])
 OFFERS_HELP = Q(side__in=[Side.NEED, Side.BOTH])
 
 
 def list_unmet_need_facts(situation: Situation) -> list[Fact]:
-    """Return facts on initiatives that lacked helpers and themes that lacked help, or [] if nothing was published."""
+    """Return statistics on the initiatives that lacked helpers and the themes that lacked offers of help.
+
+    Return [] if nothing was published.
+    """
     initiatives = _select_ever_published(situation)
     counts = initiatives.aggregate(
         all=Count("pk"),

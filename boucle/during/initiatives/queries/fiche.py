@@ -19,7 +19,8 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 REVIEW_DUE_FRACTION = 0.15  # a review is due when less than this share of the interval is left
-HIDDEN_REASONS = {Reason.DANGEROUS, Reason.PERSONAL, Reason.ABUSIVE}  # archived for these, the content is hidden
+# A fiche archived for one of these reasons has its content hidden.
+HIDDEN_REASONS = {Reason.DANGEROUS, Reason.PERSONAL, Reason.ABUSIVE}
 PUBLIC_VERBS = (Verb.PROPOSE, Verb.PUBLISH, Verb.VERIFY, Verb.WITHDRAW, Verb.ARCHIVE, Verb.RESTORE, Verb.MERGE)
 
 

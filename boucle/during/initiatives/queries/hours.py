@@ -163,9 +163,10 @@ def _format_school_holidays(hours: str, day: date) -> list[str]:
 
 
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
-    """Return the label that all days share, such as `Jour et nuit`. Return "" if labels differ or contain times.
+    """Return the opening label that is the same on every day, such as `Jour et nuit`.
 
-    If every day is closed, return the text of the status badge, which gives the next opening.
+    Return "" if the days differ or the label contains times. If every day is closed, return the text of the status
+    badge, which gives the next opening.
     """
     status = {row.words for row in rows}
     if len(status) != 1 or any(character.isdigit() for character in rows[0].words):

@@ -86,7 +86,7 @@ def format_heading(search_filter: filters.Filter) -> str:
 class Origin:
     """Labels for the point that distances are measured from.
 
-    `name` is shown on the map. `after` is the text shown after a distance.
+    `name` appears on the map, and `after` follows a distance.
     """
 
     name: str
@@ -94,7 +94,10 @@ class Origin:
 
 
 def get_origin(search_filter: filters.Filter) -> Origin | None:
-    """Return the labels of the point that distances are measured from. They say "you" only for a device position."""
+    """Return the labels of the point that distances are measured from.
+
+    They say "you" only if the point is the position of the user's device.
+    """
     if search_filter.point is None:
         return None
     if search_filter.is_around_me:

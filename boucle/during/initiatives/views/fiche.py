@@ -30,7 +30,7 @@ PHOTO_MAX_AGE_SECONDS = 365 * 24 * 60 * 60
 
 @require_safe
 def fiche_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Show a fiche: 301 after a merge, 410 if it was withdrawn, 404 if it is not public yet."""
+    """Show a fiche. A merged fiche gets a 301, a withdrawn one a 410, and one that is not public yet a 404."""
     contribution = _get_fiche_or_404(reference)
     if contribution.merged_into is not None:
         return redirect("initiatives:fiche", lifecycle_queries.resolve_merged(contribution).reference, permanent=True)

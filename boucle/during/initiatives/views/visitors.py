@@ -113,7 +113,8 @@ def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
         }
         if data["form"].is_urgent:
             initiatives_visitors.create_report(**fields, is_urgent=True)
-        if not data["form"].visitor.is_blocked:  # a false claim of danger must not flood the mailbox
+        # Claiming danger must not let a blocked visitor flood the author with emails.
+        if not data["form"].visitor.is_blocked:
             initiatives_visitors.relay_message(**fields)
         return _build_delivery_context(contribution, str(data["key"]))
 

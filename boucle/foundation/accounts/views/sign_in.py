@@ -71,8 +71,8 @@ class SingleSignOnAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  #
 def start_single_sign_on(request: HttpRequest, provider_id: str) -> HttpResponse:
     """Start single sign-on through an intermediate page.
 
-    The content security policy forbids forms to redirect off-site, and the provider may forward to hosts that cannot be
-    listed in advance.
+    A form cannot redirect to the provider directly, because the content security policy would have to list every host
+    that the provider forwards to.
     """
     response: HttpResponse = openid.login(request, provider_id)
     if isinstance(response, HttpResponseRedirect) and response.url.startswith(("http://", "https://")):

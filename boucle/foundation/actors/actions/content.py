@@ -13,9 +13,9 @@ TEXT_FIELDS = ("knows", "seeks", "offers", "link")
 
 
 def save_actor_content(contribution: Contribution, content: dict[str, Any]) -> None:
-    """Save the fields present in `content`, creating the row if needed.
+    """Save the fields present in `content`, creating the Actor row if needed.
 
-    Consent is read only on creation, so that a pending revision cannot restore withdrawn consent.
+    Consent is saved only on creation, so that publishing an older revision cannot restore withdrawn consent.
     """
     actor = fields.get_actor(contribution) or Actor(contribution=contribution)
     if actor._state.adding:

@@ -1,7 +1,7 @@
 """Score how well two actors match. The score is the same in both directions.
 
-Themes that one actor seeks and the other offers or knows count most, followed by up to three shared themes. Being
-nearby, or pairing research with practice, only adds a bonus: actors with no theme in common never match.
+A theme counts most if one actor seeks it and the other offers or knows it. Up to three shared themes also count. Being
+nearby adds a bonus, and so does pairing a researcher with a practitioner. Actors with no theme in common never match.
 """
 
 from collections.abc import Iterable
@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 OFFERED_POINTS, KNOWN_POINTS, SHARED_POINTS = 3, 2, 1  # per theme: sought and offered, sought and known, shared
-MAX_SHARED_THEMES = 3  # with more, two generalists would outrank a need and its offer
+MAX_SHARED_THEMES = 3  # with more, two generalists would score higher than a need and its offer
 SAME_PLACE_POINTS, NEAR_POINTS = 2, 1
-BRIDGE_POINTS = 2  # research paired with practice
+BRIDGE_POINTS = 2  # for pairing a researcher with a practitioner
 
 
 class ReasonType(StrEnum):

@@ -19,7 +19,10 @@ def get_actor(contribution: Contribution) -> Actor | None:
 
 
 def get_actor_content(contribution: Contribution) -> dict[str, Any]:
-    """Return the public fields, or {} if erased. Consent is excluded: it changes without moderation."""
+    """Return the actor's public fields, or {} if the actor was erased.
+
+    Consent is left out, because changing it needs no moderation.
+    """
     row = get_actor(contribution)
     if row is None:
         return {}

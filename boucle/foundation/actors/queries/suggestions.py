@@ -84,7 +84,10 @@ def _list_candidate_ids(profile: Profile, around: Sequence[int]) -> list[int]:
 
 
 def _build_points_expression(profile: Profile) -> Case:
-    """Build SQL that scores one Subject row against the profile. Unlike the engine, it may count a theme twice."""
+    """Build the SQL expression that scores one Subject row against the profile.
+
+    The score is approximate: unlike the engine, it may count a theme twice.
+    """
     return Case(
         When(
             Q(side=Side.OFFERS, theme__in=profile.seeks) | Q(side=Side.SEEKS, theme__in=profile.offers),

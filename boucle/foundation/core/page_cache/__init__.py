@@ -1,7 +1,7 @@
-"""In-memory cache of public pages, keyed by URL and language and invalidated by the territory's revision.
+"""In-memory cache of public pages, keyed by URL and language. A new territory revision invalidates its pages.
 
-A view opts in with `mark_public(response, territory)`. `PageCache` wraps Django, serves cached pages and 304s, and
-reads the revision at most every 50 ms. Signed-in users and visitors with a pending message bypass it.
+A view opts in by calling `mark_public(response, territory)`. `PageCache` wraps Django and serves cached pages and 304s.
+It checks the revision at most every 50 ms. Signed-in users and visitors with a pending flash message bypass the cache.
 """
 
 from boucle.foundation.core.page_cache.cache_control import mark_private, mark_public, mark_public_if_anonymous

@@ -7,7 +7,7 @@ from typing import Any, Protocol, TypeVar
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.cache import add_never_cache_headers, patch_vary_headers
 
-CACHE_HEADER = "X-Ready"  # from a view to `PageCache`; never sent to clients
+CACHE_HEADER = "X-Ready"  # set by views for `PageCache`, which removes it
 DEFAULT_TTL_SECONDS = 60
 VARY = ("Accept", "Accept-Encoding", "Accept-Language", "Cookie", "HX-Request")
 

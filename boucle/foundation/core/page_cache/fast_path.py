@@ -53,7 +53,7 @@ def try_fast_path(environ: pages.Environ, key: CacheKey) -> pages.CachedPage | N
         except DatabaseError:
             connection.close()
             return None
-        except Exception:  # Django will hit the same error and respond properly
+        except Exception:  # Django then handles the request, hits the same error and reports it
             return None
         if not isinstance(response, HttpResponse) or _is_personal(request, response):
             return None

@@ -75,7 +75,7 @@ class PageCache:
             try:
                 known = revision_getters[0](territory)
             except DatabaseError:
-                connection.close()  # Django reconnects for the page itself, or reports the error
+                connection.close()  # Django then reconnects to render the page, or reports the error
                 known = None
             self.revisions[territory] = (now, known)
         return known

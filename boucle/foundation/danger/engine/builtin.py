@@ -29,7 +29,7 @@ def score_text(text: str) -> float:
 
 def _score_passage(passage: str, weights: np.ndarray, bias: float) -> float:
     if _is_in_another_alphabet(passage):
-        return SURE_SCORE  # the classifier cannot read it, so a person must
+        return SURE_SCORE  # the classifier cannot read this text, so flag it for a person
     normalized = lexicon.normalize(passage)
     if not normalized.strip(" ."):
         return _EMPTY_SCORE

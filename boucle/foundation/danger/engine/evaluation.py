@@ -16,7 +16,7 @@ class Sample:
 
 @dataclass(frozen=True)
 class Quality:
-    """Detection metrics. A metric is None if the sample lacks the messages needed to compute it."""
+    """Detection metrics. A metric is None if the sample has too few messages to compute it."""
 
     recall: float | None
     false_alarm_rate: float | None
@@ -48,7 +48,7 @@ def load_samples(path: Path) -> list[Sample]:
 
 def measure_quality(scores: np.ndarray, is_grave: np.ndarray) -> Quality:
     grave, calm = scores[is_grave], np.sort(scores[~is_grave])
-    # Each grave message outranks the calm ones below it, and half of those that it ties with.
+    # Each grave message counts the calm messages that score lower, plus half of those that score the same.
     outranked = (np.searchsorted(calm, grave, "left") + np.searchsorted(calm, grave, "right")) / 2
     return Quality(
         recall=float(np.mean(grave > 0)) if grave.size else None,

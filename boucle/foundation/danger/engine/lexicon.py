@@ -9,10 +9,12 @@ from boucle.foundation.core import text as core_text
 SOURCE = Path(__file__).parents[1] / "data" / "concepts.txt"
 SURE = "sure"
 _MASKS = ("negated", "figurative")
-# Punctuation is kept as a full stop: in "je ne sais pas, blessé grave", nothing is negated.
+# Punctuation becomes a full stop, so that "je ne sais pas, blessé grave" is not read as a negation.
 _TOKEN = re.compile(r"[a-z]{1,30}|[0-9]{1,10}|[.,;:!?]+")
-_REPEATED_LETTER = re.compile(r"([b-np-tv-z])\1+")  # not a, o, u: in Dutch "zoon" is not "zon"
-_FRENCH_NE = re.compile(r"(?<! nouveau) ne?(?= )")  # often left out, and "pas" or "plus" carries the meaning
+# The letters a, o and u stay doubled: in Dutch, "zoon" and "zon" are different words.
+_REPEATED_LETTER = re.compile(r"([b-np-tv-z])\1+")
+# "ne" is dropped: it is often omitted, and "pas" or "plus" carries the negation.
+_FRENCH_NE = re.compile(r"(?<! nouveau) ne?(?= )")
 _SMS_SPELLINGS = {
     "pa": "pas", "pu": "plus", "plu": "plus", "ds": "dans", "dan": "dans", "ya": "y a", "jai": "j ai",
     "g": "j ai", "chui": "je suis", "chuis": "je suis", "jsuis": "je suis", "jsui": "je suis", "sui": "suis",

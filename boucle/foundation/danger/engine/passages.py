@@ -1,4 +1,4 @@
-"""Splits a long message, so that one grave sentence is not diluted by everything around it."""
+"""Split a long message into passages, so that one alarming sentence is not diluted by the text around it."""
 
 import re
 

@@ -12,14 +12,14 @@ from sklearn.svm import SVC
 from boucle.foundation.danger.engine import builtin, evaluation, lexicon, passages, semantic
 
 FOLDER = Path(__file__).parents[1] / "data" / "training"
-# These false alarm rates are shares of the held-out calm messages. Many of those were written to look grave, so
-# ordinary messages are flagged less often.
+# Target rates of false alarms on the held-out calm messages. Many of those were written to look alarming, so
+# real messages are flagged less often.
 BUILTIN_FALSE_ALARMS = 0.16
 UNION_FALSE_ALARMS = 0.19
 _BUILTIN_C = 6.0
 _SEMANTIC_C = 3.0
-# The lexicon knows the training messages better than it will know new ones. Copies of them without their concepts
-# make the n-grams learn to decide alone.
+# The lexicon covers the training messages better than it will cover new ones. Each message is therefore also
+# learnt without its concepts, with this weight, so that the n-grams can decide alone.
 _NGRAMS_ALONE_WEIGHT = 0.5
 
 
@@ -28,7 +28,7 @@ class Corpus:
     is_grave: np.ndarray  # by message
     files: np.ndarray  # by message
     passages: list[str]
-    owners: np.ndarray  # by passage, the index of its message
+    owners: np.ndarray  # for each passage, the index of its message
 
     @property
     def is_long(self) -> np.ndarray:
@@ -39,7 +39,7 @@ class Corpus:
 class Classifier:
     weights: np.ndarray
     bias: float  # includes the threshold
-    held_out_scores: np.ndarray  # by message, from the fold that left its file out
+    held_out_scores: np.ndarray  # for each message, its score from a model trained without its file
 
 
 _Fit = Callable[[np.ndarray], tuple[np.ndarray, float]]  # from the indices of passages to weights and bias
@@ -127,10 +127,10 @@ def _cross_validate(corpus: Corpus, features: np.ndarray, fit: _Fit, floors: np.
 
 
 def _fit_messages(corpus: Corpus, features: np.ndarray, fit: _Fit, rows: np.ndarray) -> tuple[np.ndarray, float]:
-    """Fit a classifier on passages, keeping only the gravest passage of each long grave message.
+    """Fit a classifier on passages. Of each long emergency message, only the most alarming passage is used.
 
-    The other passages of such a message are mostly calm. A first fit, made without these messages, decides which
-    passage is the gravest.
+    The other passages of such a message are mostly calm. A first fit, made without these messages, chooses the passage
+    to use.
     """
     is_ambiguous = (corpus.is_grave & corpus.is_long)[corpus.owners[rows]]
     certain, ambiguous = rows[~is_ambiguous], rows[is_ambiguous]

@@ -11,7 +11,7 @@ WIDTH, ROW_HEIGHT, MARKER_X = 460, 32, 292  # names end left of the markers, arc
 MAX_NAME_LENGTH = 30
 BULGE_PER_ROW = 30
 MAX_ARC_WIDTH = WIDTH - MARKER_X - 4
-MARKERS = (("circle", "f-loop"), ("square", "f-clay"))  # shape repeats what colour shows
+MARKERS = (("circle", "f-loop"), ("square", "f-clay"))  # each colour has its own shape, for colour-blind readers
 
 
 @dataclass(frozen=True)

@@ -55,7 +55,10 @@ class BarChart:
             )
 
     def wrap_in_link(self, svg: Element, index: int, group_width: float) -> Element:
-        """Return the element to draw a group's bars in: a new link if the group has a URL, otherwise `svg` itself."""
+        """Return the element in which to draw a group's bars.
+
+        This is a new link if the group has a URL, and `svg` itself otherwise.
+        """
         if not self.links or not self.links[index]:
             return svg
         figures = ", ".join(f"{series.values[index]:g}" for series in self.series)

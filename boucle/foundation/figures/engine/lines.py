@@ -7,7 +7,7 @@ from xml.etree.ElementTree import Element
 from boucle.foundation.figures.engine import shapes
 
 HEIGHT, TOP, BOTTOM = 280, 20, 28
-PLOT_WIDTH = 1000  # of the line's own viewBox, which stretches to the chart's width
+PLOT_WIDTH = 1000  # width of the line's viewBox, which is stretched to the chart's width
 MIN_LABEL_GAP = 15
 
 Mark = tuple[float, str]  # a position and its label
@@ -17,7 +17,7 @@ Mark = tuple[float, str]  # a position and its label
 class LineChart:
     """A line chart. x runs from 0 to 1, and y from the first value of `ticks` to the last."""
 
-    runs: Sequence[Sequence[tuple[float, float]]]  # unbroken stretches of (x, y): a gap in the data stays a gap
+    runs: Sequence[Sequence[tuple[float, float]]]  # each run is an unbroken series of (x, y) points
     ticks: Sequence[Mark]
     dates: Sequence[Mark]
     thresholds: Sequence[Mark]

@@ -9,7 +9,7 @@ from boucle.foundation.figures.engine import shapes
 
 FIRST_ROW, ROW_STEP = 36, 48
 MAX_HALF_LIMIT_TICKS = 5
-LABEL_FLIP_SHARE = 0.86  # beyond this share of the width, the label goes on the left
+LABEL_FLIP_SHARE = 0.86  # a label past this share of the width goes on the left
 
 
 @dataclass(frozen=True)

@@ -17,7 +17,7 @@ GROUP_STYLES = (
     ("f-soft", "l-soft", "m-1-4h2v3h3v2h-3v3h-2v-3h-3v-2h3z"),
 )  # point class, outline class, marker path: circle, square, triangle, diamond, cross
 UNGROUPED_MARKER = "m-3 0h6"
-LABEL_BELOW_THRESHOLD = 1.1  # twice the height fraction past which a group's label goes below it
+LABEL_BELOW_THRESHOLD = 1.1  # a group's label goes below it if its top and bottom y add up to more than this × HEIGHT
 MAX_LABEL_INSET = 80  # from the side of the plot
 
 Point = tuple[float, float]
@@ -84,7 +84,7 @@ def get_group_style(index: int) -> tuple[str, str, str]:
 
 
 def _to_pixels(point: Point) -> tuple[int, int]:
-    # Whole pixels keep a plot of thousands of points small.
+    # Round to whole pixels, which keeps the SVG small.
     x, y = point
     across = MARGIN + (WIDTH - 2 * MARGIN) * (x + 1) / 2
     return round(across), round(MARGIN + (HEIGHT - 2 * MARGIN) * (1 - y) / 2)

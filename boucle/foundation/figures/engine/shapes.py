@@ -26,7 +26,7 @@ def add_text(parent: Element, css_class: str, text: str, *, x: Number | str, y: 
 
 
 def add_origin(parent: Element, share: float, y: Number) -> Element:
-    """Add a nested `<svg>` whose x is the fraction `share` of the width. Its children are positioned in pixels."""
+    """Add a nested `<svg>` at the fraction `share` of the chart's width. Its children are positioned in pixels."""
     return add_element(parent, "svg", "", x=format_percent(share), y=y, overflow="visible")
 
 
@@ -43,7 +43,10 @@ def serialize(element: Element) -> str:
 
 
 def compute_ticks(top: float, about: int = 3) -> list[float]:
-    """Return axis ticks from 0 to at least `top`, in roughly `about` steps of 1, 2 or 5 times a power of ten."""
+    """Return axis ticks from 0 to at least `top`.
+
+    There are roughly `about` steps, and each is 1, 2 or 5 times a power of ten.
+    """
     if top <= 0:
         return [0.0, 1.0]
     rough = top / about

@@ -48,9 +48,10 @@ def unpublish(
 def restore(
     *, contribution: Contribution, by: rules.Principal, note: str = "", seen: int | None = None
 ) -> Contribution:
-    """Republish an archived contribution, or send a withdrawn or rejected one back to moderation.
+    """Restore a contribution that was archived, withdrawn or rejected.
 
-    Raise NotAllowedError if it is archived and was never published.
+    An archived contribution is published again, and the others go back to moderation. Raise NotAllowedError if it is
+    archived but was never published.
     """
     locked = record.lock(contribution, seen=seen)
     move, role = record.check(locked, Verb.RESTORE, by)
@@ -102,7 +103,8 @@ def merge(
 ) -> Contribution:
     """Archive a duplicate and redirect its URL to `into`. Both histories are kept.
 
-    `into` must be another active contribution of the same kind and nature. It must be public if the duplicate is.
+    `into` must be another active contribution of the same kind and nature. If the duplicate is public, `into` must be
+    public too.
     """
     first, second = sorted([contribution.pk, into.pk])  # a fixed lock order prevents deadlocks
     locked = {pk: record.lock(Contribution(pk=pk)) for pk in (first, second)}

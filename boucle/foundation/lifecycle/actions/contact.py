@@ -62,9 +62,9 @@ def save_contact(
     details: ContactDetails,
     known: Contact | None = None,
 ) -> Contact | None:
-    """Save `details` in a contact and return it. Return None if `details` is empty.
+    """Save `details` in a contact and return the contact. Return None if `details` is empty.
 
-    The contact is `known` if given. Otherwise an author's existing contact is reused, or a new contact is created.
+    Pass `known` to update a given contact. Otherwise the author's existing contact is updated, or a new one is created.
     """
     if not details:
         return None

@@ -12,7 +12,7 @@ from boucle.foundation.lifecycle.actions import content, record
 from boucle.foundation.lifecycle.enums import Reason, Verb
 from boucle.foundation.lifecycle.models import Contribution
 
-DEFAULT_REVIEW_PERIOD = timedelta(days=180)  # data·inclusion: full freshness under six months
+DEFAULT_REVIEW_PERIOD = timedelta(days=180)  # data·inclusion counts a record as fresh for six months
 
 
 def _compute_review_date(contribution: Contribution) -> date:

@@ -1,4 +1,7 @@
-"""Fiches that mirror another record. They have no author, no moderation and no review, and outlive any situation."""
+"""Fiches that the site keeps in step with another record, such as a shelter.
+
+They have no author, are never moderated or reviewed, and stay when a situation closes.
+"""
 
 from typing import Any
 

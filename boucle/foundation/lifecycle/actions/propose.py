@@ -75,9 +75,9 @@ def propose(
 
 
 def _insert_with_retry(contribution: Contribution, insert: Callable[[], Contribution], secret: str) -> ProposalResult:
-    """Insert a contribution, handling a concurrent resubmission of the form and a collision of references.
+    """Insert a contribution. Handle two races: the same form submitted twice, and a reference that is already taken.
 
-    With a million contributions, one new reference in 30,000 collides.
+    With a million contributions, one new reference in 30,000 is already taken.
     """
     for _attempt in range(MAX_REFERENCE_ATTEMPTS):
         try:

@@ -12,12 +12,12 @@ from boucle.foundation.lifecycle.transitions import Move
 
 
 def lock(contribution: Contribution, *, seen: int | None = None) -> Contribution:
-    """Lock and reload a contribution. Raise StaleError if it has a transition later than the number `seen`.
+    """Lock and reload a contribution. Raise StaleError if it has changed since transition number `seen`.
 
-    On SQLite, BEGIN IMMEDIATE has already locked the whole file.
+    On SQLite, BEGIN IMMEDIATE has already locked the whole database.
     """
     if connection.features.has_select_for_update:
-        # Lock first, then read: rows joined while waiting for the lock may be stale.
+        # Lock first and read afterwards, because rows joined while waiting for the lock may be stale.
         Contribution.objects.select_for_update().values_list("pk").get(pk=contribution.pk)
     contributions = Contribution.objects.select_related("territory", "theme", "situation", "held_by")
     locked = contributions.get(pk=contribution.pk)

@@ -22,8 +22,8 @@ def revise(
 ) -> Contribution:
     """Change some or all of a contribution's fields.
 
-    If it is published, the changes are merged into its pending revision. Changing back to the public content cancels
-    that revision.
+    If the contribution is published, the changes go into its pending revision. If that revision then equals the public
+    content, it is cancelled.
     """
     locked = record.lock(contribution, seen=seen)
     move, role = record.check(locked, Verb.REVISE, by)

@@ -34,7 +34,7 @@ class ContributionPages(ABC):
     methods, `own` is the contribution's row in the kind's table.
     """
 
-    room = ""  # app that provides `base.html`, `trail.html` and the `follow` route
+    room = ""  # the app that provides `base.html`, `trail.html` and the `follow` route
     templates: Mapping[str, str] = {}  # overrides by page name; `propose` is required
     mine: Any = ""  # lazy: "my note"
     yours: Any = ""  # lazy: "your note"
@@ -69,9 +69,9 @@ class ContributionPages(ABC):
         write: Callable[[], actions.ProposalResult | HttpResponse],
         context: dict[str, Any],
     ) -> HttpResponseBase:
-        """Show the submission form, or validate it, call `write` and show the receipt.
+        """Handle the submission form: show it, or call `write` with a valid form and show the receipt.
 
-        `write` may return a response for an intermediate step. `context` holds `title`, `back`, `back_label` and
+        `write` may return a response to show an intermediate step. `context` holds `title`, `back`, `back_label` and
         whatever the kind's template needs.
         """
         if not form.is_bound:
@@ -158,7 +158,10 @@ class ContributionPages(ABC):
     def dispatch_private(
         self, request: HttpRequest, secret: str, view: Callable[..., HttpResponseBase], **options: Any
     ) -> HttpResponseBase:
-        """Call `view` for the private link's contribution, or show the invalid link page. Neither is cached."""
+        """Call `view` with the private link's contribution, or show the "invalid link" page.
+
+        The response is not cached.
+        """
         own = self.find(request, secret)
         if own is None:
             return self.render_invalid_link(request)

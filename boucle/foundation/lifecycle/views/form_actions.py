@@ -17,7 +17,10 @@ def get_post_data(request: HttpRequest) -> QueryDict | None:
 
 
 def run_form_action(form: Any, action: Callable[[], object]) -> bool:
-    """Run the action if the form is valid and return whether it succeeded; its errors go on the form."""
+    """Run the action if the form is valid, and return whether it succeeded.
+
+    The action's errors are added to the form.
+    """
     if not form.is_valid():
         return False
     try:

@@ -147,14 +147,14 @@ def _build_sms_text(email: OutgoingEmail) -> str:
     with translation.override(email.language):
         context = _build_template_context(email, "")
         subject, _body = engine.split_subject(render_to_string(f"messages/mail/{email.template}.txt", context))
-    # A phone without Internet cannot open the link, so the SMS has the message and a number to call. A neighbour's
-    # own message can be long, and is only announced.
+    # The SMS holds the whole message, because a phone without Internet cannot open the link. A neighbour's note can
+    # be long, so the SMS only says that there is one.
     text = subject if context.get("event") == "note" else context.get("words") or subject
     return " ".join(str(part) for part in (text, context.get("phone"), context.get("private_url")) if part)
 
 
 def _build_template_context(email: OutgoingEmail, unsubscribe_path: str) -> dict[str, object]:
-    """Merge the stored values, adding an absolute `…url` for each `…path`."""
+    """Build an email's template context from its stored values. Each `…path` value also gets an absolute `…url`."""
     values = {**email.context, **email.once}
     urls = {
         name.replace("path", "url"): _build_absolute_url(value)

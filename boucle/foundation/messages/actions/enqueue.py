@@ -36,9 +36,10 @@ def enqueue_email(
     reply_to: Contact | None = None,
     language: str = "",
 ) -> OutgoingEmail:
-    """Queue an email to a contact or a user; idempotent on `dedupe`.
+    """Queue an email to a contact or a user. Idempotent on `dedupe`.
 
-    `context` holds public values. `once` holds private ones (links, user text) and is cleared after sending.
+    `context` holds the template's public values. `once` holds its private values, such as links and user text, and is
+    cleared after sending.
     """
     email, _ = OutgoingEmail.objects.get_or_create(
         dedupe=dedupe,
@@ -173,7 +174,7 @@ def notify_decision(*, transition: Transition, template: Template) -> OutgoingEm
     """Email the author a decision, once per transition."""
     contribution = transition.contribution
     if contribution.origin == Origin.IMPORT:
-        return None  # its author submitted nothing
+        return None  # the author of an imported fiche submitted nothing, and expects no answer
     context = {
         "note": transition.note,
         "reason": str(transition.reason),

@@ -1,4 +1,4 @@
-"""Record a delivery's outcome: sent, retried, or stopped until staff act."""
+"""Record the outcome of sending an email: sent, to be retried, or stopped until staff act."""
 
 import time
 from collections.abc import Callable
@@ -14,9 +14,9 @@ from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
 
-SERVER_RETRY_DELAY = timedelta(seconds=30)  # one email probes a down server at this interval
+SERVER_RETRY_DELAY = timedelta(seconds=30)  # while the server is down, one email is tried at this interval
 RECENT_SUCCESS_WINDOW = timedelta(minutes=5)
-MAX_WRITE_ATTEMPTS = 600  # a second apart: covers a full disk or a database restart
+MAX_WRITE_ATTEMPTS = 600  # one per second, to outlast a full disk or a database restart
 Params = ParamSpec("Params")
 
 
@@ -43,7 +43,7 @@ def build_failure(error: Exception, step: str, code: int, reply: bytes | str) ->
 
 
 def _retry_on_database_error(write: Callable[Params, None]) -> Callable[Params, None]:
-    """Retry a write until the database accepts it: an email sent but not marked would be sent again."""
+    """Retry a write until the database accepts it. An email that is sent but not marked as sent would be sent again."""
 
     @wraps(write)
     def wrapper(*args: Params.args, **kwargs: Params.kwargs) -> None:
@@ -68,10 +68,11 @@ def mark_sent(email: OutgoingEmail) -> None:
 
 
 def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
-    """Schedule a retry. After a permanent error or two days of retries, stop trying but keep the content.
+    """Record a failed attempt and schedule a retry.
 
-    Raise MailServerDownError if the server accepts nothing. If the server recently accepted other emails, a timeout
-    during the transfer is blamed on this email instead.
+    After a permanent error or two days of retries, stop trying but keep the content. Raise MailServerDownError if the
+    server accepts nothing. A timeout during the transfer counts as this email's fault if the server recently accepted
+    others.
     """
     if (
         failure.error_type == ErrorType.CONNECTION
@@ -101,7 +102,8 @@ def _postpone_queue(email: OutgoingEmail, error: str) -> None:
     retry_at = clock.now() + SERVER_RETRY_DELAY
     email.attempts, email.next_at, email.error = email.attempts - 1, retry_at + timedelta(seconds=1), error
     _save_outcome(email, ErrorType.CONNECTION)
-    due = queries.list_due_emails().exclude(template=Template.HELP, contact__email="")  # these are sent by SMS
+    # Leave out the messages that go by SMS.
+    due = queries.list_due_emails().exclude(template=Template.HELP, contact__email="")
     OutgoingEmail.objects.filter(pk__in=due.values("pk")).update(
         next_at=retry_at, trouble=ErrorType.CONNECTION, error=error
     )
@@ -117,7 +119,7 @@ def release_claim(email: OutgoingEmail) -> None:
 
 
 def reset_skewed_emails() -> int:
-    """Make due now the emails that were scheduled too far ahead while the clock was wrong. Return the count."""
+    """Reschedule to now the emails that a wrong clock scheduled too far ahead. Return the count."""
     return queries.list_skewed_emails().update(next_at=clock.now()) if queries.list_skewed_emails().exists() else 0
 
 

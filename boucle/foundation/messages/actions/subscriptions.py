@@ -20,7 +20,7 @@ from boucle.foundation.territories.models import Territory
 logger = logging.getLogger("boucle.work")
 UNCONFIRMED_RETENTION = timedelta(days=7)
 RETENTION_AFTER_DIGEST = timedelta(days=400)
-MAX_UNCONFIRMED = 3  # per address, to prevent harassment
+MAX_UNCONFIRMED = 3  # per email address, so that the form cannot be used to harass somebody
 IDLE_CHECK_INTERVAL = timedelta(minutes=5)
 HOUR = timedelta(hours=1)
 A_DAY = timedelta(days=1)
@@ -141,7 +141,7 @@ def _process_subscription(subscription: Subscription) -> None:
 
 
 def reset_skewed_digests() -> None:
-    """Make due now the digests that were scheduled too far ahead while the clock was wrong."""
+    """Reschedule to now the digests that a wrong clock scheduled too far ahead."""
     skewed = Subscription.objects.filter(next_at__gt=clock.now() + CLOCK_SKEW_THRESHOLD)
     if skewed.exists():
         skewed.update(next_at=clock.now())

@@ -18,7 +18,7 @@ from boucle.foundation.tasks.models import Task
 
 
 def notify_task_owner(*, task: Task, step: int, **kwargs: Any) -> OutgoingEmail:
-    """Email a task's owner. One email is sent per history `step`, so a reassignment sends another."""
+    """Email a task's owner, once per `step` of the task's history. Reassigning the task therefore sends a new email."""
     path = reverse("tasks:task", args=[task.uid])
     return _enqueue_task_email(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)
 

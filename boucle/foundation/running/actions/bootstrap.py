@@ -15,7 +15,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def has_tables() -> bool:
-    """Return whether the database has any tables. If so, only `boucle upgrade` may change its schema."""
+    """Return whether the database has any tables."""
     return bool(connection.introspection.table_names())
 
 

@@ -1,7 +1,7 @@
 """Suspend irreversible tasks after a clock jump, until an operator confirms the date.
 
-The last trusted time is stored as a heartbeat. A day of downtime looks like a clock jump, so it needs confirmation too.
-If a wrong clock is corrected, the tasks resume without confirmation.
+The last trusted time is stored as a heartbeat. A day of downtime looks like a clock jump, so it must be confirmed too.
+If the clock is set back to the right time, the tasks resume without confirmation.
 """
 
 from datetime import datetime, timedelta

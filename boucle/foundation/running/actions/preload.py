@@ -19,9 +19,9 @@ def load_urlconf() -> None:
 
 def warm_up() -> None:
     """Load views, templates and catalogues by requesting a page per language, then close connections."""
-    gc.disable()  # nothing loaded here is garbage, and collecting takes a fifth of the time
+    gc.disable()  # nothing loaded here becomes garbage, and collecting would take a fifth of the time
     application = get_wsgi_application()
-    logging.getLogger("boucle.requests").disabled = True  # synthetic requests
+    logging.getLogger("boucle.requests").disabled = True  # do not log the warm-up requests
     for code, _name in settings.LANGUAGES:
         environ = {"PATH_INFO": reverse("account_login"), "HTTP_ACCEPT_LANGUAGE": code}
         environ["HTTP_HOST"] = urlsplit(settings.ORIGIN).netloc

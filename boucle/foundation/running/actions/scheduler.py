@@ -18,10 +18,10 @@ WORKER_HEARTBEAT = "worker"
 HEARTBEAT_INTERVAL = timedelta(seconds=60)
 MAX_SLEEP_SECONDS = 30.0  # if nothing wakes the worker
 MIN_SLEEP_SECONDS = 0.5  # for work that is due but claimed by another worker
-# Tasks more frequent than POLL_THRESHOLD_SECONDS only poll for requests. Each worker times them in memory: recording
-# each poll in the database would cost more than the poll.
+# A task that runs more often than this is a poll: it only checks for requests. Each worker schedules polls in
+# memory, because recording each one in the database would cost more than the poll itself.
 POLL_THRESHOLD_SECONDS = 30
-INTERACTIVE_SECONDS = 5  # a poll this frequent has a user waiting on a page
+INTERACTIVE_SECONDS = 5  # a user is waiting on a page for the result of a poll this frequent
 RETRY_DELAY_SECONDS = 600
 
 not_before: dict[str, float] = {}  # poll name → next allowed run, in monotonic time
@@ -81,14 +81,14 @@ def compute_sleep() -> float:
     interactive = [
         seconds for name, seconds in remaining.items() if registry.PERIODIC_TASKS[name].seconds <= INTERACTIVE_SECONDS
     ]
-    others = [max(remaining.values())] if remaining else []  # one wake-up for all of them
+    others = [max(remaining.values())] if remaining else []  # wake up once for all of these polls
     return max(MIN_SLEEP_SECONDS, min([MAX_SLEEP_SECONDS, jobs.seconds_until_next(), *interactive, *others]))
 
 
 def _claim_run(name: str, interval: timedelta, last: datetime | None) -> bool:
-    """Claim a due run by compare-and-swap, so that only one worker gets it.
+    """Claim a due run with a conditional update, so that only one worker gets it.
 
-    A last run in the future came from a wrong clock and counts as due.
+    A task whose last run is in the future counts as due, because that time came from a wrong clock.
     """
     now = clock.now()
     if last is None:

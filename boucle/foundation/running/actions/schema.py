@@ -17,9 +17,9 @@ Migration = tuple[str, str]  # (app label, name)
 
 
 class IncrementalState(ProjectState):
-    """Faster migration state for a database without rows.
+    """A faster migration state, for a database without rows.
 
-    Each time a model is added, Django re-renders all related models, which matters only for deletes and joins. This
+    When a model is added, Django renders all related models again. That matters only for deletes and joins, so this
     class renders the new model alone.
     """
 
@@ -48,7 +48,7 @@ def create_tables(only: Collection[Migration] | None = None) -> None:
     if wanted == set(re.findall(r"^INSERT INTO django_migrations .*\('(\w+)', '(\w+)'", script, re.M)):
         with connection.cursor() as cursor:
             cursor.executescript(f"BEGIN; {script} COMMIT;")
-    else:  # our migrations, or a library's, differ from the script
+    else:  # the script is out of date for our migrations or a library's
         run_migrations(executor, wanted)
     if only is None:
         emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias)

@@ -7,7 +7,7 @@ from django.conf import settings
 from django.contrib.staticfiles.finders import get_finders
 from django.core.management import call_command
 
-FINGERPRINT_FILE = "collected.txt"  # in STATIC_ROOT, so that it is deleted with them
+FINGERPRINT_FILE = "collected.txt"  # stored in STATIC_ROOT, so that it is deleted with the static files
 
 
 def collect_if_changed() -> None:
@@ -15,7 +15,7 @@ def collect_if_changed() -> None:
     sources = _compute_fingerprint()
     if stamp.exists() and stamp.read_text(encoding="ascii") == sources:
         return
-    stamp.unlink(missing_ok=True)  # an interrupted run starts over
+    stamp.unlink(missing_ok=True)  # so that an interrupted run is repeated at the next start
     call_command("collectstatic", interactive=False, verbosity=0)
     stamp.write_text(sources, encoding="ascii")
 

@@ -28,11 +28,11 @@ MAX_CONNECTIONS = 10_000  # per process; granian's `backpressure` counts idle ke
 RESERVED_FILES = 256  # for the database, the cache and static files
 BACKLOG = 4096
 MAX_PORT = 65535
-GRACE_SECONDS = 9.0  # a worker needs eight at most to finish
+GRACE_SECONDS = 9.0  # a worker needs at most eight seconds to finish
 PARENT_CHECK_SECONDS = 1.0
 SIGNAL_WINDOW_SECONDS = 0.3  # a group signal may reach this process after its children
 MAX_RESTART_DELAY_SECONDS = 30.0
-MAX_FAILURES = 8  # consecutive, about two minutes; the server then exits, so that its supervisor notices
+MAX_FAILURES = 8  # in a row, about two minutes; the server then exits, so that its supervisor notices
 STABLE_UPTIME_SECONDS = 60.0  # resets the failure count
 
 
@@ -41,7 +41,10 @@ class BindError(Exception):
 
 
 def wait_for_port(host: str, port: int, seconds: float = PORT_WAIT_SECONDS) -> None:
-    """Wait for the port to be free, or raise BindError. Granian would otherwise share it with the other server."""
+    """Wait for the port to be free, or raise BindError.
+
+    Without this check, Granian would share the port with a server that is already using it.
+    """
     deadline = time.monotonic() + seconds
     while not is_port_free(host, port):
         if time.monotonic() > deadline:
@@ -153,8 +156,8 @@ def _compute_restart_delay(failures: int) -> float:
 def _load_application(target: str) -> Any:
     """Load the WSGI application in a web process, and set up how that process stops.
 
-    The process exits with its parent, since an orphan would keep the port. A thread receives the stop signals and
-    forwards only the first. Ctrl-C and systemd each cause two, and Granian hangs on the second.
+    The process exits with its parent, because an orphan would keep the port. A thread forwards only the first stop
+    signal: Ctrl-C and systemd each cause two signals, and Granian hangs on the second.
     """
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
     threading.Thread(target=_forward_first_sigterm, name="end", daemon=True).start()
@@ -184,7 +187,8 @@ def run_worker() -> None:
 
 def _run_in_child(run: Callable[[], object]) -> None:
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
-    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})  # Ctrl-C is for the server, which then stops this process
+    # Only the server handles Ctrl-C, and then stops this process.
+    signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
     run()
 
 

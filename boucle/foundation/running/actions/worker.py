@@ -19,7 +19,7 @@ from boucle.foundation.running.actions import scheduler
 logger = logging.getLogger("boucle.work")
 PARENT_CHECK_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 15.0  # while the database is unavailable
-GRACE_SECONDS = 8.0  # container engines kill after ten
+GRACE_SECONDS = 8.0  # container engines kill a process after ten seconds
 
 
 class WorkerThread:

@@ -63,7 +63,7 @@ def create_archive(folder: Path, manifest: dict[str, Any]) -> Path:
     with tarfile.open(packed, "w:gz", compresslevel=3) as archive:
         for path in [folder / MANIFEST_FILE, *content]:
             archive.add(path, path.name)
-            path.unlink()  # so that disk space for one backup is enough
+            path.unlink()  # delete each file once archived, so that the disk never holds the backup twice
     packed.chmod(0o600)
     return packed
 

@@ -13,8 +13,8 @@ NULL = "\\N"
 ESCAPED = re.compile(r"\\(.)", re.S)
 ESCAPES = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
 
-# Backups of release 0.1.0 do not name their columns. These are in PostgreSQL's order (that of addition), for the tables
-# whose order differs on SQLite.
+# Backups of release 0.1.0 do not name their columns. This gives the column order on PostgreSQL, for the tables
+# whose order is different on SQLite.
 LEGACY_COLUMNS = {
     "account_emailaddress": "id email verified primary user_id",
     "auth_permission": "id name content_type_id codename",

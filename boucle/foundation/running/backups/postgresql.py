@@ -46,7 +46,10 @@ def _quote_names(columns: list[str]) -> str:
 
 
 def replace_database(folder: Path, manifest: dict[str, Any], on_table: ProgressCallback) -> None:
-    """Replace all data in one transaction, from the folder's SQLite file if it has one, else from its COPY files."""
+    """Replace all data in one transaction.
+
+    The source is the folder's SQLite file or, if there is none, its COPY files.
+    """
     with transaction.atomic():
         if not tables.is_current_version(tables.get_applied_migrations()):
             _drop_tables()

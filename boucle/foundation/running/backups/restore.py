@@ -36,7 +36,7 @@ class RestoreResult:
     histories: int
     broken: list[str]  # references of broken histories
     key: str
-    safety_backup: Path | None  # of the replaced data
+    safety_backup: Path | None  # the backup of the data that was replaced
 
 
 def restore_backup(*, source: Path, on_table: Callable[[str], object] = lambda table: None) -> RestoreResult:
@@ -110,7 +110,7 @@ def _restore_basemap(backed_up: Path) -> None:
 
 
 def _reset_after_restore(made_at: datetime) -> None:
-    """Reset the heartbeats, and increase the territories' revisions so that cached pages are invalidated."""
+    """Reset the heartbeats, and invalidate the cached pages of every territory."""
     ContentType.objects.clear_cache()
     now = clock.now()
     Heartbeat.objects.exclude(name="worker").update(at=now)

@@ -19,7 +19,7 @@ def _get_database_path() -> Path:
 
 
 def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
-    """Back up the database in one step, because an incremental backup restarts at every write."""
+    """Back up the database in a single step, because SQLite restarts a step-by-step backup at every write."""
     try:
         with (
             closing(sqlite3.connect(_get_database_path(), timeout=BUSY_TIMEOUT_SECONDS)) as live,

@@ -79,6 +79,6 @@ def _load_table(database: sqlite3.Connection, table: str, source: Path, manifest
     columns = manifest_columns or (legacy_columns.split() if legacy_columns else list(declared))
     parsers = [copy_format.get_parser(declared[column], column in json) for column in columns]
     names, placeholders = ", ".join(f'"{column}"' for column in columns), ", ".join("?" * len(columns))
-    database.execute(f'DELETE FROM "{table}"')  # rows inserted by migrations
+    database.execute(f'DELETE FROM "{table}"')  # remove the rows that the migrations inserted
     rows = copy_format.read_rows(source, parsers)
     database.executemany(f'INSERT INTO "{table}" ({names}) VALUES ({placeholders})', rows)

@@ -1,4 +1,4 @@
-"""Upgrade the database: back up, then apply all migrations or none."""
+"""Upgrade the database: make a backup, then apply all migrations in one transaction."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -18,7 +18,7 @@ class UpgradeError(Exception):
 @dataclass(frozen=True)
 class UpgradeResult:
     migrations: int
-    copy: Path | None  # None for a new database
+    copy: Path | None  # the backup made before the upgrade; None for a new database
 
 
 def upgrade_database() -> UpgradeResult:

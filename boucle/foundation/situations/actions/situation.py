@@ -23,7 +23,8 @@ RESERVED_SLUG = "new"  # the creation page's URL
 MULTILINE_FIELDS = ("introduction",)
 SINGLE_LINE_FIELDS = ("name", "banner")
 LIST_FIELDS = ("instructions", "common_searches", "asked_fields")
-UNVALIDATED_FIELDS = {"activated_by", *LIST_FIELDS}  # an empty list is valid
+# An empty list is valid for these, although `full_clean` rejects it.
+UNVALIDATED_FIELDS = {"activated_by", *LIST_FIELDS}
 
 
 def activate(
@@ -125,7 +126,7 @@ def postpone_end_review(*, situation: Situation, day: date) -> Situation:
 
 @transaction.atomic
 def mark_reminded(*, situation: Situation) -> bool:
-    """Record that the end review reminder was sent. Return False if it already was, or the situation is closed."""
+    """Record that the end review reminder was sent. Return False if it was already sent or the situation is closed."""
     locked = lock_situation(situation)
     if locked.is_closed or locked.reminded_for == locked.end_review_on:
         return False
@@ -136,9 +137,9 @@ def mark_reminded(*, situation: Situation) -> bool:
 
 @transaction.atomic
 def close(*, situation: Situation, by: AbstractBaseUser, report: dict[str, Any]) -> Situation:
-    """Close with the given report; idempotent.
+    """Close the situation with the given report. Closing it twice has no effect.
 
-    Contributions are handled by `commons.moderation.actions.close_situation`.
+    Its contributions are archived by `commons.moderation.actions.close_situation`.
     """
     locked = lock_situation(situation)
     if locked.is_closed:
@@ -151,7 +152,7 @@ def close(*, situation: Situation, by: AbstractBaseUser, report: dict[str, Any])
 
 @transaction.atomic
 def reopen(*, situation: Situation, phase: Phase, report: dict[str, Any]) -> Situation:
-    """Undo `close`; contributions are restored by `commons.moderation.actions.reopen`."""
+    """Reopen a closed situation. Its contributions are restored by `commons.moderation.actions.reopen`."""
     locked = lock_situation(situation)
     locked.closed_at = locked.closed_by = locked.settled_at = None
     locked.phase, locked.report = phase, report

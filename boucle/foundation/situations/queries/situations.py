@@ -40,8 +40,8 @@ def list_overlapping(territory: Territory) -> list[Situation]:
 def get_current_situation(territory: Territory) -> Situation | None:
     """Return the situation that the home page shows and that new contributions join.
 
-    Real crises come before planned events. After that, the closest territory's situation wins, so a commune's own comes
-    before its basin's.
+    A real crisis is preferred to a planned event. Among equals, the closest territory's situation is chosen, so a
+    commune's own situation comes before that of its basin.
     """
     situation = next(
         iter(fast_select.select(Situation, CURRENT_SITUATION_SQL, territory.pk, *PUBLIC_NATURES, territory.pk)), None
@@ -89,9 +89,9 @@ def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
 
 
 def _prune_branch(root: Branch, chosen: set[int]) -> Branch | None:
-    """Return the part of a theme branch that is chosen, or None if no part is.
+    """Return a root theme with only its chosen children, or None if nothing in this branch is chosen.
 
-    A chosen root keeps all its children. Otherwise the root is returned with only its chosen children.
+    If the root itself is chosen, it keeps all its children.
     """
     if root.theme.pk in chosen:
         return root

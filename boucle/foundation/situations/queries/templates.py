@@ -27,7 +27,7 @@ class SituationFields(TypedDict, total=False):
 
 DEFAULT_FIELDS: SituationFields = {"nature": "real", "decision_hours": 48, "review_days": 30}
 DEFAULT_END_REVIEW_DAYS = 30
-# Templates use French numbers. Longer phrases come first.
+# The templates use French emergency numbers. Longer phrases are listed first, so they are replaced first.
 EMERGENCY_NUMBER_REPLACEMENTS = {
     "BE": {
         "le **15** ou le **112**": "le **112**",

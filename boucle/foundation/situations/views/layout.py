@@ -21,18 +21,18 @@ PUBLIC_LAYOUT, STAFF_LAYOUT = "site/base.html", "site/work.html"
 class PageRequest(HttpRequest):
     territory: Territory | None
     situation: Situation | None
-    home: Territory | None  # target of the layout's links; looked up if no view set it
+    home: Territory | None  # the territory that the layout's links lead to; looked up if no view set it
 
 
 @dataclass(frozen=True)
 class PageTab:
-    label: Any  # lazy
+    label: Any  # lazy translation
     url: str
     is_current: bool
 
 
 def build_tabs(request: HttpRequest, links: Sequence[tuple[Any, str]], default: str = "") -> list[PageTab]:
-    """Turn (label, URL) pairs into tabs. The current tab has the longest URL that is a prefix of the path."""
+    """Turn (label, URL) pairs into tabs. The current tab is the one whose URL best matches the start of the path."""
     current = max((url for _label, url in links if request.path.startswith(url)), key=len, default=default)
     return [PageTab(label, url, url == current) for label, url in links]
 

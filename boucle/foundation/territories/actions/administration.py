@@ -23,7 +23,7 @@ class InvalidBasinError(ValueError):
 def save_basin(*, name: str, communes: Collection[Territory]) -> Territory:
     """Create a basin, or replace the communes of the basin that has this name.
 
-    The basin is placed inside the territories that contain all of its communes, so that its items can escalate.
+    The basin is placed inside every territory that contains all of its communes, so that its items can escalate there.
     """
     name = text.clean_line(name)[:120]
     slug = slugify(names.fold(name))[:80]
@@ -59,7 +59,10 @@ def _build_unique_code(slug: str) -> str:
 
 
 def _build_ancestor_links(basin: Territory, members: Sequence[int]) -> list[Within]:
-    """Build the Within rows that link a basin to the ancestors that all its communes share, except other basins."""
+    """Build the Within rows that place a basin inside the territories that contain all of its communes.
+
+    A basin is never placed inside another basin.
+    """
     ancestors = Within.objects.filter(inside__in=members, distance__gt=0).exclude(outside__level=Level.BASIN)
     shared = ancestors.values("outside").annotate(held=Count("pk"), far=Max("distance")).filter(held=len(members))
     ordered = shared.order_by("far", "outside").values_list("outside", flat=True)
@@ -96,9 +99,10 @@ def bump_revision(*, territory_id: int) -> None:
 
 @transaction.atomic
 def bump_revisions(*, territory_ids: Collection[int]) -> None:
-    """Increase the revisions of several territories and their ancestors, locking in id order to avoid deadlocks.
+    """Increase the revisions of several territories and their ancestors.
 
-    A revision is at least the current time in milliseconds, so that none is reused after a backup is restored.
+    Rows are locked in id order, to avoid deadlocks. A revision is at least the current time in milliseconds, so that
+    restoring a backup never reuses a revision.
     """
     outside = Within.objects.filter(inside__in=territory_ids).values("outside")
     territories = Territory.objects.select_for_update().filter(pk__in=outside).order_by("pk")

@@ -160,7 +160,7 @@ def _list_search_names(place: Place) -> set[tuple[str, str]]:
 def _sync_rows(rows: QuerySet[Any], fields: tuple[str, str, str], wanted: set[Any], owners: set[int]) -> None:
     """Insert and delete rows until the table matches `wanted`.
 
-    Only the rows whose first field is in `owners` are compared or deleted.
+    Only the rows whose first field is in `owners` are affected.
     """
     if len(owners) <= MAX_IN_VALUES:
         rows = rows.filter(**{f"{fields[0]}__in": owners})

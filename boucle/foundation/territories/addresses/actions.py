@@ -127,7 +127,7 @@ def _find_merged_commune(name: str, postal_code: str, country: str) -> Territory
 
 
 def _replace_streets(content: ParsedAddresses, territories: dict[CommuneKey, int], report: ImportReport) -> None:
-    if connection.vendor == "postgresql":  # concurrent imports would pick the same ids; SQLite has one writer
+    if connection.vendor == "postgresql":  # lock the table, or concurrent imports would pick the same ids
         with connection.cursor() as cursor:
             cursor.execute(f"LOCK TABLE {_quote_table(Street)} IN SHARE ROW EXCLUSIVE MODE")
     _delete_streets(sorted(set(territories.values())), {key in content.hamlets for key in content.streets})
@@ -203,7 +203,7 @@ def _iter_street_rows(
 
 
 def _parse_houses(written: bytearray) -> Iterator[house_numbers.House]:
-    """Yield a street's houses, skipping those without a valid position. Belgium's BeSt files write these as 0,0."""
+    """Yield a street's houses, skipping those without a valid position, such as the 0,0 of Belgian BeSt files."""
     for line in written.decode().splitlines():
         number, lat, lon = line.split("\t")
         try:

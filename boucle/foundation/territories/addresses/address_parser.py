@@ -10,7 +10,7 @@ from boucle.foundation.territories.engine import names
 
 MAX_INPUT_LENGTH = 200
 MAX_WORDS = 24
-MAX_COMMUNE_WORDS = 6  # Saint-Remy-en-Bouzemont-Saint-Genest-et-Isson has eight: it needs its postal code
+MAX_COMMUNE_WORDS = 6  # a longer name, such as Saint-Remy-en-Bouzemont-Saint-Genest-et-Isson, needs its postal code
 LATIN_SUFFIXES = ("bis", "ter", "quater", "quinquies")
 HOUSE = re.compile(r"(\d{1,5})(bis|ter|quater|quinquies|[a-df-z])?")  # `2e` is an ordinal
 POSTAL_CODE = re.compile(r"(?<![\d/])(?:[fb]-\s?)?(\d{5}|[1-9]\d{3})(?!\d)")
@@ -32,8 +32,8 @@ MONTHS = frozenset(
 class ParsedAddress:
     """An address split into words.
 
-    `folded` holds the words without the postal code, and `words` their normalized forms. `suffixes` maps house numbers
-    to their suffixes, as in `{"12": "bis"}`.
+    `folded` holds the words, without the postal code. `words` holds their normalized forms. `suffixes` maps house
+    numbers to their suffixes, as in `{"12": "bis"}`.
     """
 
     folded: tuple[str, ...]
@@ -110,9 +110,10 @@ def _is_suffix(follows: list[str]) -> bool:
 
 
 def _is_postal_code(match: re.Match[str], folded: str) -> bool:
-    """Return whether the digits may be a postal code.
+    """Return whether a number in an address may be a postal code.
 
-    Five digits always may. Four digits may only if they follow a word, and that word is not the name of a month.
+    Any five-digit number may be one. A four-digit number may be one only after a word that is not a month, because it
+    could be a year.
     """
     if len(match[1]) == 5:
         return True

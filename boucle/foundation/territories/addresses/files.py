@@ -18,7 +18,7 @@ from typing import IO
 
 # RuntimeError: encrypted ZIP.
 DAMAGED_FILE_ERRORS = (OSError, EOFError, zlib.error, zipfile.BadZipFile, RuntimeError, csv.Error)
-MAX_HEADER_LENGTH = 10_000  # avoids reading a file without line breaks whole
+MAX_HEADER_LENGTH = 10_000  # so that a file without line breaks is not read whole
 NO_NUMBER = "99999"  # marks a lieu-dit in a Base Adresse Locale
 
 

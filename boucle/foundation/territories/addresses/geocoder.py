@@ -9,10 +9,10 @@ from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.models import Street, Territory
 from boucle.foundation.territories.queries import revision_cache
 
-GOOD_SCORE = 0.9  # stop searching
+GOOD_SCORE = 0.9  # the search stops at a match with this score
 CONFIDENT_SCORE = 0.88
 MIN_SCORE = 0.7
-MIN_LEAD = 0.04  # over the runner-up, to need no choice
+MIN_LEAD = 0.04  # a match that beats the next by this much is chosen without asking the user
 DEFAULT_LIMIT = 6
 MAX_PARSE_ATTEMPTS = 3
 PREPOSITIONS = (("de",), ("du",), ("des",), ("d",))
@@ -32,7 +32,7 @@ class Address:
     lat: float
     lon: float
     is_exact: bool
-    people: int  # of the commune; breaks ties
+    people: int  # the commune's population, used to break ties
     score: float
     has_more: bool  # the input also has a venue name, a floor…
 
@@ -81,7 +81,7 @@ class CommuneHints:
     named: dict[int, tuple[str, ...]]
     coded: frozenset[int]
     codes: frozenset[str]
-    is_in_name: bool  # `rue du pont de Bron` may or may not be in Bron
+    is_in_name: bool  # the commune may be part of the street's name, as in `rue du pont de Bron`
 
     def communes(self) -> set[int]:
         return set(self.named.keys() & self.coded or self.coded or self.named)

@@ -1,4 +1,7 @@
-"""Store a street's house numbers as one string, such as `1,0,0 3bis,-2,15`, with offsets from its centre."""
+"""Store a street's houses as one string, such as `1,0,0 3bis,-2,15`.
+
+Each house is its number, followed by its two offsets from the street's centre.
+"""
 
 import re
 from collections.abc import Iterable
@@ -30,7 +33,7 @@ def parse_house_number(value: str) -> tuple[int, str] | None:
 def pack_houses(houses: Iterable[House]) -> tuple[float, float, str]:
     """Return the latitude and longitude of the most central house, and all the houses encoded as one string.
 
-    If a house is listed several times, its first position is used: files list the entrance before the letterboxes.
+    If a house is listed several times, its first position is used, because files list the entrance first.
     """
     known: dict[tuple[int, str], tuple[int, int]] = {}
     for number, suffix, lat, lon in houses:

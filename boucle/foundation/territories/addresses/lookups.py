@@ -132,7 +132,7 @@ def list_similar_words(entered: Collection[str]) -> set[str]:
         half = len(word) // 2
         if len(word) < similarity.MIN_LENGTH_ONE_TYPO:
             prefixes.append(("word", word))
-        else:  # skip the middle letter of a long word, in case of a transposition there
+        else:  # look up both halves; a long word's middle letter is skipped, in case the typo is there
             end = word[half + (len(word) > SHORT_WORD_LENGTH) :]
             prefixes += [("word", word[:half]), ("backwards", end[::-1])]
     if not prefixes:

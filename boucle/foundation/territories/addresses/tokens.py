@@ -11,7 +11,7 @@ STREET_TYPES = frozenset(
     " passage place promenade quai residence route rue ruelle sentier square traverse venelle villa voie"
     " laan plein straat steenweg strasse".split()
 )
-# Often omitted: `avenue Leclerc` is the avenue du Général Leclerc.
+# Titles are often omitted: `avenue Leclerc` is the avenue du Général Leclerc.
 TITLES = frozenset(
     "abbe adjudant amiral capitaine colonel commandant docteur frere general lieutenant marechal monseigneur"
     " president professeur sergent saint".split()
@@ -89,7 +89,7 @@ def tokenize_street(name: str) -> list[str]:
 
 def normalize_words(folded: list[str]) -> list[str]:
     normalized: list[str] = []
-    is_tens = False  # `vingt` may continue: `vingt trois`, `vingt et un`
+    is_tens = False  # the previous word was a multiple of ten, which may continue, as in `vingt trois`
     for word in folded:
         if word in ARTICLES:
             is_tens = is_tens and word == "et"
@@ -105,7 +105,7 @@ def normalize_words(folded: list[str]) -> list[str]:
 
 
 def normalize_word(word: str, *, is_first: bool = False) -> str:
-    if word == "r" and is_first:  # elsewhere it is an initial
+    if word == "r" and is_first:  # elsewhere, "r" is an initial rather than "rue"
         return "rue"
     if word.endswith("str") and len(word) > 5:  # kerkstraat
         return f"{word}aat"

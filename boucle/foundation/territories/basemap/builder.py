@@ -18,7 +18,7 @@ MIN_TOLERANCE = 1.5  # tile units, at the deepest zoom
 MAX_COARSENESS = 16
 MIN_SURFACE_SIZE = 24  # tile units; smaller surfaces are invisible
 TILE_BUFFER = 50  # tile units drawn past the edge: over half the widest road
-COVERAGE_ZOOM = 14  # a square at this zoom is covered if it contains anything
+COVERAGE_ZOOM = 14  # a tile at this zoom counts as covered by the extract if it contains anything
 
 Tile = tuple[int, int, int]
 RenderedTile = tuple[Tile, bytes]
@@ -153,7 +153,10 @@ class Layer:
 
 
 def orient_rings(rings: Array, is_hole: Array) -> Array:
-    """Give holes the opposite winding to outer rings, so that overlapping surfaces are filled and holes are not."""
+    """Make holes wind in the opposite direction to outer rings.
+
+    SVG then fills overlapping surfaces and leaves holes empty.
+    """
     wrong = shapely.is_ccw(rings) != is_hole
     rings = rings.copy()
     rings[wrong] = shapely.reverse(rings[wrong])

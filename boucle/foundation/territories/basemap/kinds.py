@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from enum import IntEnum
 from typing import Protocol
 
-ZOOMS = (8, 10, 12, 14, 16)  # stored zooms; each is also shown at the next
+ZOOMS = (8, 10, 12, 14, 16)  # the stored zoom levels; each is enlarged to serve the next level too
 MAX_ZOOM = 19
 TILE_SIZE = 2048  # tile units; one is 0.2 m at the deepest stored zoom
 
@@ -46,7 +46,7 @@ FIRST_ZOOM = {
 }
 SURFACES = frozenset({Kind.WOOD, Kind.GREEN, Kind.WATER, Kind.BUILDING})
 ROADS = frozenset({Kind.STREET, Kind.TERTIARY, Kind.SECONDARY, Kind.PRIMARY, Kind.MOTORWAY, Kind.SERVICE})
-# Tile units at each stored zoom; at the deepest they are true to scale.
+# Widths in tile units at each stored zoom. At the deepest zoom they are true to scale.
 WIDTHS: dict[Kind, tuple[int, ...]] = {
     Kind.STREAM: (0, 0, 0, 8, 14),
     Kind.RIVER: (6, 8, 10, 16, 36),

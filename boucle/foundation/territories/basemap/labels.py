@@ -20,7 +20,7 @@ CHARACTER_WIDTH = 6.3  # pixels, at the size of street names
 LABEL_MARGIN = 8  # pixels
 GRID_CELL_SIZE = 9  # pixels
 MIN_REPEAT_DISTANCE = 260  # pixels
-MIN_STRAIGHTNESS = 0.95  # chord over arc length: labels are straight
+MIN_STRAIGHTNESS = 0.95  # straight-line distance divided by length; labels are not curved
 FIRST_LABEL_ZOOM = {
     Kind.RIVER: 11,
     Kind.STREAM: 15,
@@ -42,7 +42,7 @@ class Label:
     x: float  # world units
     y: float
     angle: int  # degrees, clockwise
-    first: int  # zoom
+    first: int  # the first zoom at which the label is shown
     last: int
     length: float  # pixels
 

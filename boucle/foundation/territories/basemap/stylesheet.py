@@ -1,7 +1,7 @@
 """The CSS embedded in each tile, in the site's light and dark colours.
 
-A tile is 256 pixels wide at its own zoom and twice that at the next. Media queries on that width hold labels at a
-constant screen size and reveal those of deeper zooms.
+A tile is 256 pixels wide at its own zoom, and twice as wide at the next. Media queries on the tile's width keep labels
+the same size on screen, and reveal more labels as the tile grows.
 """
 
 from functools import cache

@@ -1,4 +1,4 @@
-"""Serve stored tiles, ahead of the rest of the application."""
+"""Serve stored tiles from WSGI middleware, before the request reaches Django."""
 
 import gzip
 import re

@@ -8,7 +8,7 @@ from boucle.foundation.core import tiles
 from boucle.foundation.territories.basemap import tilefile
 from boucle.foundation.territories.basemap.kinds import ZOOMS
 
-PROBE_ZOOM = 14  # such tiles exist only where streets are loaded
+PROBE_ZOOM = 14  # tiles at this zoom exist only where streets are loaded
 
 
 def get_external_tile_host() -> str:

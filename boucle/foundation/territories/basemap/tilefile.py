@@ -74,7 +74,8 @@ class Basemap:
     """A read-only view of the file as it was when opened."""
 
     def __init__(self, file: Path) -> None:
-        self.link = f"{file.absolute().as_uri()}?mode=ro&immutable=1"  # it is only ever replaced
+        # Safe, because the file is replaced rather than modified.
+        self.link = f"{file.absolute().as_uri()}?mode=ro&immutable=1"
         self.threads = threading.local()
 
     def cursor(self) -> sqlite3.Cursor:

@@ -1,4 +1,8 @@
-"""Locate each commune from its border, else from GeoNames, else from the mean position of its neighbours."""
+"""Locate each commune.
+
+Its border is used if it has one. Otherwise it is looked up in GeoNames, or placed at the mean position of its
+neighbours.
+"""
 
 import csv
 import lzma

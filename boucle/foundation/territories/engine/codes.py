@@ -1,6 +1,6 @@
 """Map municipal districts, and Belgian communes merged in 2025, to their current commune."""
 
-# Belgian communes of 2025 and those of 2019 that they were made of (NIS codes, Statbel).
+# Each Belgian commune of 2025, with the communes of 2019 that merged into it (NIS codes, Statbel).
 MERGERS = {
     "23106": ["23023", "23024", "23032"],
     "37021": ["37018", "37012"],

@@ -77,7 +77,10 @@ def covers(geometry: Mapping[str, Any], lat: float, lon: float) -> bool:
 
 
 def distance_to_border(geometry: Mapping[str, Any], lat: float, lon: float) -> float:
-    """Return metres to a border, 0 inside; accurate to a few per cent within some kilometres."""
+    """Return the distance to a border in metres, or 0 for a point inside it.
+
+    The result is accurate to a few per cent for distances of a few kilometres.
+    """
     scale = np.array([math.cos(math.radians(lat)), 1.0])
     shape = shapely.transform(shapely.geometry.shape(geometry), lambda points: (points - [lon, lat]) * scale)
     return math.radians(float(shape.distance(shapely.Point(0, 0)))) * tiles.EARTH_RADIUS_M
@@ -117,7 +120,7 @@ def fit_viewport(area: tiles.Box, width: float, height: float) -> Viewport:
 
 
 def build_svg_paths(geometries: Sequence[Mapping[str, Any]], view: Viewport, max_length: int) -> list[str]:
-    """Return each border's SVG path data, simplified to aim for at most `max_length` characters in total."""
+    """Return each border's SVG path data. The paths are simplified to fit in about `max_length` characters in total."""
     shapes = shapely.transform([shapely.geometry.shape(geometry) for geometry in geometries], view.project)
     shared = bool(len(shapes)) and bool(shapely.coverage_is_valid(shapes))
     tolerance = MIN_SVG_TOLERANCE

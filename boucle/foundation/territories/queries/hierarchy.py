@@ -23,7 +23,8 @@ def list_descendant_ids(territory: Territory) -> QuerySet[Within, int]:
 def match_within(outside: Iterable[int], path: str = "territory") -> Exists:
     """Match the rows that lie in one of the `outside` territories. `path` is the lookup of a row's territory.
 
-    Use this when other filters leave few rows. `territory__in=` would first read the rows of every descendant.
+    Use this when other filters leave few rows. It is then faster than `territory__in=`, which first reads the rows of
+    every descendant.
     """
     return Exists(Within.objects.filter(inside=OuterRef(path), outside__in=list(outside)))
 
@@ -54,7 +55,7 @@ def find_by_code(code: str) -> Territory | None:
 
 
 def _is_printable_ascii(text: str) -> bool:
-    # Other input could make PostgreSQL or the UTF-8 encoder raise.
+    # Reject unusual characters, which could make PostgreSQL or the UTF-8 encoder raise.
     return bool(text) and text.isascii() and text.isprintable()
 
 

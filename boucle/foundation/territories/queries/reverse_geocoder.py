@@ -64,8 +64,7 @@ def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territo
 def _compute_weighted_distance(territory: Territory, lat: float, lon: float) -> float:
     """Return the distance to a commune's centre, divided by the square root of the commune's radius.
 
-    This favours large communes. In France it finds the right commune for nine points in ten. The plain distance finds
-    it for eight or nine.
+    This favours large communes, and in France it picks the right commune slightly more often than the plain distance.
     """
     metres = tiles.distance_metres(lat, lon, territory.lat or 0.0, territory.lon or 0.0)
     return metres / math.sqrt(max(territory.radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES))

@@ -44,7 +44,7 @@ class PlaceSearchResult:
 
     @property
     def only(self) -> Territory | None:
-        """The single intended territory, or None if the user must choose."""
+        """The territory that the user most likely means, or None if the user must choose."""
         exact = [candidate for candidate in self.candidates if candidate.is_exact]
         near = [candidate for candidate in exact if candidate.is_inside] or exact or list(self.candidates)
         return near[0].territory if len(near) == 1 else None
@@ -100,7 +100,7 @@ def _rank_territories(
     is_enough = bool(found) if inside is None else any(row["near"] for row in ordered)
     if is_enough or len(query.name) < MIN_FUZZY_LENGTH:
         return found
-    if found:  # matches only outside: it may be a typo for a place inside
+    if found:  # every match is outside the territory, so the input may be a typo for a place inside
         postal_names = postal_names.filter(_match_inside(inside))
     return (_list_fuzzy_matches(postal_names, query, inside)[:limit] + found)[:limit]
 

@@ -1,7 +1,7 @@
-"""Cookies that remember the last access code used on a device, per consultation.
+"""Cookies that remember the last access code used on a device, for each consultation.
 
-They link a new code to earlier answers and discourage answering twice. They are not authentication: someone who clears
-them counts as a new person, and the results pages say so.
+They link a new code to earlier answers, and discourage answering twice. They do not authenticate anybody: a person who
+clears them counts as a new participant.
 """
 
 from django.http import HttpRequest, HttpResponseBase

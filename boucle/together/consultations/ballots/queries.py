@@ -22,7 +22,7 @@ class BallotLine:
 
 @dataclass(frozen=True)
 class BallotProgress:
-    """The state of a ballot. `lines` are answered one per page, and `options` all together on one page."""
+    """The state of a participant's ballot. Each of `lines` has its own page, and all the `options` share one page."""
 
     round: Round
     ballot: Ballot | None
@@ -85,7 +85,7 @@ def find_previous_answer(participant: Participant, item: Item, round_: Round) ->
 
 
 def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
-    """Return the participant's own open answers among those from which the item was derived."""
+    """Return the open answers that this participant wrote and from which the item was derived."""
     answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 

@@ -1,4 +1,4 @@
-"""Receipts: hash commitments that prove a ballot was counted without revealing its content."""
+"""Receipts are hashes that prove that a ballot was counted, without revealing its content."""
 
 import hashlib
 from dataclasses import dataclass

@@ -10,7 +10,7 @@ from boucle.together.consultations.queries import small_cells
 
 TOP_VOTED, GREEDY, NO_SKIP, EQUAL_SHARES = "most-votes", "greedy", "greedy-no-skip", "equal-shares"
 MONEY_RULES = (GREEDY, NO_SKIP, EQUAL_SHARES)
-PLACES_RULES = (TOP_VOTED, EQUAL_SHARES)  # with unit costs, greedy is the same as most votes
+PLACES_RULES = (TOP_VOTED, EQUAL_SHARES)  # when every option costs the same, the greedy rule equals the most-votes rule
 CLI_RULE_NAMES = {TOP_VOTED: GREEDY, GREEDY: GREEDY, NO_SKIP: NO_SKIP, EQUAL_SHARES: EQUAL_SHARES}
 
 

@@ -114,7 +114,7 @@ def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID,
 
 
 def _get_or_create_empty_code(consultation: Consultation) -> Code:
-    """Return the sentinel code that distinguishes "nothing to code" from "not read"."""
+    """Return the special code that marks an answer as read but needing no code."""
     row, _created = Code.objects.get_or_create(
         consultation=consultation, label=queries.EMPTY_CODE_LABEL, defaults={"created_at": clock.now()}
     )

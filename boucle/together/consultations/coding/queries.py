@@ -40,7 +40,7 @@ class CodedText:
 class QuoteCandidate:
     """An answer that may be quoted, and its current quote if it has one.
 
-    `group` is empty if the group is small enough to identify the author. It is hidden even from the facilitator.
+    `group` is empty if the group is small enough to identify the author. Not even the facilitator sees it then.
     """
 
     answer: Answer
@@ -153,7 +153,7 @@ class ItemReasons:
 def list_reasons(consultation: Consultation) -> list[ItemReasons]:
     """Return the reasons given in closed rounds, by item, in one query.
 
-    Answer values are omitted: next to a recognisable reason, they would reveal someone's answer.
+    The answers themselves are left out, because a recognisable reason would reveal who gave that answer.
     """
     sent = Answer.objects.filter(
         item__consultation=consultation, sheet__is_sent=True, sheet__round__closed_at__isnull=False

@@ -108,7 +108,10 @@ def load_proposal_history(consultation: Consultation, participant: Participant |
 
 
 def _assign_pseudonym_numbers(consultation: Consultation, rows: list[Remark | Objection]) -> dict[str, int]:
-    """Map participant ids to pseudonym numbers. Pass remarks, then objections, oldest first, for stable numbers."""
+    """Map participant ids to pseudonym numbers.
+
+    For the numbers to be stable, pass the remarks and then the objections, each oldest first.
+    """
     salt = f"{consultation.contribution.uid}"
     return dict(pseudonyms.assign_pseudonyms(salt, (str(row.voice_id) for row in rows)))
 
@@ -193,7 +196,8 @@ def format_verdict(result: ConsentResult) -> str:
         return _("Nobody says no: the proposal passes")
     if result.upheld:
         return _("An objection is upheld: the proposal stops")
-    if result.compared.consent.reason in ("no_quorum", "nobody_voted"):  # depends on turnout, so reveals no votes
+    # This reason depends only on turnout, so it reveals no votes.
+    if result.compared.consent.reason in ("no_quorum", "nobody_voted"):
         return _("Too few people answered: the proposal does not pass")
     return _("The proposal does not pass by consent")
 

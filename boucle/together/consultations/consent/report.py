@@ -59,7 +59,10 @@ def _list_sections(
 
 
 def _build_outcome_section(consultation: Consultation, result: ConsentResult | None) -> Section:
-    """Build the outcome section, without the three-rule comparison if it would reveal the votes of a few people."""
+    """Build the outcome section.
+
+    The comparison of consent, consensus and majority is left out if it would reveal how a few people voted.
+    """
     title = _("What came out")
     if result is None:
         return Section(title, (_("The proposal is still on its way: nothing is decided yet."),))

@@ -33,7 +33,7 @@ def check_step(consultation: Consultation, *steps: ConsentStep) -> None:
 
 
 def expects_responses(consultation: Consultation) -> bool:
-    """Return False while a consent proposal is being amended, when participants have nothing to answer."""
+    """Return whether participants have something to answer. This is False while a proposal is being amended."""
     return consultation.method != Method.CONSENT or consultation.step != ConsentStep.INTEGRATE
 
 

@@ -1,7 +1,7 @@
 """Build the group feedback that a participant sees before answering an item again.
 
-It comes from the item's last closed round. Round one and open questions have none, and statistics are omitted if too
-few people answered.
+The feedback comes from the item's last closed round. There is none in the first round or for an open question.
+Statistics are omitted if too few people answered.
 """
 
 from dataclasses import dataclass, replace
@@ -74,7 +74,10 @@ def _build_derived_item_feedback(round_: Round, item: Item) -> Feedback | None:
 
 
 def _with_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
-    """Add quotes and the number of source answers; `named` lists the groups large enough to be named."""
+    """Add an item's quotes and its number of source answers to the feedback.
+
+    `named` lists the groups that are large enough to be named.
+    """
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "id")
     by_side: dict[str, list[PublicQuote]] = {Side.FOR: [], Side.AGAINST: []}
     for side, text, count, group in quotes.values_list("side", "text", "said", "answer__sheet__voice__group__name"):

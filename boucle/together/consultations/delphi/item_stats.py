@@ -28,7 +28,10 @@ class GroupStats:
 
 @dataclass(frozen=True)
 class PublicQuote:
-    """A quote. `said` is the number of people who expressed it, and `group` is empty if too small to name."""
+    """A quote shown to participants.
+
+    `said` is the number of people who expressed the same idea. `group` is empty if the group is too small to name.
+    """
 
     text: str
     said: int

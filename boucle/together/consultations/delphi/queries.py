@@ -41,7 +41,7 @@ def _get_scale(item: Item) -> tuple[float, float] | None:
 
 
 def _does_rule_apply(item: Item, rule: Rule) -> bool:
-    """Return whether the rule applies to the item: its thresholds only make sense on its own scale."""
+    """Return whether the rule applies to the item. It applies only if the item uses the rule's scale."""
     if item.type == ItemType.CHOICE:
         return True
     return item.type in (ItemType.SCALE, ItemType.ESTIMATE) and _get_scale(item) == rule.scale
@@ -92,7 +92,7 @@ class DelphiAnswers:
 
     @cached_property
     def participant_count(self) -> int:
-        """The number of participants in the largest round. A count across rounds could include a person twice."""
+        """The number of participants in the largest round. A total over all rounds could count a person twice."""
         rounds = Counter(number for _who, number in {(line.pseudonym, line.round) for line in self.submitted})
         return max(rounds.values(), default=0)
 
@@ -155,7 +155,7 @@ def load_answers(consultation: Consultation) -> DelphiAnswers:
 def _drop_unanswered_rounds(
     rounds_by_item: dict[int, tuple[int, ...]], lines: Sequence[SubmittedAnswer]
 ) -> dict[int, tuple[int, ...]]:
-    """For each item, drop the rounds in which nobody answered it. An item that was never answered keeps its rounds."""
+    """Drop the rounds in which nobody answered an item. An item that was never answered at all keeps its rounds."""
     answered = {(line.item, line.round) for line in lines}
     return {
         item: tuple(number for number in numbers if (item, number) in answered) or numbers

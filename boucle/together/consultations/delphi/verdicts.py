@@ -23,8 +23,8 @@ DECISIVE_VERDICTS = (Verdict.AGREED, Verdict.REJECTED)
 class DropoutImpact:
     """The verdict that an item would get if the people who dropped out were counted.
 
-    If the dropouts are too few to stay anonymous, their real ratings are not used. They are counted at the opposite end
-    of the scale instead, and `is_worst` is true.
+    If the dropouts are too few to stay anonymous, their real ratings are not used. They are then assumed to disagree as
+    much as possible, and `is_worst` is true.
     """
 
     left: int
@@ -93,7 +93,7 @@ def _build_judged_item(answers: DelphiAnswers, item: Item, rounds: dict[int, Ite
 
 
 def _compute_agreeing_share(ratings: Sequence[float | None], rule: Rule) -> float | None:
-    """Return the share of opinions that agree, or None without opinions or without an agreement threshold."""
+    """Return the share of opinions that agree. Return None if there are no opinions or no agreement threshold."""
     opinions = [rating for rating in ratings if rating is not None]
     threshold = stability.get_agreement_threshold(rule)
     if threshold is None or not opinions:
@@ -146,7 +146,7 @@ def compute_verdict(answers: DelphiAnswers, item: Item, round_: int) -> Verdict 
 
 
 def _compute_choice_verdict(item: Item, values: Sequence[Any], rule: Rule) -> Verdict | None:
-    """Return a single-choice item's verdict, or None for multiple choice, where the rule's share does not apply."""
+    """Return a single-choice item's verdict. A multiple-choice item has no verdict, and gives None."""
     if int(item.settings.get("most", 1)) > 1:
         return None
     options = [str(index) for index in range(len(item.settings.get("options", ())))]

@@ -17,7 +17,7 @@ from boucle.together.consultations.engine import errors, sortition
 from boucle.together.consultations.enums import DrawState
 from boucle.together.consultations.models import Consultation, Draw
 
-LEASE = timedelta(seconds=60)  # another worker may claim a draw after this long without a heartbeat
+LEASE = timedelta(seconds=60)  # another worker may claim a draw that has had no heartbeat for this long
 NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
 
 
@@ -25,8 +25,8 @@ NAMES_RETENTION = timedelta(days=7)  # time to invite those who were drawn
 def queue_draw(*, consultation: Consultation, user: User, files: draw_files.DrawFiles, seed: int) -> Draw:
     """Queue a draw and return it.
 
-    If a draw with the same files and seed exists, return that draw instead. If its names were purged, they are restored
-    from the files.
+    If a draw with the same files and seed exists, return that draw instead, and restore its names from the files if
+    they were purged.
     """
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)

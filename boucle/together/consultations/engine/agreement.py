@@ -26,7 +26,7 @@ def kendall(ranks: NDArray[np.float64]) -> float | None:
     people, options = map(int, ranks.shape)
     if people < 2 or options < 2 or bool((ranks == ranks[:, :1]).all()):
         return None
-    if options == 2:  # scipy needs three; for two, Friedman's χ² is the sign test's (a − b)² / (a + b)
+    if options == 2:  # scipy needs three options; with two, Friedman's χ² is (a − b)² / (a + b)
         first, second = int((ranks[:, 0] < ranks[:, 1]).sum()), int((ranks[:, 0] > ranks[:, 1]).sum())
         return float(first - second) ** 2 / ((first + second) * people)
     result = scipy.stats.friedmanchisquare(*ranks.T)

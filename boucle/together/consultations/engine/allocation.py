@@ -202,7 +202,10 @@ def build_allocation(asked: Problem, explained: dict[int, Reason]) -> Allocation
 
 
 def tied(asked: Problem, found: Allocation) -> frozenset[str]:
-    """Return the projects in ties (same points, voters and cost) where only the id separated winners from losers."""
+    """Return the projects whose outcome was decided only by their id.
+
+    Each of them ties with a project that has the opposite outcome: same points, same voters and same cost.
+    """
     ties: dict[tuple[int, int, int], list[Reason]] = {}
     for reason in found.explained.values():
         if reason.supporters is None:  # under equal shares, equal points may come from voters with unequal balances

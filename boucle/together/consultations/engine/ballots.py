@@ -48,7 +48,7 @@ class Violation:
 
 @dataclass(frozen=True)
 class Count:
-    """An item's voters and total points; they are equal for approval and knapsack ballots."""
+    """An item's number of voters and total points. The two are equal for approval and knapsack ballots."""
 
     voters: int
     points: int

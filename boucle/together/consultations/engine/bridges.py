@@ -16,7 +16,10 @@ MAJORITY = 0.5
 
 @dataclass(frozen=True)
 class MajorityStatement:
-    """A statement (column index) on which most participants agree or most disagree (`way`). `rank` is p × z."""
+    """A statement on which most participants vote alike. `way` says whether they agree or disagree.
+
+    The statement is given by its column index. `rank` is its share of such votes, multiplied by its z-score.
+    """
 
     statement: int
     way: str
@@ -27,7 +30,7 @@ class MajorityStatement:
 
 @dataclass(frozen=True)
 class Bridge:
-    """A statement on which a majority of every group agrees, or a majority of every group disagrees (`way`).
+    """A statement on which a majority of every group votes alike. `way` says whether they agree or disagree.
 
     `consensus` is its group-informed consensus, and `least` is the smallest smoothed share among the groups.
     """
@@ -63,7 +66,7 @@ def bridges(counts: Counts, shown: int = representative.MAX_SHOWN) -> list[Bridg
 def shared(
     counts: Counts, way: str = representative.AGREE, shown: int = representative.MAX_SHOWN
 ) -> list[MajorityStatement]:
-    """Return the statements on which a significant majority (z-test, 90%) votes `way`, by decreasing p × z."""
+    """Return the statements on which a significant majority votes `way`, best first. Significance is a 90% z-test."""
     matching, seen = (counts.agree if way == representative.AGREE else counts.disagree), counts.seen
     p, z = representative.smooth_share(matching, seen), representative.one_proportion_z(matching, seen)
     shared_statements = [

@@ -27,7 +27,10 @@ class Clustering:
 
 
 def sample_indexes(ids: Sequence[votes.Id], size: int, seed: int) -> NDArray[np.int64]:
-    """Sample at most `size` sorted indexes into `ids`, by hash so that adding a person changes at most one of them."""
+    """Return the sorted indexes of a sample of at most `size` ids.
+
+    Ids are chosen by their hash, so adding a person changes at most one member of the sample.
+    """
     if len(ids) <= size:
         return np.arange(len(ids))
     chosen = np.lexsort((np.arange(len(ids)), _hash_ids(ids, seed)))[:size]

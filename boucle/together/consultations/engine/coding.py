@@ -1,7 +1,7 @@
 """Inter-coder agreement on open answers.
 
-An answer may carry several codes, so each code is a yes/no decision on every answer read by at least two coders. An
-unread answer is missing data, unlike one read and left uncoded.
+An answer may carry several codes, so each code is treated as a separate yes/no decision. Only answers that at least two
+coders read are counted. An unread answer is missing data, whereas an answer read and left uncoded counts as "no".
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -32,10 +32,10 @@ class CodingAgreement:
 
 
 def compare(readings: Mapping[str, CodesByAnswer], codebook: Collection[str] = ()) -> CodingAgreement:
-    """Return agreement overall and for each code, whether in the codebook or only used.
+    """Return the coders' agreement, overall and for each code.
 
-    `readings` maps each coder to their codes by answer. Undefined statistics (one coder, no answers, no codes) are
-    None.
+    `readings` maps each coder to their codes by answer. A statistic is None if it is undefined, for example with a
+    single coder.
     """
     coders = tuple(sorted(readings))
     answers = _list_double_coded(readings)

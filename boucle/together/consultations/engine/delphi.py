@@ -1,7 +1,7 @@
 """Statistics and verdict of one scale or estimate item in one Delphi round.
 
-`delphi_kinds` handles choices, rankings and placements. None or NaN means "no opinion". Zero, one or identical answers
-are valid input: undefined statistics are None.
+`delphi_kinds` handles choices, rankings and placements. None or NaN means "no opinion". Any number of answers is valid,
+even zero: a statistic that cannot be computed is None.
 """
 
 from collections.abc import Sequence

@@ -101,9 +101,9 @@ class Histogram:
     axis: Axis
     counts: Sequence[int]
     labels: Sequence[str]  # one per rating
-    half: QuartileRow  # whole panel; its label goes above the shaded range
+    half: QuartileRow  # the whole panel's quartiles; the label goes above the shaded range
     own: float | None
-    markers: tuple[str, str, str]  # marker labels: own, group, both at one position
+    markers: tuple[str, str, str]  # labels for the reader's answer, the group's median, and the two when they coincide
     bands: Bands
 
     def draw(self, svg: Element) -> None:

@@ -34,8 +34,9 @@ def summarize_groups(values: Answers, names: Sequence[str], rule: Rule) -> tuple
 def select_visible_groups(counts: Mapping[str, int], minimum: int) -> frozenset[str]:
     """Return the groups that may be shown alongside the total.
 
-    Groups under `minimum` are hidden. While the hidden ones add up to less than `minimum`, subtraction would reveal
-    them, so the smallest visible group (by name if tied) is hidden too.
+    Groups smaller than `minimum` are hidden. If the hidden groups together are still smaller than `minimum`,
+    subtracting from the total would reveal them. The smallest visible groups are then hidden too, until that is no
+    longer so.
     """
     visible = sorted((count, name) for name, count in counts.items() if count >= minimum)
     hidden = sum(count for count in counts.values() if count < minimum)

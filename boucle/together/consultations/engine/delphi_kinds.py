@@ -29,7 +29,7 @@ class Ranking:
     n: int
     no_opinion: int
     mean_ranks: tuple[float, ...]  # per option, 1 being first; empty without opinions
-    w: float | None  # Kendall's W, 0 to 1; None under two rankings or options, or if every ranking is fully tied
+    w: float | None  # Kendall's W, 0 to 1; None with fewer than two rankings or options, or if all ranks are tied
 
 
 @dataclass(frozen=True)

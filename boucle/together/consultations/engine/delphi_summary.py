@@ -34,7 +34,7 @@ class Summary:
     ipr: float | None = None  # 70th minus 30th percentile
     ipras: float | None = None  # None unless the scale is [1, 9]
     is_ipras_disagreement: bool | None = None  # ipr > ipras
-    high_share: float | None = None  # share in the 70/15 band; None if the rule has none
+    high_share: float | None = None  # share of ratings in the "high" band of the 70/15 rule; None without that rule
     low_share: float | None = None
     commonest: tuple[float, ...] = field(default=())  # modes; several when tied
     commonest_share: float | None = None  # share of one mode
@@ -112,7 +112,10 @@ def compute_sd(opinions: SortedOpinions) -> float | None:
 
 
 def compute_cv(mean: float, sd: float | None) -> float | None:
-    """Return sd / mean (Kalaian & Kasim 2012), meaningful only for answers on one side of zero."""
+    """Return the coefficient of variation, sd / mean (Kalaian & Kasim 2012).
+
+    It is meaningful only if all answers have the same sign.
+    """
     if sd is None or mean <= 0:
         return None
     ratio = np.divide(sd, mean, dtype=np.float64) if sd < mean * 1e300 else np.inf
@@ -120,10 +123,10 @@ def compute_cv(mean: float, sd: float | None) -> float | None:
 
 
 def compute_ipras(p30: float, p70: float) -> float:
-    """Return IPRAS (interpercentile range adjusted for symmetry), above which RAND/UCLA finds disagreement.
+    """Return the IPRAS, the interpercentile range above which the RAND/UCLA method finds disagreement.
 
-    2.35 + 1.5 · abs(5 − (p30 + p70)/2) on the scale [1, 9]: Fitch et al., The RAND/UCLA Appropriateness Method User's
-    Manual (2001). The example in BMJ Open 2012;2:e001431 needs 2.35, although its text prints 2.5.
+    On the scale [1, 9] it is 2.35 + 1.5 · abs(5 − (p30 + p70)/2): Fitch et al., The RAND/UCLA Appropriateness Method
+    User's Manual (2001). The example in BMJ Open 2012;2:e001431 needs 2.35, although its text prints 2.5.
     """
     return IPRAS_CONSTANT + IPRAS_SLOPE * abs(IPRAS_CENTRE - (p30 + p70) / 2)
 

@@ -1,4 +1,7 @@
-"""Compare dropouts with those who stayed: dissenters leaving can look like growing agreement."""
+"""Compare the people who dropped out with those who stayed.
+
+If dissenters leave, agreement seems to grow even though nobody changed their mind.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -12,7 +15,7 @@ from boucle.together.consultations.engine.stability import AnswersByParticipant
 
 @dataclass(frozen=True)
 class Cohort:
-    """The previous-round statistics of those who stayed or of those who left. They are None if hidden or empty."""
+    """The previous round's statistics for one cohort, the stayers or the leavers. They are None if hidden or empty."""
 
     n: int  # people who had an opinion in the previous round
     median: float | None
@@ -42,10 +45,10 @@ def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
 
 
 def dropout(before: AnswersByParticipant, after: AnswersByParticipant, method: str, minimum_cell: int = 1) -> Dropout:
-    """Compare the earlier opinions of the people who answered the item again with those of the people who did not.
+    """Compare the previous ratings of two cohorts: the people who answered the item again, and those who did not.
 
-    "No opinion" in the second round counts as staying. `method` is the quantile method. If either cohort is smaller
-    than `minimum_cell`, both are hidden. Pass 1 for a facilitator, who can see the answers.
+    Answering "no opinion" counts as answering. `method` is the quantile method. If either cohort is smaller than
+    `minimum_cell`, both are hidden. Pass `minimum_cell=1` for a facilitator, who can see the answers.
     """
     stayed = quantiles.sort_opinions(value for name, value in before.items() if name in after)
     left = quantiles.sort_opinions(value for name, value in before.items() if name not in after)

@@ -33,10 +33,10 @@ class Limits:
     people_each: int = 12  # participants needed for each group beyond two
     margin: float = 0.05  # silhouettes this close are equivalent: fewer groups win
     silhouette: float = 0.25  # Kaufman & Rousseeuw (1990): under it, no substantial structure
-    stability: float = 0.6  # random votes of 20 or more people stay under 0.5; see recompute-opinions.md
+    stability: float = 0.6  # random votes by 20 or more people score under 0.5; see recompute-opinions.md
     sample: int = 500  # people used for pairwise distances and resampling
     resamples: int = 60  # 0: stability is neither measured nor required
-    redrawn: int = 12_500  # cap on people across all resamples: large samples need fewer
+    redrawn: int = 12_500  # the most people drawn over all resamples, so large samples get fewer resamples
     seed: int = 0
 
 

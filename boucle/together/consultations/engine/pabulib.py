@@ -129,7 +129,7 @@ def _parse_ballot(
 
 
 def _sum_points(pairs: Iterable[tuple[str, int]]) -> Mapping[str, int]:
-    """Sum points by project: a ballot that repeats a project counts each time, as in Pabulib's totals."""
+    """Sum the points of each project. A project repeated on a ballot counts each time, as in Pabulib's totals."""
     given: Counter[str] = Counter()
     for name, number in pairs:
         given[name] += number

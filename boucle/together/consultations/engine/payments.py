@@ -11,7 +11,7 @@ from boucle.together.consultations.engine import allocation
 
 COST, NUMBER = "cost", "number"
 TOLERANCE = 1e-9
-TIE_TOLERANCE = 1e-8  # two rho further apart are not tied
+TIE_TOLERANCE = 1e-8  # two values of rho that differ by more are not tied
 
 Floats = NDArray[np.float64]
 
@@ -63,7 +63,7 @@ class SharesProblem:
             if allocation.find_exclusion(self.asked, index) is None:
                 rows = slice(given.indptr[index], given.indptr[index + 1])
                 worth = np.maximum(given.data[rows], 0).astype(float)
-                # A free project's utility is its points: rho is 0 either way.
+                # A free project's rho is 0 whatever its utility, so its points are used as the utility.
                 worth = worth * costs[index] if self.satisfaction == COST and costs[index] else worth
                 is_positive = worth > 0
                 found[index] = Supporters(
@@ -73,9 +73,9 @@ class SharesProblem:
 
 
 class FundedPrefix:
-    """A cache of the first projects funded, up to the first one for which a supporter runs short of money.
+    """A cache of the first projects funded, which are those that every supporter can afford.
 
-    A higher share would fund these projects with the same payments, so each rerun of the count starts after them.
+    A higher share would fund the same projects with the same payments, so each new count starts after them.
     """
 
     def __init__(self, count: SharesProblem) -> None:
@@ -129,7 +129,7 @@ def simulate_payments(count: SharesProblem, amount: float, prefix: FundedPrefix 
             paid = np.minimum(state.left[supporters.who], rho * supporters.worth)
             _apply_payment(count, state, Payment(index, rho, paid))
             continue
-        # Balances only shrink, so an old rho is a lower bound and an unaffordable project stays so.
+        # Balances only decrease, so an earlier rho is a lower bound, and an unaffordable project stays unaffordable.
         rho, exact = _find_min_rho(supporters, state.left[supporters.who], rho, queue[0][0] if queue else np.inf)
         if rho < np.inf:
             fresh[index] = (len(state.payments) if exact else -1, rho)

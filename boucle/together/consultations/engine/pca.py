@@ -59,7 +59,10 @@ def project(matrix: NDArray[np.int8], components: Components) -> NDArray[np.floa
 
 
 def compute_extremity(components: Components) -> NDArray[np.float64]:
-    """Return how divisive each statement is: the distance from the origin of someone whose only vote agrees with it."""
+    """Return how divisive each statement is.
+
+    This is the distance from the origin of a participant who agrees with that statement and casts no other vote.
+    """
     lengths: NDArray[np.float64] = np.hypot(*components.axes)
     distances: NDArray[np.float64] = np.sqrt(len(components.mean)) * np.abs(votes.AGREE - components.mean) * lengths
     return distances

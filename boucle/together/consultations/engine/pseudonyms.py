@@ -7,10 +7,10 @@ MAX_PSEUDONYM = 999
 
 
 def assign_pseudonyms(salt: str, participants: Iterable[str]) -> Mapping[str, int]:
-    """Give each participant a number from 1 to 999; pass them in the order in which they first spoke.
+    """Give each participant a number from 1 to 999. Pass the participants in the order in which they first spoke.
 
-    The number is a hash, so it does not reveal that order. On a collision the later participant takes the next free
-    number, which is stable because remarks are never deleted. Past 999 participants, numbers continue upwards.
+    The number is a hash, so it does not reveal that order. If two participants get the same number, the later one takes
+    the next free number. With more than 999 participants, numbers continue upwards.
     """
     assigned: dict[str, int] = {}
     taken: set[int] = set()

@@ -1,7 +1,7 @@
 """Compute quantiles by the method that a Delphi's rule names, since the method can change a verdict.
 
-The methods, under numpy's names, are the nine of Hyndman & Fan, "Sample Quantiles in Statistical Packages", The
-American Statistician 50 (1996), and four that pick or average neighbours.
+Methods have numpy's names. Nine are from Hyndman & Fan, "Sample Quantiles in Statistical Packages", The American
+Statistician 50 (1996). The other four pick or average the two nearest values.
 """
 
 from collections.abc import Iterable, Sequence

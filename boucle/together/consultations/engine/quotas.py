@@ -65,7 +65,7 @@ class Relaxation:
 
 
 class InfeasibleError(errors.TranslatableError):
-    """No panel meets the quotas; `relaxed` is the smallest change, in people, that makes one possible."""
+    """No panel meets the quotas. `relaxed` holds the smallest change to the quotas that would make a panel possible."""
 
     def __init__(self, relaxed: Sequence[Relaxation]) -> None:
         super().__init__(INFEASIBLE, changes=", ".join(relaxed_quota.label for relaxed_quota in relaxed))
@@ -129,10 +129,10 @@ def parse_pool(rows: Iterable[tuple[int, Mapping[str, str]]], quotas: Sequence[Q
 
 
 def compute_size_range(quotas: Sequence[Quota]) -> tuple[int, int]:
-    """Return the smallest and largest panel sizes that every category allows.
+    """Return the smallest and largest panel sizes that the quotas allow.
 
-    A panel is at least the sum of each category's minima and at most that of its maxima. Raise TranslatableError if two
-    categories conflict.
+    In every category, the size must lie between the sum of the minima and the sum of the maxima. Raise
+    TranslatableError if two categories conflict.
     """
     least: Counter[str] = Counter()
     most: Counter[str] = Counter()

@@ -76,9 +76,9 @@ def compute_measures(counts: Counts, way: str = AGREE) -> Measures:
 
 
 def chosen(counts: Counts, shown: int = MAX_SHOWN) -> list[list[RepresentativeStatement]]:
-    """Return each group's most representative statements, best first. Both z-scores must be significant.
+    """Return each group's most representative statements, best first.
 
-    No statement appears twice, because agreement and disagreement cannot both significantly exceed ½.
+    A statement qualifies if both of its z-scores are significant.
     """
     by_way = {way: compute_measures(counts, way) for way in (AGREE, DISAGREE)}
     return [_list_for_group(by_way, group)[:shown] for group in range(len(counts.agree))]
@@ -121,9 +121,9 @@ def _two_proportion_z(
 def interval(
     said: NDArray[np.int64], seen: NDArray[np.int64], level: float = CONFIDENCE_LEVEL
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
-    """Return the Wilson interval of said / seen (Journal of the American Statistical Association 22, 1927).
+    """Return the Wilson interval of the share `said / seen`, or (0, 1) if nobody has seen the statement.
 
-    It is (0, 1) if nobody has seen the statement.
+    Source: Wilson, Journal of the American Statistical Association 22 (1927).
     """
     z = scipy.special.ndtri((1 + level) / 2)
     share = said / np.maximum(seen, 1)

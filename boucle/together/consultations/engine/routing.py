@@ -11,7 +11,7 @@ from numpy.typing import NDArray
 
 from boucle.together.consultations.engine.votes import Counts, Id
 
-META_WEIGHT = 7.0  # fixed weight of statements about the consultation itself, before squaring
+META_WEIGHT = 7.0  # fixed weight of the statements about the consultation itself; it is squared
 NOVELTY_BONUS = 8.0  # extra weight of an unseen statement
 NOVELTY_HALF_LIFE = 5.0  # votes
 

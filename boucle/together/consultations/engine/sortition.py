@@ -31,8 +31,9 @@ PERSON_DIGITS = 9  # decimals kept in a person's probability
 class DrawnPanel:
     """The result of a draw.
 
-    `probabilities` is everyone's chance of selection, and `maximin` is the lowest non-zero one. `never` lists the
-    people who are in no feasible panel. `absent` lists the (category, value) pairs with a quota but no panellist.
+    `probabilities` is each person's chance of selection, and `maximin` is the lowest chance above zero. `never` lists
+    the people who are in no feasible panel. `absent` lists the (category, value) pairs that have a quota but no
+    panellist.
     """
 
     panel: tuple[str, ...]
@@ -70,9 +71,10 @@ def replace(
     *,
     unavailable: Collection[str] = (),
 ) -> DrawnPanel:
-    """Draw replacements for the `gone` members so that the whole panel meets the quotas, skipping `unavailable` people.
+    """Draw replacements for the `gone` members, so that the whole panel meets the quotas again.
 
-    The result's panel and probabilities cover only the replacements, but its `absent` covers the whole new panel.
+    `unavailable` people are not drawn. The result's panel and probabilities cover only the replacements, but its
+    `absent` covers the whole new panel.
     """
     stay = sorted(set(panel) - set(gone))
     excluded = {*panel, *gone, *unavailable}

@@ -1,8 +1,8 @@
-"""Measure how stable the same people's answers are between two rounds. Stability is separate from consensus.
+"""Measure how stable the same people's answers are between two rounds.
 
-Only people with an opinion in both rounds count, so that dropping out is not taken for a change of mind (see
-`dropout`). A non-significant test does not prove stability, as small panels have little power, so `stable` relies on
-the rule's thresholds and never on a p-value.
+Only people with an opinion in both rounds count, so that dropping out is not mistaken for a change of mind (see
+`dropout`). `stable` relies on the rule's thresholds and never on a p-value, because a test on a small panel is rarely
+significant.
 """
 
 from collections.abc import Mapping
@@ -28,9 +28,9 @@ class Stability:
     histogram: float | None  # net share that moved to another rating, 0 to 1; None without pairs
     kappa: float | None  # weighted, −1 to 1; None without pairs, or if all stayed on one rating
     wilcoxon_p: float | None  # None where nobody changed
-    mcnemar_p: float | None  # agree versus not; None without an agreement threshold, or if nobody switched
+    mcnemar_p: float | None  # tests agreeing against not agreeing; None without a threshold, or if nobody switched
     coefficient_change: float | None  # change in sd / mean; None if either is undefined
-    stable: bool | None  # by the rule's thresholds; None under its minimum answers, or if no measure is defined
+    stable: bool | None  # by the rule's thresholds; None with too few answers, or if no measure can be computed
 
 
 def stability(before: AnswersByParticipant, after: AnswersByParticipant, rule: Rule) -> Stability:
@@ -77,9 +77,9 @@ def _compute_histogram_change(first: Column, second: Column, rule: Rule) -> floa
 
 
 def compute_wilcoxon_p(first: Column, second: Column) -> float | None:
-    """Return the two-sided p of the signed-rank test, zeros dropped (Wilcoxon 1945).
+    """Return the two-sided p-value of the signed-rank test (Wilcoxon 1945), ignoring unchanged answers.
 
-    Exact up to 200 changes, even with ties; normal approximation beyond.
+    It is exact for up to 200 changes, even with ties. Beyond that, the normal approximation is used.
     """
     differences = np.round(second - first, 9)  # so that 0.3 − 0.2 and 0.2 − 0.1 tie
     differences = differences[differences != 0]
@@ -108,7 +108,10 @@ def compute_exact_signed_rank_p(differences: Column) -> float:
 
 
 def _compute_mcnemar_p(first: Column, second: Column, threshold: float | None) -> float | None:
-    """Return the exact two-sided p of McNemar's test (1947), where a rating of at least `threshold` agrees."""
+    """Return the exact two-sided p-value of McNemar's test (1947).
+
+    A rating of at least `threshold` counts as agreeing.
+    """
     if threshold is None:
         return None
     was, now = (column >= threshold - delphi_summary.TOLERANCE for column in (first, second))
@@ -119,8 +122,10 @@ def _compute_mcnemar_p(first: Column, second: Column, threshold: float | None) -
 
 
 def get_agreement_threshold(rule: Rule) -> float | None:
-    """Return the lowest rating that counts as agreeing: the rule's median threshold, else the start of its high
-    band."""
+    """Return the lowest rating that counts as agreeing.
+
+    This is the rule's median threshold or, if it has none, the start of its "high" band.
+    """
     if rule.median_at_least is not None:
         return rule.median_at_least
     return rule.seventy_fifteen.high[0] if rule.seventy_fifteen else None

@@ -26,7 +26,7 @@ Labels = NDArray[np.int64]
 
 @dataclass(frozen=True)
 class GroupCountScore:
-    """The silhouette of a k-group clustering, if one exists, and the share of resamples that reproduce it."""
+    """How well k groups fit: the clustering's silhouette, and the share of resamples that reproduce the clustering."""
 
     count: int
     silhouette: float | None
@@ -156,9 +156,9 @@ def _build_result(
 
 
 def compute_consensus_interval(counts: Counts, statement: int, way: str, seed: int) -> tuple[float, float]:
-    """Return the 90% bootstrap interval of a group-informed consensus (see `bridges`), with groups held fixed.
+    """Return the 90% bootstrap interval of a statement's group-informed consensus (see `bridges`).
 
-    Resampling a group is equivalent to a binomial draw among those who saw the statement.
+    The groups are held fixed. Each group's votes are resampled with a binomial draw among those who saw the statement.
     """
     agreeing = (counts.agree if way == representative.AGREE else counts.disagree)[:, statement]
     seen = counts.seen[:, statement]

@@ -88,8 +88,8 @@ def decide(
 ) -> Verdict:
     """Decide a yes/no question by simple, absolute or qualified majority. A tie is never adopted.
 
-    Simple needs more yes than no, absolute more than half of the base, and qualified at least `share` of the base. The
-    base is the yes and no votes (the French custom), all votes cast, or the whole panel. Arithmetic is exact.
+    A simple majority needs more yes than no. An absolute majority needs more than half of the base, and a qualified one
+    at least `share` of it. The base is the yes and no votes (the French custom), all votes cast, or the whole panel.
     """
     yes, no, abstain = (found.counts.get(option, 0) for option in (YES, NO, ABSTAIN))
     total = {EXPRESSED: yes + no, CAST: found.cast, PANEL: found.panel}[base]

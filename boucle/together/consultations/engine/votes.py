@@ -17,7 +17,7 @@ NOT_SEEN = -128
 LENGTH_MISMATCH = errors.gettext_noop("Every vote has a participant, a statement, a value and a moment.")
 INVALID_VALUE = errors.gettext_noop("Vote %(number)s is “%(value)s”: a vote is 1, 0 or -1.")
 INVALID_TIMESTAMP = errors.gettext_noop("The moment of vote %(number)s is no number.")
-MAX_ID_SPARSITY = 8  # sparser ids are sorted rather than looked up in a table
+MAX_ID_SPARSITY = 8  # ids spread more thinly than this are sorted, instead of indexed in a table
 
 Id: TypeAlias = int | str
 Numbers: TypeAlias = Sequence[float] | NDArray[Any]
@@ -56,11 +56,11 @@ class Votes:
 
 
 def collect(participants: Ids, statements: Ids, values: Numbers, order: Numbers, *, asked: Iterable[Id] = ()) -> Votes:
-    """Build Votes from four equal-length columns: participant, statement, value (1, 0, -1) and an increasing timestamp.
+    """Build the vote matrix from four equal-length columns: participant, statement, value (1, 0, -1) and timestamp.
 
-    Row order does not matter. A participant's latest vote on a statement wins; at equal timestamps, the greater value.
-    `asked` adds statements that may have no votes. Raise TranslatableError for unequal lengths, an invalid value or a
-    non-finite timestamp.
+    Row order does not matter. A participant's latest vote on a statement counts. If two have the same timestamp, the
+    greater value counts. `asked` adds statements that may have no votes. Raise TranslatableError for unequal lengths,
+    an invalid value or a non-finite timestamp.
     """
     cast, timestamps = np.asarray(values), np.asarray(order)
     if len({len(participants), len(statements), len(cast), len(timestamps)}) > 1:
@@ -91,7 +91,7 @@ def _validate_columns(values: NDArray[Any], timestamps: NDArray[Any]) -> None:
 
 
 def factorize(ids: Ids, more: Sequence[Id] = ()) -> tuple[list[Id], NDArray[np.int64]]:
-    """Return the sorted distinct ids of `ids` and `more`, and the position in that list of each element of `ids`."""
+    """Return the sorted distinct ids of `ids` and `more`. Also return each element of `ids` as an index into them."""
     array = np.asarray(ids)
     if len(ids) == 0 or more or array.dtype.kind not in "iu":
         return _factorize_generic(ids, more)

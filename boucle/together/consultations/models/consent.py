@@ -1,4 +1,4 @@
-"""Consent process: versions of a proposal, remarks and objections."""
+"""Models of the consent process: versions of a proposal, remarks and objections."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -24,7 +24,7 @@ class Version(models.Model):
 
 
 class Remark(models.Model):
-    """A clarifying question with its answer, or a reaction, which gets no answer."""
+    """A participant's clarifying question or reaction. Only a question gets an answer."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="remarks")
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="remarks")

@@ -29,7 +29,7 @@ class Consultation(models.Model):
     quorum = models.PositiveIntegerField(null=True, blank=True)  # minimum number of participants
     population = models.PositiveIntegerField(null=True, blank=True)  # people concerned, if not the whole territory
     seed = models.PositiveIntegerField(default=1)  # public; seeds every random draw
-    is_open_to_statements = models.BooleanField(default=False)  # participants may submit their own
+    is_open_to_statements = models.BooleanField(default=False)  # participants may submit their own statements
     facilitator = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
     opened_at = models.DateTimeField(null=True, blank=True)
     closes_at = models.DateTimeField(null=True, blank=True)
@@ -75,7 +75,7 @@ class Consultation(models.Model):
 
 
 class Coder(models.Model):
-    """A user who may code open answers, and see nothing else of the consultation."""
+    """A user who may code a consultation's open answers, but see nothing else of it."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="coders")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")

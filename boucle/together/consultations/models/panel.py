@@ -11,8 +11,8 @@ from boucle.together.consultations.models.rounds import Round
 class Panellist(models.Model):
     """A person invited to a consultation. Their name and email are in `Contact`.
 
-    The row stores dates but no times, because a time could link the person to a ballot. In an anonymous consultation
-    even a date would reveal the round in which someone came or left, so the invitation date is stored instead.
+    The row stores dates but no times, because a time could link the person to a ballot. In an anonymous consultation,
+    every date is the invitation date, because a real date would reveal the round in which the person came or left.
     """
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="panel")
@@ -24,8 +24,8 @@ class Panellist(models.Model):
     came_on = models.DateField(null=True, blank=True)  # first opened the private link
     reminded_on = models.DateField(null=True, blank=True)  # cleared when the round closes, if anonymous
     left_on = models.DateField(null=True, blank=True)  # opted out or was removed
-    has_said = models.BooleanField(default=False)  # gave a countable answer in some round
-    is_struck = models.BooleanField(default=False)  # removed by the facilitator; those who opt out are not identified
+    has_said = models.BooleanField(default=False)  # gave at least one answer that counts, in any round
+    is_struck = models.BooleanField(default=False)  # removed by the facilitator, as opposed to having opted out
 
     class Meta:
         ordering = ["id"]
@@ -64,9 +64,9 @@ class PanelPass(models.Model):
 
 
 class Attendance(models.Model):
-    """Records that a panellist submitted a ballot in a round, without its time or content.
+    """Records that a panellist submitted a ballot in a round, but not when or what.
 
-    In an anonymous consultation the rows only serve reminders, and are deleted when the round closes.
+    In an anonymous consultation these rows are only used for reminders, and are deleted when the round closes.
     """
 
     panellist = models.ForeignKey(Panellist, models.CASCADE, related_name="attendances")
@@ -87,9 +87,10 @@ class Attendance(models.Model):
 
 
 class Turnout(models.Model):
-    """The number of ballots that a group submitted in a round. It replaces Attendance when an anonymous round closes.
+    """The number of ballots that a group submitted in a round.
 
-    Groups too small to show are pooled in a row without a group.
+    These rows replace the Attendance rows when an anonymous round closes. Groups too small to show are pooled in a row
+    without a group.
     """
 
     round = models.ForeignKey(Round, models.CASCADE, related_name="turnouts")

@@ -12,7 +12,11 @@ from boucle.together.consultations.models.rounds import Item, Round
 
 
 class Participant(models.Model):
-    """A person who answers. Their `code_hash` differs from the panellist's, so only the access code links the two."""
+    """A person who answers a consultation.
+
+    Their `code_hash` differs from their panellist's, so the two rows can be linked only by someone who has the access
+    code.
+    """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="voices")
@@ -46,13 +50,13 @@ class ParticipantPass(models.Model):
 
 
 class Ballot(models.Model):
-    """A participant's answers in a round: saved at each step, counted once submitted, editable until the close."""
+    """A participant's answers in a round. It counts once it is submitted, and can be edited until the round closes."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
     voice = models.ForeignKey(Participant, models.CASCADE, related_name="sheets")
     round = models.ForeignKey(Round, models.CASCADE, related_name="sheets")
     is_sent = models.BooleanField(default=False)
-    salt = models.CharField(max_length=32, blank=True)  # given to its owner, never published
+    salt = models.CharField(max_length=32, blank=True)  # given only to the ballot's author, never published
     receipt = models.CharField(max_length=64, blank=True)  # SHA-256 of the salt and the answers; published at the close
 
     class Meta:
@@ -76,10 +80,10 @@ class Ballot(models.Model):
 
 
 class Answer(models.Model):
-    """Answer to an item.
+    """A participant's answer to an item.
 
-    `value` depends on the item type: text, a number or null (no opinion), {"low", "best", "high"}, a list of options,
-    an order, [x, y], a number of dots or points, or true for a selected option.
+    The form of `value` depends on the item type: text, a number, {"low", "best", "high"}, a list of options, a ranking,
+    [x, y], or true for a selected option. Null means "no opinion".
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)

@@ -67,7 +67,8 @@ class Item(models.Model):
     )  # the submitted statement
     verdict = models.CharField(max_length=14, blank=True)  # set at the close of the round that settled it
     settled_in = models.ForeignKey(Round, models.SET_NULL, null=True, blank=True, related_name="settled")
-    is_withdrawn = models.BooleanField(default=False)  # by moderation: no longer asked, still counted
+    # Withdrawn by moderation: no longer asked, but its answers still count.
+    is_withdrawn = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["number"]

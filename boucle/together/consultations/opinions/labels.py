@@ -9,9 +9,9 @@ from boucle.together.consultations.opinions.charts import GROUP_LETTERS, Stateme
 from boucle.together.consultations.opinions.maps import OpinionMap, OwnPosition
 from boucle.together.consultations.queries import formatting, public
 
-MAX_RELATIVE_INTERVAL = 0.5  # a group whose size interval is wider than this share of its size is unstable
+MAX_RELATIVE_INTERVAL = 0.5  # a group is unstable if its size interval is wider than this share of its size
 MIN_HOLD_SHARE = 0.8  # a group recovered in a smaller share of resamples is unstable
-SKEW_RATIO = 1.25  # over- or under-representation from which a group is mentioned
+SKEW_RATIO = 1.25  # a group is mentioned if it is over- or under-represented by this ratio
 
 
 def summarize_map(opinion_map: OpinionMap, bridging: list[StatementChart]) -> str:

@@ -1,7 +1,7 @@
 """Compute and cache a consultation's opinion map.
 
-Pages show the last cached map, and compute one inline only if the votes are few. The map records the id of the last
-vote it counts, to detect when it is stale.
+Pages show the last cached map, and compute one during the request only if there are few votes. A map records the id of
+the last vote that it counts, so that a stale map can be detected.
 """
 
 import logging
@@ -28,7 +28,7 @@ LOCK_TIMEOUT_SECONDS = 600  # another computation may start after this
 COOLDOWN_FACTOR = 10  # pause between computations, as a multiple of the last one's duration
 MIN_COOLDOWN_SECONDS = 10
 MIN_GROUP_SIZE = 3
-SETTLE_DELAY = timedelta(minutes=1)  # after the close, no vote is still in flight
+SETTLE_DELAY = timedelta(minutes=1)  # this long after the close, every vote has been committed
 
 
 @dataclass(frozen=True)
@@ -132,7 +132,8 @@ def _find_shared_statements(votes: Votes, totals: Counts) -> list[bridges.Majori
 def get_or_compute_map(consultation: Consultation) -> OpinionMap | None:
     """Return the cached map, or None if it is not ready.
 
-    If there are few votes, a missing map is computed immediately. So is a stale map of a closed consultation.
+    If there are few votes, the map is computed at once when it is missing, or when it is stale and the consultation is
+    closed.
     """
     cached = get_cached_map(consultation.pk)
     if cached is not None and not (consultation.is_over and _is_map_stale(consultation, cached)):

@@ -45,7 +45,10 @@ class VoteLog:
     last: int
 
     def ranks(self) -> NDArray[np.int64]:
-        """Number each person's votes on each statement from 1. Exports use this order in place of timestamps."""
+        """Number each person's votes on each statement, starting at 1.
+
+        Exports give these numbers instead of timestamps.
+        """
         order = np.lexsort((np.arange(len(self.participants)), self.statements, self.participants))
         who, what = self.participants[order], self.statements[order]
         is_first = np.ones(len(order), bool)
@@ -200,8 +203,8 @@ def list_own_votes(participant: Participant) -> list[OwnVote]:
 def count_by_statement(consultation: Consultation, keys: list[int]) -> Counts:
     """Return the vote counts that decide which statements are shown first.
 
-    While results are hidden, each statement's votes are split evenly between agree and disagree. The order of
-    statements then reveals nothing about opinions.
+    While results are hidden, each statement's votes are counted as half agree and half disagree, so that the order of
+    statements reveals no opinions.
     """
     seen_counts = _get_cached_counts(consultation.pk)
     table = np.array([seen_counts.get(key, (0, 0, 0)) for key in keys], np.int64).reshape(-1, 3)

@@ -69,7 +69,7 @@ def _create_panellist(consultation: Consultation, details: ContactDetails, group
 
 @transaction.atomic
 def sign_up(*, consultation: Consultation, email: str, group: Group | None = None) -> None:
-    """Email an access code to someone who signs up; a known address gets a new link to the same invitation.
+    """Email an access code to someone who signs up. An address that is already invited gets a new link.
 
     Raise NotAllowedError unless sign-up by email is enabled and a round is open.
     """
@@ -141,7 +141,7 @@ def opt_out(*, panellist: Panellist) -> None:
 def remove_panellist(*, panellist: Panellist, user: User) -> None:
     """Remove a panellist on the facilitator's behalf.
 
-    A removal is shown next to the panellist's name, even in an anonymous consultation, which hides opt-outs.
+    The panel list shows a removal even in an anonymous consultation, whereas it hides opt-outs there.
     """
     rules.check_facilitate(panellist.consultation, user)
     opt_out(panellist=panellist)

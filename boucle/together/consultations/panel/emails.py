@@ -141,7 +141,10 @@ def send_new_link(panellist: Panellist) -> None:
 
 
 def send_code(panellist: Panellist, code: str, *, dedupe_key: str) -> None:
-    """Queue an email with a code. It uses the reminder template, whose emails are purged when the round closes."""
+    """Queue an email with an access code.
+
+    It uses the reminder template, so that the email is purged with the reminders when the round closes.
+    """
     is_map = panellist.consultation.method == Method.OPINIONS and panellist.has_said
     round_ = lookups.find_open_round(panellist.consultation)
     context = {"again": True, **(_build_round_context(round_) if round_ is not None else {})}

@@ -63,7 +63,7 @@ def _count_by_group(consultation: Consultation, round_: Round | None) -> Iterabl
 
 
 def _with_stored_turnout(counts: dict[int | None, Counts], round_: Round | None) -> dict[int | None, Counts]:
-    """Return `counts` with `sent` read from Turnout rows, since a closed anonymous round has no attendance rows."""
+    """Fill in the `sent` counts from Turnout rows, because a closed anonymous round has no Attendance rows."""
     sent: dict[int | None, int] = dict(Turnout.objects.filter(round=round_).values_list("group", "sent"))
     empty = {"invited": 0, "came": 0, "left": 0}
     group_ids = [*counts, *(sent.keys() - counts.keys())]
@@ -79,7 +79,7 @@ def _count_respondents(consultation: Consultation, round_: Round | None) -> tupl
     """Return the number of participants with a countable answer in the round, and how many were on paper."""
     participants = consultation.voices.all()
     if consultation.method == Method.OPINIONS:
-        # One index seek each, not a scan of all votes.
+        # One index lookup per participant is faster than scanning all votes.
         participants = participants.filter(Exists(Vote.objects.filter(voice=OuterRef("pk"))))
     elif round_ is not None:
         participants = participants.filter(sheets__round=round_, sheets__is_sent=True)
@@ -175,7 +175,7 @@ def get_display_turnout(consultation: Consultation, round_: Round | None) -> Dis
 def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayTurnoutLine]:
     """Return the turnout lines with small counts hidden.
 
-    People who are in no group are treated as one more group, so that subtraction cannot reveal their count.
+    People who are in no group are treated as one more group, so that their count cannot be found by subtraction.
     """
     lines, visible = counts.lines, {}
     for name in ("came", "sent", "left"):
@@ -196,7 +196,10 @@ def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayT
 
 
 def mask_extreme_count(count: int, total: int, minimum: int) -> DisplayCount:
-    """Return the count, or a text such as "12 or more" if it is so close to 0 or `total` that it identifies people."""
+    """Return the count, unless it is so close to 0 or to `total` that it identifies people.
+
+    In that case, return a text such as "12 or more".
+    """
     if not total:
         return 0
     if count < minimum:

@@ -54,7 +54,10 @@ def find_last_round(consultation: Consultation) -> Round | None:
 
 
 def find_counted_round(consultation: Consultation) -> Round | None:
-    """Return the round whose results are shown: the last with a submitted ballot, or else the last one opened."""
+    """Return the round whose results are shown.
+
+    This is the last round with a submitted ballot or, if there is none, the last round opened.
+    """
     opened = consultation.rounds.filter(opened_at__isnull=False).order_by("-number")
     return opened.filter(sheets__is_sent=True).first() or opened.first()
 

@@ -1,6 +1,6 @@
 """Public turnout figures of a consultation, compared with the panel and the population. No answers are read.
 
-Counts are shown while it runs, except for groups under the minimum cell size, whose count would reveal who answered.
+Counts are shown while the consultation runs. Small groups are hidden, because their count would reveal who answered.
 """
 
 from dataclasses import dataclass
@@ -65,7 +65,7 @@ def _select_respondents(consultation: Consultation) -> QuerySet[Panellist] | Que
 def _select_active_participants(consultation: Consultation) -> QuerySet[Participant]:
     participants = Participant.objects.filter(consultation=consultation)
     if consultation.method == Method.OPINIONS:
-        # One index seek each, not a scan of all votes.
+        # One index lookup per participant is faster than scanning all votes.
         return participants.filter(Exists(Vote.objects.filter(voice=OuterRef("pk"))))
     condition = Q(pk__in=Ballot.objects.filter(round__consultation=consultation, is_sent=True).values("voice"))
     if consultation.method == Method.CONSENT:

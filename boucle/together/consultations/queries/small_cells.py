@@ -1,4 +1,4 @@
-"""Hide the counts of small groups, so that they cannot be deduced by subtraction from the total either."""
+"""Hide the counts of small groups, and prevent them from being deduced from the total."""
 
 from collections.abc import Hashable, Mapping
 from typing import TypeVar

@@ -31,7 +31,7 @@ def can_read_results(consultation: Consultation, request: HttpRequest) -> bool:
 
 
 def has_closed_round(consultation: Consultation) -> bool:
-    """Return whether a round has closed. Except in a Delphi, the result is False while another round is open."""
+    """Return whether a round has closed. For methods other than Delphi, also require that no round is open."""
     if consultation.method != Method.DELPHI and lookups.find_open_round(consultation) is not None:
         return False
     return consultation.rounds.filter(closed_at__isnull=False).exists()
@@ -67,7 +67,7 @@ def get_published_or_404(request: HttpRequest, reference: str, *methods: Method)
 
 
 def check_closed(consultation: Consultation) -> None:
-    """Raise ForbiddenError before the close, even if interim results are public."""
+    """Raise ForbiddenError until the consultation is closed, even if its interim results are public."""
     if not consultation.is_over:
         raise ForbiddenError(_("Results stay hidden until the close."))
 

@@ -127,7 +127,10 @@ def list_decision_sections(consultation: Consultation) -> Iterator[Section]:
 def build_recompute_section(
     consultation: Consultation, files: Sequence[tuple[str, str]], *sentences: str, command: str = ""
 ) -> Section:
-    """Build the report section that lists the downloads: `files` (label, URL name), the rule and any receipts."""
+    """Build the report section that lists the downloads needed to recompute the results.
+
+    These are `files`, given as (label, URL name) pairs, plus the rule and any receipts.
+    """
     listed = [*files, (_("The rule, to the byte"), "rule_json")]
     if consultation.is_over and consultation.rounds.filter(sheets__is_sent=True).exists():
         listed.append((_("The receipts: is my ballot in the count?"), "receipts_json"))

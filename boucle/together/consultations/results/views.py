@@ -65,7 +65,7 @@ def report_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     try:
         content = _build_report(consultation)
     except report.NotReadyError:
-        return redirect("consultations:results", reference)  # which explains that the map is being computed
+        return redirect("consultations:results", reference)  # that page explains that the map is being computed
     context = {"row": consultation, "report": content, "unsaid": report.get_missing_label()}
     return page_cache.mark_public(
         render(request, "consultations/results/report.html", context), consultation.contribution.territory

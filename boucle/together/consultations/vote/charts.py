@@ -19,7 +19,7 @@ class RuleVerdict:
     name: str
     passes: bool
     why: str
-    is_binding: bool  # the consultation's own rule
+    is_binding: bool  # True for the consultation's own rule
 
 
 @dataclass(frozen=True)

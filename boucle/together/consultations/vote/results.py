@@ -83,7 +83,10 @@ def compute_results(consultation: Consultation, cast: list[CastVote]) -> list[Pr
 
 
 def count_electorate(consultation: Consultation) -> int:
-    """Return the number of people on which the quorum is based: those invited, or else the population concerned."""
+    """Return the number of people on which the quorum is based.
+
+    These are the people invited or, without a panel, the population concerned.
+    """
     if consultation.access == Access.PANEL:
         return consultation.panel.filter(invited_on__isnull=False).count()
     return consultation.population or consultation.contribution.territory.population or 0
@@ -183,7 +186,7 @@ def _reaches_majority(
 def _count_by_group(
     consultation: Consultation, group_answers: Iterable[tuple[int | None, list[str]]]
 ) -> dict[int | None, Counter[str] | None]:
-    """Count the answers of each stakeholder group, with None for a hidden group. It is empty if there are no groups."""
+    """Count the answers of each stakeholder group. A group that is too small to show gets None."""
     rows = list(group_answers)
     sizes = Counter(group for group, _answers in rows)
     if not set(sizes) - {None}:

@@ -1,4 +1,4 @@
-"""A decorator for the views on which one actor, from their private page, contacts another."""
+"""A decorator for the views in which an actor uses their private link to contact another actor."""
 
 import functools
 from collections.abc import Callable

@@ -1,6 +1,7 @@
 """The private page on which actors manage their profile and ties, and leave or rejoin the directory.
 
-The URL holds the secret of the private link. An author who submitted while signed in may use the reference instead.
+Its URL holds the secret of the private link. An author who was signed in when submitting may use the actor's reference
+instead of the secret.
 """
 
 import functools

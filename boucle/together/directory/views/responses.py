@@ -59,7 +59,7 @@ def _handle_answer(
             status, error_message = 409, str(error)
             row.refresh_from_db(fields=["answer", "answered_at"])
     state = _get_display_status(row)
-    is_settled = state in {RequestStatus.ACCEPTED, RequestStatus.DECLINED}  # the page already shows it
+    is_settled = state in {RequestStatus.ACCEPTED, RequestStatus.DECLINED}  # the page already says so
     context: dict[str, Any] = {
         "question": row,
         "other": row.asker,

@@ -1,6 +1,7 @@
-"""Fields of a SMARTIES project sheet.
+"""The fields of a project sheet, after the SMARTIES criteria.
 
-Specific, measurable, adapted, realistic, time-bound, individualised, equitable, solidary.
+The acronym stands for specific, measurable, adapted, realistic, time-bound, individualised, equitable and
+solidarity-based.
 """
 
 from dataclasses import dataclass

@@ -232,7 +232,7 @@ def projector_screen(request: HttpRequest, code: str) -> HttpResponse:
     if workshop.stage == Stage.ENDED and not (
         workshop.has_public_report or rules.can_facilitate(workshop, request.user)
     ):
-        # A four-character code shown on a wall must not give lasting access to a private board.
+        # The four-character code was projected on a wall, so it must not open a private board once the workshop ends.
         return render(request, "workshops/results/workshop.html", {"workshop": workshop})
     context: dict[str, Any] = {
         "workshop": workshop,

@@ -164,6 +164,6 @@ def photo_detail(request: HttpRequest, reference: str, key: str) -> HttpResponse
 def download_kit(request: HttpRequest, reference: str) -> HttpResponse:
     """Download the agenda and blank cards as PDF. Facilitators only."""
     board = _load_visible_board(request, reference)
-    rules.check_facilitate(board.workshop, request.user)  # it contains the facilitator's notes and the join code
+    rules.check_facilitate(board.workshop, request.user)  # the kit contains the facilitator's notes and the join code
     url = request.build_absolute_uri(reverse("workshops:take_part", args=[board.workshop.code]))
     return _attachment_response(printouts.render_kit_pdf(board, url), "application/pdf", "kit.pdf")

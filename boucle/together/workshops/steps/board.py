@@ -62,7 +62,7 @@ class Board:
         return members
 
     def list_created(self, step: Step) -> list[Card]:
-        """Return the cards created in this step, without those set aside or empty groups."""
+        """Return the cards created in this step, leaving out empty groups and cards that were set aside."""
         own = [card for card in self.cards.values() if card.step_id == step.pk and not card.is_aside]
         return [card for card in own if step.way != StepType.GROUP or card.pk in self.members]
 

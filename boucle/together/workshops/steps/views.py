@@ -188,7 +188,8 @@ def facilitator_action(act: Callable[[HttpRequest, Workshop, User], str | None])
             and results[0]
         ):
             messages.success(request, results[0])
-        if not rules.can_facilitate(workshop, request.user):  # they have just handed the workshop over
+        # The user has just handed the workshop over to somebody else.
+        if not rules.can_facilitate(workshop, request.user):
             return redirect("accounts:space")
         shown = f"?step={number}#tableau" if (number := get_post_int(request, "on")) else ""
         return redirect(reverse("workshops:lead", args=[reference]) + shown)

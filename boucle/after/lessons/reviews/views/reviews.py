@@ -79,7 +79,7 @@ def review_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 @require_safe
 def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
-    """Show a review and the lessons it raised. Managers can start a lesson from each of its lines."""
+    """Show a review and the lessons it raised. Managers can create a lesson from each line of its findings."""
     place = layout.enter_territory(request, slug)
     review = queries.find_review(place, number)
     if review is None:

@@ -34,9 +34,10 @@ def record_change(
     evidence: str = "",
     on: date | None = None,
 ) -> Change:
-    """Record a change caused by a lesson, as two revisions of a plan section or as a description with evidence.
+    """Record a change that a lesson caused. Recording the same change twice has no effect.
 
-    It is idempotent. Raise NotAllowedError if the lesson is undecided, or the revisions or evidence are invalid.
+    A change is either two revisions of a plan section, or a description with evidence. Raise NotAllowedError if the
+    lesson is undecided, or if the revisions or the evidence are invalid.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_stage(locked, CHANGE_STAGES)
@@ -103,9 +104,10 @@ def record_check(
     after: float | None = None,
     on: date | None = None,
 ) -> Check:
-    """Record whether a lesson's change works. The lesson becomes "verified" if so, and "under way" if not.
+    """Record whether a lesson's change works.
 
-    Raise NotAllowedError if the lesson is not done, there is no evidence, or the before/after figure is incomplete.
+    If it works, the lesson becomes "verified". Otherwise the lesson goes back to "under way". Raise NotAllowedError if
+    the lesson is not done, there is no evidence, or the before/after figure is incomplete.
     """
     locked = stages.lock_lesson(lesson, user)
     clean_evidence = text.clean(evidence)[:MAX_EVIDENCE_LENGTH]

@@ -25,7 +25,7 @@ MAX_TEXT_LENGTH, MAX_BODY_LENGTH = 2000, 120
 
 @transaction.atomic
 def add_recommendation(*, lesson: Lesson, user: User, text: str) -> Recommendation:
-    """Add a recommendation before the decision. Idempotent on its text."""
+    """Add a recommendation to a lesson that is not decided yet. Adding the same text twice has no effect."""
     locked = stages.lock_lesson(lesson, user)
     stages.check_stage(locked, (Stage.OBSERVED, Stage.ANALYSED))
     cleaned = core_text.clean(text)[:MAX_TEXT_LENGTH]

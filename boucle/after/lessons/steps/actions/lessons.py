@@ -88,9 +88,11 @@ def _get_observation_date(testimony: Testimony) -> date:
 def revise_lesson(
     *, lesson: Lesson, user: User, content: dict[str, Any], why: str = "", seen: int | None = None
 ) -> Lesson:
-    """Revise a lesson's analysis. The first revision moves it to "analysed", and a public lesson is updated at once.
+    """Revise a lesson's analysis.
 
-    Raise NotAllowedError if `happened` is empty, or if a public lesson that has ended is edited without `why`.
+    The first revision moves the lesson to "analysed". If the lesson is public, the revision is published at once. Raise
+    NotAllowedError if `happened` is empty. Also raise if the lesson is public and has ended, and no reason is given in
+    `why`.
     """
     locked = stages.lock_lesson(lesson, user)
     stages.check_correction_reason(locked, text.clean(why))
@@ -125,7 +127,10 @@ def publish_lesson(*, lesson: Lesson, user: User) -> Lesson:
 
 @transaction.atomic
 def publish_error(*, lesson: Lesson, user: User, words: str, is_error: bool = True) -> Lesson:
-    """Publish a lesson in the register of errors with a blameless text, or remove it if `is_error` is false."""
+    """Publish a lesson in the register of errors, with a text that blames nobody.
+
+    If `is_error` is false, remove the lesson from that register instead.
+    """
     content = {"is_error": is_error, "error_words": text.clean(words)}
     if is_error and not content["error_words"]:
         raise NotAllowedError(_("An error that is published says what happened and what was understood."))

@@ -95,7 +95,7 @@ def check_can_add_task(lesson: Lesson) -> None:
 
 
 def check_correction_reason(lesson: Lesson, why: str) -> None:
-    """Raise NotAllowedError if a public lesson that has ended is edited without a reason."""
+    """Require a reason for editing a public lesson that has ended. Raise NotAllowedError if there is none."""
     if lesson.stage in FINAL_STAGES and lesson.contribution.is_public and not why:
         raise NotAllowedError(_("This lesson has ended: say why its text changes. Everybody reads the reason."))
 

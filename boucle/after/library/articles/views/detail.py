@@ -25,7 +25,7 @@ IMAGE_CACHE_SECONDS = 365 * 24 * 60 * 60
 
 @require_safe
 def article_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """Show an article. Returns 301 after a merge or for a non-canonical reference, and 404 if it is not public."""
+    """Show an article. A merged article or a non-canonical reference gets a 301, and a non-public article a 404."""
     contribution = lifecycle_queries.find_by_reference(reference)
     if (
         contribution is not None
@@ -62,7 +62,7 @@ def article_history(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 @require_safe
 def article_image(request: HttpRequest, reference: str, key: str) -> HttpResponseBase:
-    """Serve an article's image. A public one is cached for a year, and a pending one is shown only to referents."""
+    """Serve an article's image. Only referents may see an image that awaits moderation."""
     article = base.get_readable_article(request, reference)
     contribution = article.contribution
     is_shown = contribution.is_public and key in article.pictures

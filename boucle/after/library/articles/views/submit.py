@@ -96,7 +96,7 @@ def create_reuse(request: HttpRequest, reference: str) -> HttpResponseBase:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def propose_for_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Submit an article for a public notebook. It is moderated as usual, then editors may add it."""
+    """Submit an article and suggest it to the editors of a public notebook."""
     notebook = notebooks_queries.find_notebook(slug)
     if notebook is None or not notebook.is_open:
         raise Http404

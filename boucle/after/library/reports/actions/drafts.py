@@ -52,9 +52,10 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
 def correct_draft(
     *, draft: Draft, user: User, title: str, preface: str, sessions: list[dict[str, Any]], licence: str = ""
 ) -> Draft:
-    """Save the reviewer's corrections to a draft, and the licence chosen by its authors.
+    """Save the reviewer's corrections to a draft, and the licence chosen by the report's authors.
 
-    Each of `sessions` has a title, a date, and the indexes of consenting speakers (`agreed`) and excluded pieces.
+    Each item of `sessions` gives a title, a date, the indexes of the speakers who consented (`agreed`) and the indexes
+    of the excluded pieces.
     """
     locked = lock_draft(draft, user)
     found = locked.found

@@ -49,7 +49,7 @@ def queue_draft(*, draft: Draft, user: User) -> Draft:
 
 @transaction.atomic
 def publish_draft(*, draft: Draft, user: User) -> Contribution:
-    """Publish the whole report synchronously and return its contribution. Raise like `queue_draft`."""
+    """Publish the whole report at once and return its contribution. Raises the same errors as `queue_draft`."""
     row = queue_draft(draft=draft, user=user)
     while row.stage == DraftStage.WAITING:
         _publish_session(row, user)
@@ -61,7 +61,8 @@ def publish_draft(*, draft: Draft, user: User) -> Contribution:
 def publish_next_session(*, draft_id: int) -> int:
     """Publish a queued draft's next session and return the number of articles processed.
 
-    Return 0 if nothing is left or another worker has locked the draft. On an error, send the draft back to review.
+    Return 0 if no session is left or another worker has locked the draft. If an error occurs, the draft goes back to
+    review.
     """
     draft = _lock_queued_draft(draft_id)
     if draft is None:

@@ -139,7 +139,10 @@ def _parse_file(path: Path, parse: Callable[[BinaryIO], Parsed]) -> Parsed:
 
 
 def _compute_default_horizon(plan: reading_plan.Plan) -> int:
-    """Return the minute one day after the last outage ends. For a permanent outage, its start counts as its end."""
+    """Return the default end of the simulation, which is one day after the last outage ends.
+
+    For an outage that never ends, the day is counted from its start.
+    """
     ends = np.where(plan.outages.end == NEVER, plan.outages.start, plan.outages.end)
     return int(ends.max(initial=0)) + DAY_MINUTES
 

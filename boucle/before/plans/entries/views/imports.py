@@ -27,7 +27,7 @@ from boucle.foundation.files.engine import csv_text
 from boucle.foundation.files.forms import ColumnMappingForm, SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
-MAX_LIST_BYTES = 1_000_000  # small, because it is reposted at each step
+MAX_LIST_BYTES = 1_000_000  # small, because each step of the import posts the list again
 MAX_NATIONAL_FILE_BYTES = 20_000_000
 CONTACT_LABELS = {
     "contact_name": gettext_lazy("Name of the person"),
@@ -108,7 +108,7 @@ class EntryImport(ImportWizard[str]):
     def build_mapping_form(self, upload: str, data: QueryDict | None) -> ColumnMappingForm:
         header: list[str] = []
         if data and not self.is_national:
-            with suppress(NotAllowedError):  # raised again, and shown, by the import
+            with suppress(NotAllowedError):  # the import raises the same error again and shows it
                 header = importer.parse_file(io.BytesIO(upload.encode()), self.type.content)[1]
         return ColumnMappingForm(data, mapping=dict.fromkeys(header, ""), targets=self.targets)
 

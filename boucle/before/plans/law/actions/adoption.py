@@ -51,9 +51,10 @@ def drop_checklist(*, plan: Plan, user: User, code: str) -> None:
 
 @transaction.atomic
 def set_section_points(*, section: Section, user: User, code: str, points: Mapping[str, bool]) -> None:
-    """Set the checklist points that a section covers. `points` maps each code to whether coverage is partial.
+    """Set the checklist points that a section covers.
 
-    Points of other checklist versions are kept. Raises NotAllowedError for an unknown checklist or point.
+    `points` maps each point's code to True if the section covers it only in part. Points of other checklist versions
+    are kept. Raises NotAllowedError for an unknown checklist or point.
     """
     rules.check_write(section, user)
     _validate_points(section.plan, code, points)

@@ -104,9 +104,9 @@ def _list_recipients(due: DueItem) -> list[User]:
 
 
 def find_coordinators(territory_id: int) -> list[User]:
-    """Return the coordinators who are not absent, from the nearest territory that has any.
+    """Return the coordinators of the nearest territory that has any who are not absent.
 
-    Deputies are returned only as a fallback.
+    Deputies are returned only if no regular coordinator is available.
     """
     scopes = Scope.objects.filter(
         accounts_queries.match_present(), post=Post.COORDINATOR, territory__inward__inside=territory_id
@@ -171,7 +171,7 @@ def _claim_reminder(due: DueItem) -> Reminder | None:
 
 
 def _send_reminder_email(person: User, items: list[ClaimedReminder]) -> None:
-    """Send one digest, deduplicated on its first reminder."""
+    """Send one email that lists all of a person's reminders. The first reminder serves as its deduplication key."""
     messages_actions.enqueue_email(
         template=Template.PLAN_DUE,
         user=person,

@@ -134,7 +134,10 @@ def _load_readable_section(
 def _send_document(
     request: HttpRequest, whole_plan: PlanContent, document: Paper, name: str, contacts: Iterable[Contact]
 ) -> HttpResponse:
-    """Return the PDF. A public one is cached; a staff one is private, and access to its contacts is logged."""
+    """Return the PDF as a response.
+
+    A public document is cached. A staff document is not, and access to the contacts in it is logged.
+    """
     plan = whole_plan.plan
     if not whole_plan.is_staff:
         return page_cache.mark_public(_build_pdf_response(document, plan, name), plan.territory)

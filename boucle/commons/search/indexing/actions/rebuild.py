@@ -1,7 +1,7 @@
-"""Rebuild the search index (after a restore, or a change of nesting or stemmer) and merge FTS5 segments.
+"""Rebuild the search index, and merge its FTS5 segments on SQLite.
 
-A query opens every segment for each of its words. FTS5 writes one per commit and merges only some of them by itself;
-PostgreSQL needs no help.
+A rebuild is needed after a restore, or after a change to the hierarchies or the stemmer. FTS5 writes one segment per
+commit, and a query must open every segment, so merging them keeps searches fast. PostgreSQL needs no merging.
 """
 
 import itertools
@@ -51,7 +51,7 @@ def _ignore_progress(done: int, total: int) -> None:
 def rebuild_index(*, progress: Callable[[int, int], object] = _ignore_progress) -> int:
     """Refill the index tables and return the number of public contributions.
 
-    Readers see the old tables until it commits. A million contributions take a few minutes.
+    Readers see the old index until the rebuild commits. A million contributions take a few minutes.
     """
     with _without_indexes():
         _empty_tables()
@@ -138,7 +138,7 @@ def merge_fts_segments() -> int:
 
 @transaction.atomic
 def _run_merge_step(pages: int) -> bool:
-    """Return whether anything was merged. A negative `pages` asks to merge all segments into one."""
+    """Run one FTS5 merge step and return whether it merged anything. A negative `pages` merges all segments."""
     with connection.cursor() as cursor:
         before = _count_changes(cursor)
         _run_fts_command(cursor, "merge", pages)

@@ -41,7 +41,7 @@ class IndexLookup:
         self.middles: dict[int, tuple[float, float] | None] = {}
         self.large: set[int] = set()  # departments and regions, which get suffixed stems
         self.situations: dict[int, set[int]] = {}  # territories in which each situation has a lane
-        # Themes are combined on demand: caching every commune × theme would exhaust memory.
+        # Theme keys are not cached here, because every commune × theme pair would not fit in memory.
         self.lanes: dict[tuple[str, int, int | None, bool], list[tuple[int, int]]] = {}
 
     def load(self, contributions: Collection[Contribution]) -> None:
@@ -76,7 +76,7 @@ class IndexLookup:
             self.situations[situation.pk] = set(inside.values_list("inside_id", flat=True))
 
     def list_keys(self, contribution: Contribution) -> list[IndexKey]:
-        """Return a contribution's index keys; exercise data gets none in a public lane."""
+        """Return a contribution's index keys. Exercise data is never indexed in a public lane."""
         is_public = contribution.nature in PUBLIC_NATURES
         key = (contribution.kind, contribution.territory_id, contribution.situation_id, is_public)
         if key not in self.lanes:
@@ -199,7 +199,10 @@ def build_document(contribution: Contribution, lookup: IndexLookup) -> Document:
 
 
 def _list_regional_stems(document_: Document, large: Iterable[tuple[int, int]]) -> list[str]:
-    """Return the stems with each department and region suffix. A regional search then reads far fewer entries."""
+    """Return a copy of each stem for each enclosing department and region, with that area's suffix.
+
+    A search in one area then reads far fewer index entries.
+    """
     stems = sorted(set(f"{document_.title} {document_.body} {document_.names}".split()))
     suffixes = [engine.regional_suffix(*place) for place in large]
     return [stem + suffix for suffix in suffixes for stem in stems]

@@ -22,7 +22,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import queries as sms_queries
 
 CALLBACK_RETRY_DELAY = timedelta(minutes=30)
-# These supersede every pending notification about the match.
+# These events replace every pending notification about the match.
 FINAL_EVENTS = (Event.ENDED, Event.OVER, Event.PAUSED)
 
 
@@ -56,7 +56,7 @@ def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "",
 def request_new_consent(match: Match) -> None:
     """Ask the volunteer to agree to a new time or place.
 
-    If both sides had already agreed, also notify the requester of the change.
+    If both sides had already agreed, also tell the requester about the change.
     """
     mark = str(match.need.notifications.count())
     with translation.override(match.offer.contribution.language):
@@ -112,9 +112,9 @@ def notify_closed(need: Need) -> None:
 
 
 def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
-    """Remove one side's notifications of these events from the list of calls to make.
+    """Remove one side's notifications of these events from the calls that staff must make.
 
-    Safety warnings are kept, and so are cancellations of a match that the person was counting on.
+    Safety warnings are kept. So is the cancellation of a match that the person was counting on.
     """
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
@@ -135,7 +135,7 @@ def dismiss_after_closing(need: Need) -> None:
             each.text = _("Do not let this volunteer in.") if is_warning else _("The volunteer will not come.")
             each.save(update_fields=["text"])
             for email in OutgoingEmail.objects.filter(pk=each.letter_id or 0, sent_at=None, next_at__isnull=False):
-                email.once["words"] = each.text  # it still says that the request stays open
+                email.once["words"] = each.text  # the queued email would still say that the request stays open
                 email.save(update_fields=["once"])
             if not is_warning and need.stage not in (Stage.REFERRED, Stage.UNMET):
                 _supersede(cancellations.filter(pk=each.pk))
@@ -146,17 +146,19 @@ def supersede_pause_warnings(match: Match) -> None:
 
 
 def _supersede(notifications: QuerySet[Notification]) -> None:
-    """Mark notifications as superseded and cancel their queued emails, which could otherwise arrive after a later
-    warning."""
+    """Mark notifications as obsolete, and cancel their queued emails.
+
+    Those emails could otherwise arrive after a later warning and contradict it.
+    """
     messages_actions.cancel_emails(OutgoingEmail.objects.filter(pk__in=notifications.values("letter")))
     notifications.update(is_obsolete=True)
 
 
 @transaction.atomic
 def record_call(*, notification: Notification, user: User, is_reached: bool) -> None:
-    """Record a callback.
+    """Record that staff phoned a notification.
 
-    Unanswered calls to a requester are added up across all the notifications that staff must phone to that person.
+    For a requester, unanswered calls are counted per person rather than per notification.
     """
     need = lock_need(notification.need)
     notification.refresh_from_db()
@@ -202,7 +204,7 @@ def _create_and_send_notification(
     if contact is None or not (contact.email or contact.phone) or Notification.objects.filter(key=key).exists():
         return
     is_for_helper = recipient.kind == "offer"
-    # A warning about a former volunteer supersedes nothing: another match may be under way.
+    # A warning about a former volunteer replaces no notification, because another match may be under way.
     is_about_past = event == Event.PAUSED and match is not None and match.ended_at is not None
     if event in FINAL_EVENTS and not is_about_past:
         dismiss_callbacks(need, for_helper=is_for_helper)

@@ -35,10 +35,10 @@ def process_matches() -> int:
 def _notify_overdue() -> None:
     """Notify the requesters of overdue needs.
 
-    Needs flagged for danger are skipped, because somebody else may be reading the requester's messages.
+    Needs flagged for danger are skipped, because an abuser may be reading the requester's messages.
     """
     late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", due_at__lte=clock.now())
-    # A resident's report that no crisis room could take has no theme, and its author expects no volunteer.
+    # Skip residents' reports that became needs because no crisis room was open. Their authors expect no volunteer.
     for need in late.exclude(needs_review=True, contribution__theme=None):
         notifications.notify_overdue(need)
 
@@ -57,7 +57,7 @@ def _remind_or_expire(match: Match) -> bool:
     silent = [side for side, answer in ((False, match.needy_agrees), (True, match.helper_agrees)) if answer is None]
     informed = [side for side in silent if not _has_pending_callback(match, is_helper=side)]
     if clock.now() >= match.answer_by:
-        # If nobody has called the requester yet, the proposal does not expire: the volunteer who agreed is kept.
+        # A proposal does not expire until somebody has called the requester, so the volunteer who agreed is not lost.
         if match.helper_agrees and not informed:
             return False
         if match.helper_agrees and match.notifications.filter(called_at__gt=clock.now() - match.answer_delay).exists():

@@ -19,9 +19,11 @@ MAX_REPORT_LENGTH = 5000
 
 
 def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
-    """Put the match on hold. A reported volunteer gets no new match until a dispatcher has decided.
+    """Report a problem with a match, and put the match on hold.
 
-    A possible emergency reaches staff even if the report is refused."""
+    A reported volunteer gets no new match until a dispatcher has decided. If the report suggests an emergency, staff
+    are alerted even when the report itself is refused.
+    """
     description = core_text.clean(text)[:MAX_REPORT_LENGTH]
     if description and detector.may_be_in_danger(description):
         flag_need_as_urgent(need=match.need, text=description)
@@ -59,9 +61,9 @@ def _save_report(match: Match, is_helper: bool, description: str, *, author: str
 
 @transaction.atomic
 def decide_report(*, match: Match, keeps_apart: bool, user: User | None = None) -> Match:
-    """Uphold a report if `keeps_apart`, or else dismiss it and resume the match.
+    """Uphold a report if `keeps_apart` is true. Otherwise dismiss the report and resume the match.
 
-    Upholding it blocks the pair from being matched again, and a reported volunteer stays suspended.
+    After an upheld report, the two people are never matched again, and a reported volunteer stays suspended.
     """
     locked = workflow.lock_match(match)
     if not locked.is_reported:

@@ -23,9 +23,9 @@ ANSWERS = {"oui": True, "yes": True, "ok": True, "d accord": True, "non": False,
 
 
 def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Attach the SMS to each open need in which its sender takes part, and return whether there was any.
+    """Attach an SMS to each open need that involves its sender, and return whether there was such a need.
 
-    A plain yes or no to a proposal is instead applied as the answer.
+    If the SMS is a plain yes or no to a proposal, it is recorded as the sender's answer instead.
     """
     involved = list(_iter_involvements(message.number))
     if involved and _answer_proposal(message, [contact for _need, contact, _is_helper in involved]):

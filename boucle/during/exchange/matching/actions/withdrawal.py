@@ -1,7 +1,4 @@
-"""End the matches of a withdrawn need or offer and notify the other side.
-
-Closing a situation does not end any match.
-"""
+"""End the matches of a withdrawn need or offer, and notify the other side."""
 
 from django.db import transaction
 from django.utils.translation import gettext as _

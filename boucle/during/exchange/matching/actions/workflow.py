@@ -20,7 +20,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 WEEKLY_CHECK_DELAY = 3 * WEEK  # so that only one visit in four needs confirming
-WEEKLY_REPLACEMENT_DELAY = timedelta(days=2)  # to find somebody else when the next weekly visit has no date
+WEEKLY_REPLACEMENT_DELAY = timedelta(days=2)  # time to find another volunteer, when the next weekly visit has no date
 BOTH_SIDES = (False, True)
 
 
@@ -74,7 +74,7 @@ def _check_proposal(need: Need, offer: Offer, user: User | None) -> None:
 
 def _check_summary(need: Need, offer: Offer, summary: str) -> None:
     contact = identity.find_author_contact(need.contribution)
-    # A request made for a neighbour has their name only in its text, so every proper noun counts as a name.
+    # Treat every proper noun as private: in a request made for a neighbour, the name is only in the text.
     names = privacy.list_proper_nouns(f"{need.contribution.text}\n{summary}")
     detail = privacy.find_private_detail(
         text.fold(text.clean_line(summary)),
@@ -132,7 +132,7 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
 def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
     """Record one side's answer on whether the help took place.
 
-    Only the requester's confirmation closes the need. An urgent or weekly need stays open.
+    Only the requester's confirmation closes the need. An urgent or weekly need stays open even then.
     """
     locked = lock_match(match)
     need = locked.need
@@ -175,7 +175,7 @@ def _schedule_next_visit(need: Need) -> None:
 
 
 def end_match(match: Match, reason: str) -> Match:
-    """End a match that gave no help, put its need back in waiting, and notify staff. The caller holds the lock."""
+    """End a match that gave no help, set its need back to waiting, and notify staff. The caller must hold the lock."""
     match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
     match.save()
     need = match.need
@@ -226,9 +226,9 @@ def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
 
 
 def _reset_consent(match: Match) -> None:
-    """Put the match back to awaiting consent.
+    """Ask both sides to agree to the match again.
 
-    `agreed_at` stays set because both sides know each other's details, so either can still be reported.
+    `agreed_at` is kept, because the two sides already know each other's details and may still report each other.
     """
     match.standing, match.proposed_at = MatchStatus.ASKED, clock.now()
     match.helper_agrees = match.helper_says = match.checked_at = None
@@ -257,7 +257,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
         raise NotAllowedError(_("Say to which service it was handed over."))
     if user and locked.is_urgent:
         lower_urgency(need=locked, user=user)
-    is_withdrawn = not locked.is_open  # possibly by an abuser, who must not learn that a service is coming
+    is_withdrawn = not locked.is_open  # an abuser may have withdrawn it, and must not learn that a service is coming
     service = service if stage == Stage.REFERRED else ""
     save_need_fields(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
     notifications.dismiss_after_closing(locked)
@@ -283,7 +283,7 @@ def reopen_need(*, need: Need) -> Need:
 
 
 def lock_match(match: Match) -> Match:
-    """Lock the need, then the match: the same order as `close_need`."""
+    """Lock the need, then the match. `close_need` locks in the same order, which prevents deadlocks."""
     need = lock_need(match.need)
     locked = Match.objects.select_for_update(of=("self",)).select_related("offer__contribution").get(pk=match.pk)
     locked.need = need

@@ -1,4 +1,4 @@
-"""Admit participants, save their answers and submit ballots, which stay editable until the close."""
+"""Admit participants, save their answers and submit their ballots. A ballot can be edited until the round closes."""
 
 import secrets
 from contextlib import suppress
@@ -34,7 +34,7 @@ MAX_REASON_LENGTH = 2000
 def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     """Return the participant for an access code, creating the participant on the first visit.
 
-    `former` is a code that this device used before. If both codes belong to one panellist, the codes are merged. Raise
+    `former` is a code that this device used before. If both codes belong to one panellist, they are merged. Raise
     NotAllowedError for an invalid code, and AlreadyAnsweredError if the person already answered with another code.
     """
     participant, panellist = lookups.find_participant_by_code(code), lookups.find_panellist_by_code(code)
@@ -76,7 +76,7 @@ def _check_not_replaced(participant: Participant, panellist: Panellist | None) -
 def _record_first_visit(panellist: Panellist, participant: Participant) -> None:
     """Record a panellist's first visit. Unless the consultation is anonymous, link the panellist to the participant.
 
-    Opinion map votes need no submission, so opening the map already counts as having answered.
+    For an opinion map, the visit also counts as having answered, because there is no ballot to submit.
     """
     consultation = panellist.consultation
     panellist.came_on = panellist.came_on or attendance.get_privacy_safe_date(panellist)

@@ -1,4 +1,7 @@
-"""Record who took part in a round, for reminders. If anonymous, only counts are kept once the round closes."""
+"""Record who took part in a round, so that the others can be reminded.
+
+In an anonymous consultation, only counts are kept once the round closes.
+"""
 
 from collections import Counter
 from datetime import date
@@ -18,8 +21,8 @@ from boucle.together.consultations.queries import lookups
 def record_attendance(round_: Round, code: str, *, is_again: bool = False) -> None:
     """Record that the panellist who owns `code` took part in the round. Call it inside a transaction.
 
-    Raise NotAllowedError if the round has closed meanwhile, because a late row would never be purged. Also raise if
-    attendance is already recorded and `is_again` is false, which means that the person used another code.
+    Raise NotAllowedError if the round has closed meanwhile, because a late row would never be purged. Unless `is_again`
+    is true, also raise if the panellist already took part, which they must have done with another code.
     """
     validators.require_open_round(Round.objects.select_for_update(no_key=True).get(pk=round_.pk))
     panellist = lookups.find_panellist_by_code(code)

@@ -1,7 +1,7 @@
 """Issue additional access codes, and create or merge their participants.
 
-Panellists and participants store different hashes of a code, so a new code creates a new participant unless its holder
-also presents an earlier one. A person submits one ballot per round, whichever code they use.
+Nothing in the database links a panellist to a participant. A new code therefore creates a new participant, unless its
+holder also presents an earlier code. A person submits one ballot per round, whichever code they use.
 """
 
 import secrets
@@ -15,7 +15,7 @@ from boucle.together.consultations.ballots import codes
 from boucle.together.consultations.models import Panellist, PanelPass, Participant, ParticipantPass
 from boucle.together.consultations.queries import lookups
 
-ANONYMITY_SET_SIZE = 20  # a panellist who gets a new code is hidden among this many
+ANONYMITY_SET_SIZE = 20  # the number of panellists among whom the one who gets a new code is hidden
 
 
 class AlreadyAnsweredError(NotAllowedError):
@@ -23,10 +23,10 @@ class AlreadyAnsweredError(NotAllowedError):
 
 
 def issue_codes(panellists: Iterable[Panellist]) -> dict[int, str]:
-    """Create a new access code for each panellist and return the codes by panellist id. Earlier codes remain valid.
+    """Create a new access code for each panellist, and return the codes by panellist id. Earlier codes stay valid.
 
-    In an anonymous consultation, the other panellists get decoy rows. Without decoys, the one person who got a new code
-    could be matched with the one new participant. If only one code is issued, only a sample of the others get decoys.
+    In an anonymous consultation, other panellists get decoy rows. Otherwise the one person with a new code could be
+    matched with the one new participant. When a single code is issued, only a sample of the panel gets decoys.
     """
     people = list(panellists)
     new_codes = {panellist.pk: codes.generate_code() for panellist in people}

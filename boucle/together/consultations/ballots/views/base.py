@@ -114,7 +114,7 @@ def render_overview(
 
 
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
-    """Return whether an invitee is past a Delphi's first round without having submitted any ballot.
+    """Return whether an invitee has submitted no ballot although the Delphi is past its first round.
 
     Such a person may have answered earlier with another access code.
     """

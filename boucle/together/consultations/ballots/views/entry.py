@@ -101,8 +101,8 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 def participant_home(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show what the participant has to do now.
 
-    If the round has a single unanswered item, redirect to that item. The overview is still shown if it has something to
-    read first, or if the consultation accepts statements.
+    If the round has a single unanswered item, redirect to that item. There is no redirect if the overview has something
+    to read first, or if the consultation accepts statements.
     """
     round_ = lookups.find_open_round(participant.consultation)
     if round_ is None or participant.consultation.has_ended or participant.consultation.method == Method.OPINIONS:

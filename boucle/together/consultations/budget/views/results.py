@@ -159,9 +159,9 @@ def _format_vote_cells(ballot: queries.CastBallot, kind: str) -> list[str]:
 
 
 def _get_voting_method_column(consultation: Consultation, box: queries.BallotBox) -> list[str]:
-    """Return `["voting_method"]`, the column that tells paper ballots from online ones.
+    """Return `["voting_method"]`, the CSV column that distinguishes paper ballots from online ones.
 
-    Return [] if there are too few paper ballots or too few online ballots to keep voters anonymous.
+    Return [] if either kind of ballot is so rare that the column could identify voters.
     """
     return ["voting_method"] if min(box.paper_count, box.online_count) >= consultation.minimum_cell else []
 

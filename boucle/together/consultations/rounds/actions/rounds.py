@@ -65,10 +65,10 @@ def plan_round(
 
 @transaction.atomic
 def open_round(*, round: Round, by: lifecycle_rules.Principal) -> Round:  # noqa: A002  # the model's name
-    """Open a planned round and email the panel; the first round locks the rule and publishes the consultation.
+    """Open a planned round and email the panel.
 
-    Raise NotAllowedError if this round has no items, another round is open, the stopping rule forbids another round, or
-    the panel is too small.
+    Opening the first round also locks the rule and publishes the consultation. Raise NotAllowedError if the round has
+    no items, another round is open, the stopping rule forbids another round, or the panel is too small.
     """
     consultation = lock_consultation(round.consultation)
     _check_facilitator_or_system(consultation, by)
@@ -175,14 +175,14 @@ def _try_as_system(action: Callable[..., Round], round_: Round) -> int:
     try:
         action(round=round_, by=lifecycle_rules.SYSTEM)
     except (NotAllowedError, lifecycle_rules.ForbiddenError):
-        return 0  # another worker was faster, or the facilitator must act: the page says why
+        return 0  # another worker did it first, or the facilitator must fix something that the page explains
     return 1
 
 
 def save_round_verdicts(*, consultation: Consultation, round: Round) -> list[Item]:  # noqa: A002  # the model's name
-    """Save the verdict and round of settled items, and clear them on items that are no longer settled.
+    """Save the verdict of each item that this round settled, and clear that of items that are no longer settled.
 
-    Settled items are not proposed for the next round. Runs in the transaction that closes the round.
+    Settled items are not proposed for the next round. This runs in the transaction that closes the round.
     """
     answers = queries.load_answers(consultation)
     settled = []

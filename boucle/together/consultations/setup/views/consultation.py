@@ -100,7 +100,7 @@ class SettingsForm(forms.Form):
 
 
 class CreateConsultationForm(SettingsForm):
-    """Create a consultation. It adds to the settings the fields that cannot be changed later, such as the method."""
+    """A form to create a consultation. It has the editable settings, plus those that cannot change later."""
 
     method = forms.ChoiceField(
         label=gettext_lazy("Method"),

@@ -28,7 +28,7 @@ MAX_BUDGET = 10**12
 
 
 class RuleForm(forms.Form):
-    """Base form of a rule; keys that have no field are preserved."""
+    """Base form for a decision rule. Rule keys that have no form field are kept unchanged."""
 
     def __init__(self, *args: Any, rule: Mapping[str, Any], **options: Any) -> None:
         self.current_rule = dict(rule)

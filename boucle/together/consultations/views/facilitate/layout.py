@@ -79,7 +79,10 @@ def get_facilitated_or_404(
 def render_page(
     request: HttpRequest, consultation: Consultation, template: str, context: dict[str, Any], *, status: int = 200
 ) -> HttpResponse:
-    """Render `consultations/<template>.html` with the tabs. A bound form in the context makes the status 422."""
+    """Render `consultations/<template>.html` with the facilitator's tabs.
+
+    The status is 422 if the context holds a bound form, which means that the form had errors.
+    """
     if any(isinstance(value, BaseForm) and value.is_bound for value in context.values()):
         status = HTTPStatus.UNPROCESSABLE_ENTITY
     can_coordinate = accounts_rules.can_coordinate(request.user, consultation.contribution.territory_id)

@@ -91,7 +91,7 @@ def create_cards_from_paper(*, step: Step, user: User, text: str, lane: int = 0,
 def update_card_text(*, card: Card, text: str, author: Participant) -> Card:
     """Change a card's text, on behalf of its author.
 
-    The text is frozen once the card is grouped or another card derives from it.
+    This is not allowed once the card is grouped or another card derives from it.
     """
     locked = lock_card(card)
     rules.check_accepts_input(locked.step)

@@ -196,7 +196,7 @@ def end_workshop(*, workshop: Workshop, user: User) -> Workshop:
     if not locked.is_open:
         raise NotAllowedError(_("It has not begun: there is nothing to end."))
     locked.stage, locked.ended_at = Stage.ENDED, clock.now()
-    locked.reported_at = None  # cards added since an earlier publication have not been previewed
+    locked.reported_at = None  # unpublish the report, which may now have cards that nobody has previewed
     locked.save(update_fields=["stage", "ended_at", "reported_at"])
     _broadcast_step(locked)
     return locked
@@ -213,7 +213,8 @@ def set_report_public(*, workshop: Workshop, user: User, is_public: bool) -> Wor
     locked.save(update_fields=["reported_at"])
     _broadcast_step(locked)
     if is_public:
-        emails.notify_participants(locked, Template.WORKSHOP_OVER, dedupe_key="")  # once, however often it is published
+        # Sent only once, even if the report is published again.
+        emails.notify_participants(locked, Template.WORKSHOP_OVER, dedupe_key="")
     return locked
 
 

@@ -1,1 +1,0 @@
-"""Demo data seeding for dominoes."""
