@@ -20,6 +20,7 @@ class Column:
     name: str
     meaning: Any  # lazy translation
     read: Callable[[Any], Any]
+    added_on: str = ""  # ISO date; set it on a new column, so that it goes after the released CSV columns
 
 
 @dataclass(frozen=True)

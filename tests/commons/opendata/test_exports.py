@@ -1,6 +1,7 @@
 """Exports: the rows of the list and no others, the public fields and no others."""
 
 import csv
+import dataclasses
 import io
 import json
 import uuid
@@ -13,7 +14,7 @@ from django.test import Client
 from boucle.commons.opendata.exports import atom, columns
 from boucle.foundation.core import csv_writer
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle import jobs, rules
+from boucle.foundation.lifecycle import jobs, registry, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Nature
@@ -209,6 +210,15 @@ def test_every_column_has_a_meaning_and_one_name() -> None:
     names = [column.name for column in columns.list_columns()]
     assert len(names) == len(set(names))
     assert all(str(column.meaning) for column in columns.list_columns())
+
+
+def test_dated_columns_go_last_and_move_no_other(monkeypatch: pytest.MonkeyPatch) -> None:
+    before = [column.name for column in columns.list_columns()]
+    dates = {"newer": "9999-02-01", "title": "9999-01-01", "older": "9999-01-01"}
+    added = [registry.Column(name, "", str, added_on=day) for name, day in dates.items()]
+    kind = registry.get_kind("initiative")
+    monkeypatch.setitem(registry.KINDS, kind.code, dataclasses.replace(kind, columns=[*added, *kind.columns]))
+    assert [column.name for column in columns.list_columns()] == [*before, "older", "newer"]
 
 
 def test_timestamps_are_in_utc(bron: Territory, fiches: list[Contribution], client: Client) -> None:

@@ -78,10 +78,18 @@ HXL_TAGS: Mapping[str, str] = {
 
 
 def list_columns() -> list[Column]:
-    """Return the columns of all kinds. A name that is listed several times takes its last position."""
+    """Return the columns of all kinds in CSV order, each name once.
+
+    The undated columns come first, kind after kind, and a name that several kinds use takes its last position. The
+    columns that have `added_on` follow by date, so that adding a column never moves another.
+    """
     kinds = sorted(registry.KINDS.values(), key=lambda kind: kind.number)
     named = [*SHARED_COLUMNS, *(column for kind in kinds for column in kind.columns)]
-    return list({column.name: column for column in reversed(named)}.values())[::-1]
+    undated = {column.name: column for column in reversed(named) if not column.added_on}
+    found = dict(reversed(undated.items()))
+    for column in sorted(named, key=attrgetter("added_on")):
+        found.setdefault(column.name, column)
+    return list(found.values())
 
 
 @lru_cache
