@@ -114,9 +114,8 @@ def record_call(
 ) -> Callee:
     """Record the outcome of a call or a visit, and schedule the next call in `hours`.
 
-    `has_answered` is True if the person answered and asked to be called again. `knows_emergency` is True if the user's
-    page showed that the person has an emergency. If it is False, recording the person as safe does not end the
-    emergency.
+    `has_answered` is True if the person answered and asked to be called again. A safe outcome ends the person's
+    emergency only if `knows_emergency` is True, which means that the user's page showed that emergency.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.now()
