@@ -1,5 +1,5 @@
 "use strict";
-// A button that copies a message, and the number of signs while it is written. Without this file both texts are there.
+// A button that copies a message, and a live character count.
 for (const button of document.querySelectorAll("[data-copy]")) {
   const text = document.getElementById(button.dataset.copy);
   button.hidden = !navigator.clipboard;

@@ -1,4 +1,4 @@
-// The slider moves the cursor at once and asks the server for that hour; the map can move. Without it, forms do both.
+// The time slider and interactive map of a run. Without JavaScript, forms do the same.
 (function () {
   'use strict';
   var form = document.getElementById('moment');

@@ -1,4 +1,4 @@
-// Keeps, refreshes and deletes the copy of a plan on this device. Without it the page says how to save one by hand.
+// Buttons to save, refresh and delete a plan's offline copy. Without JavaScript, the page explains how to save it.
 "use strict";
 (() => {
   const box = document.querySelector("#copie");

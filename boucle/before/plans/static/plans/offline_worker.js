@@ -1,5 +1,5 @@
-// Keeps copies of plans for the crisis staff, and answers with them when there is no network. Read only.
-// A plan has two pages here: with people's details, until the moment that the server gave; without them, after it.
+// Service worker that caches plans for crisis staff, and serves them when there is no network.
+// Each plan is cached twice: with contact details until an expiry set by the server, and without them.
 "use strict";
 
 const SHELF = "boucle-plans";
@@ -27,7 +27,7 @@ self.addEventListener("message", event => {
 const whole = plan => new URL(`${plan}offline/copy/`, self.location).href;
 const lasting = plan => new URL(`${plan}offline/lasting/`, self.location).href;
 
-// The network first; a copy when there is none. Whoever may no longer read the plan keeps no copy of it.
+// Try the network first, then the cache. Delete the copy if the user may no longer read the plan.
 async function navigate(event, plan) {
   const isCopy = [whole(plan), lasting(plan)].includes(event.request.url);
   try {
@@ -51,7 +51,7 @@ async function kept(url) {
   return found || undefined;
 }
 
-// People's details stay on a device for as long as the server said, and are then deleted.
+// Delete the copies with contact details once they have expired.
 async function expire(plan) {
   const copy = await kept(whole(plan));
   if (copy && Date.parse(copy.headers.get("X-Contacts-Until")) < Date.now()) await remove(whole(plan));
@@ -61,7 +61,7 @@ async function remove(url) {
   return (await caches.open(SHELF)).delete(url);
 }
 
-// All of it, or the copy that was there before.
+// Save the whole plan. If any download fails, the previous copy is kept.
 async function keep(plan) {
   const pages = await Promise.all([whole(plan), lasting(plan)].map(taken));
   const text = await pages[0].clone().text();
@@ -83,7 +83,7 @@ async function forget(plan) {
   return null;
 }
 
-// When the copy was made, until when it names people, how many bytes it takes; null where there is none.
+// Return the copy's date, the expiry of its contact details and its size, or null if there is no copy.
 async function look(plan) {
   const copy = await shown(plan);
   if (!copy) return null;

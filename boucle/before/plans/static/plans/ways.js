@@ -1,4 +1,4 @@
-// The number beside a slider follows it; a slider that moves ticks its box. Without this, nothing that is sent changes.
+// Show each slider's value beside it, and tick a slider's box when it moves.
 (function () {
   'use strict';
   document.querySelectorAll('.place').forEach(function (place) {

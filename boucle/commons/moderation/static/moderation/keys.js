@@ -1,4 +1,4 @@
-// Shortcuts of the desk: one key each, never inside a field, switched off for good by whoever wishes.
+// Single-key shortcuts for moderation. They are ignored inside fields, and users can turn them off.
 (() => {
   "use strict";
   const STORE = "boucle-keys";
@@ -23,7 +23,7 @@
   const isField = (target) => target instanceof Element
     && (target.closest("input, textarea, select, [contenteditable]") !== null);
 
-  // A summary opens and gives its field the focus; anything else is pressed.
+  // Click the element. For a <summary>, open it and focus its field instead.
   const press = (element) => {
     if (element.tagName !== "SUMMARY") return element.click();
     const details = element.parentElement;

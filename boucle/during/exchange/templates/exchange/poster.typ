@@ -1,4 +1,4 @@
-// For a stairwell: how to join the circle of a building, a street, a village.
+// A poster that explains how to join a circle of neighbours.
 #import "base.typ": *
 #set page(paper: "a4", margin: 20mm)
 #show: base.with(language: content.language, size: 16pt)

@@ -1,4 +1,4 @@
-// A5: a need written by hand, for whoever has no telephone or no wish to use it.
+// An A5 form to request help on paper.
 #import "base.typ": *
 #let words = content.words
 #set page(paper: "a5", margin: 11mm)

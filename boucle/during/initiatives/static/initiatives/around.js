@@ -1,9 +1,9 @@
-// "Around me": asks the device where it is, on a click only, and goes to the same list around that point.
+// The "Around me" button: on click, get the device's position and reload the list around it.
 (function () {
   'use strict';
   var button = document.getElementById('autour');
   var said = document.getElementById('autour-dit');
-  if (!button || !navigator.geolocation || !window.isSecureContext) return; // browsers refuse it over plain HTTP
+  if (!button || !navigator.geolocation || !window.isSecureContext) return; // browsers refuse geolocation over plain HTTP
   button.hidden = false;
   button.addEventListener('click', function () {
     said.textContent = button.dataset.wait;
@@ -15,7 +15,7 @@
       location.search = query.toString();
     }, function () { said.textContent = button.dataset.refused; }, { timeout: 15000, maximumAge: 60000 });
   });
-  // The home page's "Open near me" is that click. The fragment is dropped, so that going back does not ask again.
+  // The home page's "Open near me" link counts as a click. Remove its fragment, so that Back does not ask again.
   if (location.hash === '#near') {
     history.replaceState(null, '', location.pathname + location.search);
     button.click();

@@ -1,4 +1,4 @@
-// The print button, for those whose browser has a printer.
+// Enable the print button.
 (function () {
   'use strict';
   var button = document.getElementById('imprimer');

@@ -1,4 +1,4 @@
-// A draft kept on this device when asked for.
+// Save a draft of the form on this device, if the user asks for it.
 (function () {
   'use strict';
   var form = document.getElementById('proposer');

@@ -1,4 +1,4 @@
-// What was kept on this device has been sent: forget it.
+// The form was submitted, so delete its draft from this device.
 (function () {
   'use strict';
   try { localStorage.removeItem('boucle:' + location.pathname); } catch (error) { /* no storage here */ }

@@ -1,4 +1,4 @@
-// A leaflet: A4 in three columns, to fold. What people typed is data here, never markup.
+// A folding A4 leaflet in three columns. User text arrives as data, never as markup.
 #import "base.typ": *
 #set document(title: content.title)
 #show: base.with(language: content.language, size: 10pt)

@@ -1,4 +1,4 @@
-// Signing out deletes what this device keeps. When something written here has not left yet, the page says so first.
+// Signing out deletes this device's offline data. Warn first if some of it has not been sent yet.
 "use strict";
 (() => {
   const warning = document.querySelector("#unsent");

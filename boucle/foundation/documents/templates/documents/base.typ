@@ -17,7 +17,7 @@
   [#note #h(1fr) #counter(page).display("1 / 1", both: true)]
 }
 
-// On every page but the first.
+// The header of every page except the first.
 #let page-header(note) = context if counter(page).get().first() > 1 {
   set text(size: 8.5pt, fill: grey)
   note
@@ -25,7 +25,7 @@
   line(length: 100%, stroke: hair)
 }
 
-// Markdown, parsed into a tree of nodes.
+// Render Markdown that was parsed into a tree of nodes.
 #let inline(nodes) = nodes.map(node => {
   let inside() = inline(node.children)
   if node.kind == "text" { node.text }

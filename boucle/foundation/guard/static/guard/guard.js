@@ -1,10 +1,10 @@
-// A proof of work when the network has sent much: solved while the person writes; the form waits for it when they are
-// faster.
+// Solve a proof of work while the user fills in the form, if the server asks for one. If the user finishes first, the
+// submission waits for the proof.
 (function () {
   'use strict';
   var form = document.querySelector('form[data-challenge]');
   if (!form || !window.Worker) return;
-  var MAX_WAIT = 15000; // milliseconds; without a proof, the server says what to do
+  var MAX_WAIT = 15000; // milliseconds; the form is then sent without a proof
   var isDone = false;
   var waiting = null;
 

@@ -1,5 +1,5 @@
-// A worker that finds the number of a proof of work: SHA-256 of salt and number, as ALTCHA asks.
-// SHA-256 (FIPS 180-4) is written out because `crypto.subtle` does not exist over plain HTTP.
+// Web worker that solves an ALTCHA proof of work: it finds the number whose SHA-256, with the salt, matches.
+// SHA-256 (FIPS 180-4) is implemented here because `crypto.subtle` is not available over plain HTTP.
 'use strict';
 const PRIMES = [];
 for (let n = 2; PRIMES.length < 64; n += 1) if (PRIMES.every(prime => n % prime)) PRIMES.push(n);

@@ -1,4 +1,4 @@
-// The moving map: Leaflet is loaded on a press, or with vue=carte once the list is there. Nothing leaves this site.
+// The interactive map of a list. Leaflet is loaded on a click, or at once if the URL has vue=carte.
 (function () {
   'use strict';
   var figure = document.getElementById('carte');
@@ -46,7 +46,7 @@
 
     function write(side) { return side.toFixed(5); }
 
-    // The list of what lies in a box: what the page asked for otherwise stays.
+    // Search within a box, keeping the page's other filters.
     function search(zone) {
       var query = new URLSearchParams(location.search);
       ['ou', 'lat', 'lon', 'distance', 'apres', 'rang'].forEach(function (name) { query.delete(name); });

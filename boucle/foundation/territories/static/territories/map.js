@@ -1,8 +1,8 @@
-// What all moving maps share: Leaflet, loaded on a press only; streets, borders, where I am, what a pin says.
+// Code shared by all interactive maps: loading Leaflet on demand, tiles, borders, geolocation and popups.
 (function () {
   'use strict';
 
-  // Calls `ready` with the map that stands in the place of `old`, and what a page may do with it.
+  // Replace the element `old` with a map, then call `ready` with the map and its helper functions.
   window.boucleMap = function (holder, old, ready, failed) {
     var data = holder.dataset;
     data.styles.split(' ').forEach(function (address) {
@@ -36,14 +36,14 @@
       map.fitBounds([[ground.box[1], ground.box[0]], [ground.box[3], ground.box[2]]]);
       if (ground.svg) L.svgOverlay(borders(ground), ground.bounds, { className: data.tiles ? 'ground over' : 'ground' }).addTo(map);
       nameTowns(L, map, ground.towns);
-      // Paper is narrower than most screens: its middle stays in the middle.
+      // Resize the map for printing, so that it stays centred.
       window.matchMedia('print').addEventListener('change', function () { map.invalidateSize({ animate: false }); });
       ready(tools(L, map, place, data));
     }
   };
 
   function tools(L, map, place, data) {
-    var here = null; // a marker, once somebody has asked
+    var here = null; // the marker of the user's position, once located
     var isTelling = false;
     map.on('popupopen', function (event) {
       var link = event.popup.getElement().querySelector('.card a');
@@ -56,7 +56,7 @@
       place.focus({ preventScroll: true });
     });
 
-    // A button on the map; gives the button.
+    // Add a button to the map, and return it.
     function add(position, words, act) {
       var control = L.control({ position: position });
       var button = document.createElement('button');
@@ -72,12 +72,12 @@
       return button;
     }
 
-    // What a pin says when it is pressed.
+    // Attach a popup to a marker.
     function say(marker, card) {
       return marker.unbindPopup().bindPopup(card, { minWidth: 220, maxWidth: 280, autoPanPaddingTopLeft: [8, 108] });
     }
 
-    // The same from an address of this site, at once, with how far it is from whoever asked where they are.
+    // Fetch a marker's popup from a URL and open it, adding the distance from the user if they are located.
     function tell(marker, address) {
       fetch(address).then(function (answer) {
         if (!answer.ok) throw new Error(answer.status);
@@ -117,12 +117,12 @@
       : kilometres.toLocaleString(language, { maximumFractionDigits: kilometres < 10 ? 1 : 0 }) + ' km';
   }
 
-  // Servers of others ask which site shows their tiles: they learn its name, and not the page.
+  // Third-party tile servers require a referrer. Send only the site's origin, not the page's URL.
   function elsewhere(L, data) {
     return L.tileLayer(data.tiles, { attribution: data.attribution, maxZoom: 19, referrerPolicy: 'strict-origin' });
   }
 
-  // The tiles of this server: drawings kept for some zooms, and shown larger at those between and beyond.
+  // This server's tiles are SVG stored for some zooms only. They are enlarged for the other zooms.
   function streets(L, data) {
     var zooms = data.zooms.split(' ').map(Number);
 
@@ -138,7 +138,7 @@
       getTileUrl: function (tile) {
         return L.Util.template(this._url, { z: kept(tile.z), x: tile.x, y: tile.y });
       },
-      // While new tiles load, those of the zoom before stay under them.
+      // While new tiles load, those of the previous zoom stay visible under them.
       _retainParent: function (x, y, z, least) {
         var step = Math.pow(2, kept(z) - kept(z - 1));
         var tile = this._tiles[Math.floor(x / step) + ':' + Math.floor(y / step) + ':' + (z - 1)];
@@ -160,7 +160,7 @@
     return new Streets(data.tiles, { attribution: data.attribution, minZoom: zooms[0], maxZoom: 19 });
   }
 
-  // Those that no tile names: the largest first, and at each zoom those that there is room for beside the others.
+  // Label the towns that the tiles do not name, largest first, skipping labels that would overlap.
   function nameTowns(L, map, towns) {
     var layer = L.layerGroup().addTo(map);
 

@@ -1,4 +1,4 @@
-// A point put on a map by a press; around it a circle, where a field says how many kilometres.
+// Pick a point by clicking on a map. If the form has a radius field, draw that circle around the point.
 (function () {
   'use strict';
   var holder = document.getElementById('epingle');

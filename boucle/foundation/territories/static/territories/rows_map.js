@@ -1,4 +1,4 @@
-// The rows of a table on a map: each that has `data-lat` becomes a pin, which says what its row says.
+// Show a table's rows on a map. Each row with `data-lat` becomes a pin whose popup repeats the row.
 (function () {
   'use strict';
   var figure = document.getElementById('carte');
@@ -10,7 +10,7 @@
     window.boucleMap(figure, button, draw, function () { button.disabled = false; });
   });
 
-  // Looked for again at each press: a live page may have changed its list.
+  // Find the rows again at each click, because a live page may have changed them.
   function findRows() {
     return Array.prototype.slice.call(document.querySelectorAll('[data-lat]'));
   }
@@ -30,7 +30,7 @@
     shown.place.focus();
   }
 
-  // The name with its links, then each cell under its heading, then how to go there.
+  // A popup has the row's name and links, its other cells under their headings, and directions.
   function describe(row) {
     var card = document.createElement('div');
     card.className = 'card';

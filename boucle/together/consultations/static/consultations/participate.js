@@ -1,4 +1,4 @@
-// Comfort for participants: what is typed survives a lost network, counts follow the finger. Everything works without.
+// Optional enhancements for participants: drafts and votes survive a lost network, and totals update live.
 (function () {
   'use strict';
   var said = document.getElementById('hors-ligne');
@@ -23,7 +23,7 @@
     return field ? field.value : '';
   }
 
-  // What waits for the network, oldest first: {url, body}. The server's answer is what takes a line away.
+  // Requests waiting for the network, oldest first: {url, body}. Each is removed once the server has answered it.
   function queue(url, body) {
     var waiting = read('waiting') || [];
     waiting.push({ url: url, body: body });
@@ -54,7 +54,7 @@
   sendWaiting();
   setInterval(sendWaiting, 20000);
 
-  // A form keeps what is typed until the server has taken it: another page came after it, and nothing was refused
+  // Keep a form's draft until the server accepts it, which shows as a different page without errors.
   var gone = read('submitted');
   var here = document.querySelector('form[data-keep]');
   if (gone && !document.querySelector('main [role=alert]') && !(here && here.dataset.keep === gone)) {
@@ -96,7 +96,7 @@
     });
   });
 
-  // Votes without network: kept, and the next statement of those that came with the page
+  // Offline voting: queue the vote, and show the next of the statements embedded in the page.
   function nextOffline(form) {
     var list = document.getElementById('suite');
     var ahead = list ? JSON.parse(list.textContent).slice(1) : [];
@@ -122,7 +122,7 @@
   document.addEventListener('htmx:sendError', keepVote);
   document.addEventListener('htmx:timeout', keepVote);
   document.addEventListener('htmx:responseError', function (event) {
-    if (event.detail.xhr.status < 500) location.reload(); // the whole page says what happened
+    if (event.detail.xhr.status < 500) location.reload(); // the reloaded page explains the error
     else keepVote(event);
   });
   document.addEventListener('htmx:beforeRequest', function (event) {
@@ -131,7 +131,7 @@
     keepVote(event);
   });
 
-  // A ballot: what is left, as one goes
+  // Ballots: show the remaining dots or budget.
   var ballot = document.querySelector('form[data-ballot]');
   if (ballot) {
     var till = ballot.querySelector('[data-till]');
@@ -172,7 +172,7 @@
     count();
   }
 
-  // A ranking: the list itself is the order
+  // Rankings: reorder the list itself.
   var ranking = document.querySelector('.ranking');
   if (ranking) {
     var lines = function () { return Array.from(ranking.children); };
@@ -205,7 +205,7 @@
     });
   }
 
-  // A point on two axes: the picture follows the numbers, and a press on it gives them
+  // Two-axis placements: keep the chart and the number fields in step.
   var plane = document.querySelector('.plane');
   if (plane) {
     var across = document.getElementById('id_across'), up = document.getElementById('id_up');

@@ -1,4 +1,4 @@
-// The report of a consultation. Its content comes as JSON in `sys.inputs.content`.
+// A consultation's report. The content is JSON in `sys.inputs.content`.
 #import "base.typ": *
 #let report = content.report
 #let words = content.words
@@ -19,7 +19,7 @@
 
 #text(fill: luma(90))[#report.method · #report.place · #report.made_on]
 
-// Words take room by their length, and stand at the left; figures take what they need, and stand at the right.
+// Text columns are left-aligned and share the width by length. Number columns are right-aligned and fit their content.
 #let short = 26
 #let longest(shown, at) = calc.max(0, ..shown.rows.map(row => row.at(at).clusters().len()))
 #let are-figures(shown, at) = {

@@ -1,5 +1,5 @@
-// The board while it is open: cards of others appear, the clock runs, forms are sent without leaving the page. What is
-// being written stays through a lost network and a new step.
+// The live board: show other people's cards, run the timer and submit forms without reloading. Drafts survive a lost
+// network and a change of step.
 (function () {
   'use strict';
   var page = document.querySelector('[data-live]');
@@ -39,7 +39,7 @@
     if (place) place.textContent = place.textContent.replace(/\d+/, number);
   }
 
-  // The clock
+  // Timer
 
   var clock = document.querySelector('.clock[data-seconds]');
   var timer = null;
@@ -57,14 +57,14 @@
   }
   if (clock) startClock(Number(clock.dataset.seconds), clock.dataset.paused !== undefined);
 
-  // What is being written
+  // Drafts
 
   document.querySelectorAll('form[data-draft]').forEach(function (form) {
     var text = form.querySelector('textarea');
     var name = 'workshop-draft-' + form.dataset.draft;
     text.value = text.value || window.sessionStorage.getItem(name) || '';
     text.addEventListener('input', function () { window.sessionStorage.setItem(name, text.value); });
-    if (!form.querySelector('.said')) { // sent as a page: the next one begins empty
+    if (!form.querySelector('.said')) { // a full-page submission: clear the draft
       form.addEventListener('submit', function () { window.sessionStorage.removeItem(name); });
     }
     form.addEventListener('queued', function () {

@@ -1,5 +1,5 @@
-// Cards are dragged with a mouse: into another column, or onto a card that says the same. The forms of the page do the
-// same for a keyboard and a finger.
+// Drag cards with a mouse, into another column or onto a similar card. Keyboard and touch users do the same with the
+// page's forms.
 (function () {
   'use strict';
   var board = document.querySelector('[data-move], [data-group]');
@@ -7,7 +7,7 @@
   if (!board || !token) return;
   var dragged = null;
 
-  // Listened to on the board: cards come and go while it is open.
+  // The listeners are on the board, because cards are added and removed while it is open.
   board.addEventListener('pointerdown', function (event) {
     var card = event.target.closest('[data-card]');
     if (card) card.draggable = true;
@@ -37,7 +37,7 @@
     }
   });
 
-  // Where the card may be dropped: on another one, or on a column.
+  // Return the drop target, which is another card or a column.
   function find(event) {
     if (!dragged) return null;
     var place = event.target.closest(board.dataset.group ? '[data-card]' : '.lane');

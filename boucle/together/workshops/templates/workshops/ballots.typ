@@ -1,4 +1,4 @@
-// Ballots to cut, four a sheet: the cards of a step with boxes to mark, and the address for whoever has a telephone.
+// Paper ballots, four per sheet: a step's cards with boxes to tick, and the URL to vote online.
 #import "base.typ": *
 #set page(paper: "a4", margin: 8mm)
 #show: base.with(language: content.language, size: 9pt)

@@ -1,4 +1,4 @@
-// The board of a step on A3: every card as it stands, over as many pages as it takes, and room to write.
+// A step's board on A3 pages, with every card and room to write.
 #import "base.typ": *
 #set page(paper: "a3", flipped: true, margin: 12mm)
 #show: base.with(language: content.language, size: 13pt)

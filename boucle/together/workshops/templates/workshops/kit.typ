@@ -1,4 +1,4 @@
-// For whoever facilitates: the agenda on one page, then cards to cut, each with the code of the workshop.
+// The facilitator's kit: a one-page agenda, then blank cards to cut out, each with the workshop's code.
 #import "base.typ": *
 #set page(paper: "a4", margin: 14mm)
 #show: base.with(language: content.language, size: 10pt)

@@ -1,4 +1,4 @@
-// What came out of a workshop: its projects, then the board of each step.
+// A workshop's report: its projects, then the board of each step.
 #import "base.typ": *
 #set document(title: content.title)
 #set page(paper: "a4", margin: 20mm, numbering: "1")

@@ -1,4 +1,4 @@
-// A format of a debrief, to be filled by hand. Its content comes as JSON in `sys.inputs.content`.
+// A debrief format, to fill in by hand. The content is JSON in `sys.inputs.content`.
 #import "base.typ": *
 #let words = content.words
 #let label(it) = text(size: 0.85em, fill: grey, it)
@@ -15,7 +15,7 @@
 #show heading.where(level: 1): set text(size: 13.5pt)
 #show heading.where(level: 1): set block(above: 1.7em, below: 0.7em)
 
-// The lines of a screen are closer than those of a hand: two questions fill a page.
+// Handwriting needs more room than text on a screen, so print extra lines.
 #let ruled(count) = for _ in range(int(calc.round(count * 1.3))) { block(above: 0.92cm, below: 0pt, line(length: 100%, stroke: hair)) }
 #let lines-of(columns, rows, head: (), aligned: left, tall: 0pt) = table(
   columns: columns, align: aligned,
@@ -54,7 +54,7 @@
 
 #pagebreak(weak: true)
 #for step in content.steps {
-  // The question and room to answer it stay on one page.
+  // Keep a question and its answer lines on one page.
   block(breakable: false, width: 100%, below: 1.5em)[
     #heading(level: 1, step.title)
     #block(above: 0.4em, below: 0.7em, label(dotted(..step.marks)))

@@ -1,4 +1,4 @@
-// A publication of the library. Its content comes as JSON in `sys.inputs.content`.
+// A library publication. The content is JSON in `sys.inputs.content`.
 #import "base.typ": *
 
 #set document(title: content.title)

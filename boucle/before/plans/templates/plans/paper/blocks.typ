@@ -1,4 +1,4 @@
-// The blocks of a printed plan, one function each. Whatever people typed comes as a string, never as markup.
+// The blocks of a printed plan, one function each. User text arrives as strings, never as markup.
 #import "base.typ": *
 #let rule = 0.6pt + luma(150)
 #let label(it) = text(size: 0.82em, fill: grey, it)
@@ -11,19 +11,19 @@
   ]
 } else { markdown(shown.text) }
 
-// Tables: columns of words take room by their length, figures what they and the words above them need
+// Tables. Text columns share the width by length; number columns fit their content and header.
 #let characters(value) = value.clusters().len()
 #let longest(shown, at) = calc.max(0, ..shown.rows.map(row => row.at(at).split("\n").map(characters)).flatten())
 #let width(shown, at) = {
   let length = longest(shown, at)
-  if at > 0 and length == 0 { 12fr } // to be written by hand
+  if at > 0 and length == 0 { 12fr } // an empty column, to fill in by hand
   else if shown.numbers.at(at, default: false) {
     calc.max(length, ..shown.head.at(at).split(regex("[\\s\u{a0}]")).map(characters)) * 0.58em + 9pt
   }
   else if at > 0 and length <= 9 { auto } else { calc.clamp(length, if at == 0 { 24 } else { 14 }, 60) * 1fr }
 }
 #let cell(words) = words.split("\n").join(linebreak())
-// The name of a row is bold, the text below it is not.
+// A row's name is bold, but not the text below it.
 #let named(words) = {
   let (first, ..rest) = words.split("\n")
   strong(first)
@@ -60,7 +60,7 @@
 
 #let begins(shown, words) = if shown.trigger != "" [#strong(words.begins) #shown.trigger]
 
-// On one page, unless it alone would fill one.
+// An action card stays on one page unless it has many steps.
 #let card(shown, words) = block(width: 100%, above: 1.4em, inset: 10pt, stroke: 0.9pt, breakable: shown.steps.len() > 12)[
   #block(sticky: true)[#text(size: 1.15em, strong(shown.title)) #h(1fr) #label(shown.role)]
   #begins(shown, words)

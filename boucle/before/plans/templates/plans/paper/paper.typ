@@ -1,4 +1,4 @@
-// A plan on paper. Its content comes as JSON in `sys.inputs.content`.
+// A printed plan. The content is JSON in `sys.inputs.content`.
 #import "blocks.typ" as blocks
 #import "base.typ": *
 #let paper = content.paper
@@ -18,7 +18,7 @@
   #v(-0.6em) #line(length: 100%, stroke: blocks.hair)
 ]
 #let foot = page-footer(dotted(paper.state, words.printed))
-// Room to bind: the inner margin is the wider one, page after page.
+// The inner margin is wider, to leave room for binding.
 #set page(
   paper: "a4", binding: left, margin: (inside: 2.6cm, outside: 1.9cm, top: 2.4cm, bottom: 2.1cm),
   header: context if not (has-cover and counter(page).get().first() == 1) { head },
@@ -48,7 +48,7 @@
   for shown in part.blocks { blocks.any(shown, words) }
 }
 
-// The live page, as a code and in letters
+// The URL of the online page, as a QR code and as text.
 #let here(side) = grid(columns: (side, 1fr), column-gutter: 0.8em, align: horizon, qr(side), [
   #set par(justify: false)
   #set text(size: 9pt)
@@ -89,7 +89,7 @@
   #blocks.label[#words.scan #link(paper.address, paper.address)]
 ][#qr(2.4cm)])
 
-// One action card fills one page: the largest type with which it still fits.
+// Each action card fills one page, in the largest font size that fits.
 #let one-page(part) = {
   let shown = part.blocks.first()
   let drawn(size) = {
