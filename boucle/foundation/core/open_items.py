@@ -23,6 +23,7 @@ class OpenItem:
     situation_id: int | None = None
     due_at: datetime | None = None
     is_urgent: bool = False
+    summary: str = ""  # said in an urgent SMS in place of the crisis and the kind; it holds no personal data
     owner: str = ""  # empty: unassigned
     # When escalation starts; None while somebody is handling the item on time. A later value restarts the escalation,
     # so it must come from stored data and never from the current time.

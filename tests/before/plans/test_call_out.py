@@ -133,6 +133,28 @@ def test_a_reply_never_answers_a_call_out_that_has_not_left(gateway):
     assert [each.recipients.get(function="Logistique").answer for each in (first, second)] == ["unavailable", ""]
 
 
+def test_a_reply_counts_for_the_real_crisis_even_if_an_exercise_called_later(gateway):
+    real = activate()
+    work(gateway)
+    exercise = activate(nature=Nature.EXERCISE)
+    work(gateway, minutes=1)
+    assert "OK 15" not in gateway.sent[0][1]
+    reply("OK 15", HOLDER)
+    assert [each.recipients.get(function="Logistique").answer for each in (real, exercise)] == ["coming", ""]
+
+
+def test_a_member_with_only_a_landline_is_to_be_phoned_rather_than_silent(gateway):
+    plan = plans.plan()
+    directory = plan_entries.section(Content.DIRECTORY, of=plan)
+    plan_entries.entry(directory, ContactDetails(phone="04 65 71 00 01"), function="Logistique")
+    activation = plan_active.activation(plan_active.scenario(plan))
+    with clock.freeze(clock.now() + timedelta(minutes=6)):
+        [source] = open_items.list_item_sources()
+        assert [source.build(row).status[:9] for row in source.rows] == ["à appeler"]
+        page = get_board(activation).text
+    assert "aucun SMS n’a pu être envoyé" in page and "sans réponse depuis" not in page
+
+
 def test_a_bare_ok_after_another_sms_does_not_answer_the_call_out(gateway):
     activation = activate()
     work(gateway)

@@ -19,7 +19,7 @@ from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.signals.actions import ingest, triage
 from boucle.during.watch.signals.actions.ingest import MessageDraft
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, sms
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.actions import reminders
 from boucle.foundation.messages.models import OutgoingEmail
@@ -227,12 +227,15 @@ def test_a_cancelled_task_is_logged_and_its_unsent_instruction_replaced(crew):
     assert "abandonnée" in crew.room.entries.first().text
 
 
-def test_an_emergency_also_wakes_staff_by_sms_but_not_once_for_each(crew, gateway):
+def test_each_new_emergency_is_texted_to_staff_up_to_a_limit_that_the_last_sms_announces(crew, gateway, monkeypatch):
+    monkeypatch.setattr(escalation, "MAX_SMS_PER_WINDOW", 2)
     User.objects.filter(pk=crew.mayor.pk).update(phone="06 39 98 00 01")
     with clock.freeze(clock.now()):
-        for text in (DROWNING, "Ma mère ne respire plus, 3 rue Haute"):
+        for text in (DROWNING, "Ma mère ne respire plus, 3 rue Haute", "Au secours, un enfant est emporté au pont"):
             receive(crew.room, text)
             escalation.escalate_emergencies()
         sms_jobs.send_all_due()
-    [(number, text)] = gateway.sent
-    assert number == "+33639980001" and "URGENT" in text and "noie" not in text
+    first, last = sorted((text for _number, text in gateway.sent), key=len)
+    assert sms.transliterate(f"URGENT. {crew.room.situation.name}. Signaux à traiter : 1.") in first
+    assert "noie" not in first
+    assert "sans SMS" in last and "sans SMS" not in first

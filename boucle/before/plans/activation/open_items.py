@@ -1,6 +1,7 @@
 """Open items for the people whom a running activation has not reached, or who have not answered its call-out."""
 
 from datetime import timedelta
+from typing import Any
 
 from django.db.models import Exists, OuterRef, Q
 from django.urls import reverse
@@ -33,7 +34,7 @@ def list_item_sources() -> list[ItemSource]:
         ItemSource(
             kind="recipient",
             label=_("People to notify by phone"),
-            rows=rows.select_related("activation__situation", "user"),
+            rows=rows.annotate(was_texted=has_sms).select_related("activation__situation", "user"),
             build=_build_recipient_item,
             territory_field="activation__situation__territory",
             situation_field="activation__situation",
@@ -58,7 +59,7 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
     )
 
 
-def _format_status(recipient: Recipient) -> str:
+def _format_status(recipient: Any) -> str:
     if recipient.reply:
         return _("reply to be clarified by phone")
-    return _("has not answered the call-out") if recipient.is_silent else _("not notified of the activation")
+    return _("has not answered the call-out") if recipient.was_texted else _("to be phoned: no SMS could be sent")

@@ -16,6 +16,7 @@ from boucle.during.watch.open_items.actions import escalation
 from boucle.during.watch.sources.engine import awareness
 from boucle.during.watch.sources.proposals import actions
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -87,11 +88,14 @@ def test_the_duty_officer_of_the_plan_gets_one_sms(scenario: Scenario, river: Vi
     directory = plan_entries.section(Content.DIRECTORY, of=scenario.plan)
     for rank, periods in enumerate(("", "01/01/2020 - 02/01/2020", "01/01/2020 - 01/01/2090"), 1):
         plan_entries.entry(directory, ContactDetails(phone=f"063998000{rank}"), rank=rank, on_call=periods)
+    User.objects.filter(pk=plans.manager(scenario.plan).pk).update(phone="06 39 98 00 09")
     set_level(river, 3)
     set_level(river, 3)
+    list_notified()
     sms_jobs.send_all_due()
-    [(number, text)] = gateway.sent
-    assert number == "+33639980003" and "Crue du Rhone" in text
+    [(number, text), (_coordinator, urgent)] = sorted(gateway.sent)
+    assert number == "+33639980003" and "06 39 98 00 09" in text
+    assert all("Crue du Rhone" in each and "Vigilance orange" in each for each in (text, urgent))
 
 
 def test_only_a_real_activation_settles_a_proposal(scenario: Scenario, river: Vigicrues, client: Client) -> None:

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils import translation
 from django.utils.translation import gettext as _
@@ -29,6 +29,7 @@ from boucle.foundation.tasks import queries as tasks_queries
 
 ANSWER_SIGNER = tokens.TokenSigner("boucle.plans.call-out")
 CALL_OUT_PERIOD = timedelta(hours=12)  # after this, call-out SMS are not sent and replies are ignored
+IS_REAL = Q(activation__situation__nature__in=PUBLIC_NATURES)
 
 
 def build_answer_path(recipient: Recipient) -> str:
@@ -107,12 +108,12 @@ def _iter_due(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Recipien
 
 def _call(recipient: Recipient, replaced: Recipient | None) -> None:
     activation, now = recipient.activation, clock.now()
-    message = _format_call(recipient, replaced)
+    territory = activation.situation.territory
+    mobiles = list(filter(phones.is_mobile, phones.list_numbers(recipient.phone, territory.country)))
+    message = _format_call(recipient, replaced, mobiles)
     key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}"
     if replaced is not None:
         _hand_over(recipient, replaced, message, key)
-    territory = activation.situation.territory
-    mobiles = filter(phones.is_mobile, phones.list_numbers(recipient.phone, territory.country))
     for number in mobiles if sms_queries.has_gateway() else ():
         options: dict[str, Any] = {"priority": Priority.CALL_OUT, "expires_at": now + CALL_OUT_PERIOD}
         recipient.sms.add(enqueue.enqueue_sms(batch=key, number=number, text=message, territory=territory, **options))
@@ -120,13 +121,18 @@ def _call(recipient: Recipient, replaced: Recipient | None) -> None:
     recipient.save(update_fields=["call_at", "called_at", "took_over_at", "roles", "email"])
 
 
-def _format_call(recipient: Recipient, replaced: Recipient | None) -> str:
+def _format_call(recipient: Recipient, replaced: Recipient | None, mobiles: list[str]) -> str:
     situation = recipient.activation.situation
+    is_real = situation.nature in PUBLIC_NATURES
+    # A reply to this exercise would count for the real crisis.
+    is_link_only = not is_real and _select_called(mobiles).filter(IS_REAL).exists()
     parts = [
-        "" if situation.nature in PUBLIC_NATURES else _("EXERCISE."),
+        "" if is_real else _("EXERCISE."),
         _("Crisis cell activated: %(situation)s.") % {"situation": situation.name},
         _("You are asked to replace: %(function)s.") % {"function": replaced} if replaced else "",
-        _("Reply OK 15 (there in 15 min) or NO, or answer here:"),
+        _("Do not reply by SMS. Answer here:")
+        if is_link_only
+        else _("Reply OK 15 (there in 15 min) or NO, or answer here:"),
         settings.ORIGIN.rstrip("/") + build_answer_path(recipient),
     ]
     return " ".join(filter(None, parts))
@@ -174,14 +180,13 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
 def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     """Record a "yes" or "no" SMS as the answer to its sender's latest call-out. Return True if the SMS is handled.
 
-    A courtesy such as "thanks" is handled and changes nothing. Any other text clears the earlier answer, so that staff
-    phone the sender. The function then returns False, so that the crisis room also gets the SMS: it may be a call for
-    help.
+    A real call-out takes precedence over that of an exercise. A courtesy such as "thanks" is handled and changes
+    nothing. Any other text clears the earlier answer, so that staff phone the sender. The function then returns False,
+    so that the crisis room also gets the SMS: it may be a call for help.
     """
-    called = Recipient.objects.filter(
-        activation__in=_select_running(), sms__number=message.number, sms__sent_at__gt=clock.now() - CALL_OUT_PERIOD
-    )
-    latest = called.order_by("-sms__sent_at").first()
+    called = _select_called([message.number])
+    newest_first = called.order_by("-sms__sent_at")
+    latest = newest_first.filter(IS_REAL).first() or newest_first.first()
     if latest is None:
         return False
     same_person = called.filter(activation=latest.activation_id).distinct()  # one person may hold two functions
@@ -199,6 +204,12 @@ def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     for recipient in same_person:
         record_answer(recipient=recipient, is_coming=reply.is_coming, minutes=reply.minutes)
     return True
+
+
+def _select_called(numbers: list[str]) -> QuerySet[Recipient]:
+    return Recipient.objects.filter(
+        activation__in=_select_running(), sms__number__in=numbers, sms__sent_at__gt=clock.now() - CALL_OUT_PERIOD
+    )
 
 
 def _is_last_sms_a_call_out(number: str) -> bool:

@@ -17,11 +17,12 @@ from boucle.during.watch.open_items import queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock, phones, sms
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
@@ -33,7 +34,9 @@ URGENT_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60,
 DELAYS = tuple(timedelta(hours=hours) for hours in (1, 4, 12, 24))
 BATCH_WINDOW = timedelta(minutes=5)  # minimum gap between a territory's emails; new emergencies ignore it
 RETENTION = timedelta(days=30)
-SMS_ROUNDS, SMS_INTERVAL, SMS_VALIDITY = 3, timedelta(minutes=10), timedelta(hours=1)
+SMS_ROUNDS, SMS_VALIDITY = 3, timedelta(hours=1)
+MAX_SMS_PER_WINDOW, SMS_WINDOW = 5, timedelta(minutes=10)  # to one member
+MAX_SMS_SENTENCES = 4
 MAX_LINKS = 10
 BATCH_SIZE = 500
 
@@ -93,7 +96,8 @@ def _notify_staff(due: list[DueItem]) -> None:
             by_user[user].append((label, item, round_))
     emails = {user: _send_digest(user, items) for user, items in by_user.items()}
     for user, items in by_user.items():
-        _send_urgent_sms(user, [item for _label, item, round_ in items if item.is_urgent and round_ <= SMS_ROUNDS])
+        urgent = [(label, item, round_) for label, item, round_ in items if item.is_urgent and round_ <= SMS_ROUNDS]
+        _send_urgent_sms(user, urgent, f"urgent:{emails[user].pk}")
     for _label, item, round_ in due:
         escalation, _created = Escalation.objects.update_or_create(
             key=item.key,
@@ -119,27 +123,48 @@ def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:
     return list(dict.fromkeys(scope.user for scope in scopes))
 
 
-def _send_urgent_sms(user: User, items: list[OpenItem]) -> None:
-    """Send the member an SMS with a link to the open items, since email may go unread at night.
+def _send_urgent_sms(user: User, due: list[DueItem], batch: str) -> None:
+    """Tell the member by SMS what is urgent and where, since email may go unread at night.
 
-    At most one is sent per `SMS_INTERVAL`.
+    Anybody can report an emergency and each SMS is billed, so they are limited. The last one before the limit says so.
     """
-    if not (items and user.phone and sms_queries.has_gateway()):
+    if not (due and user.phone and sms_queries.has_gateway()):
         return
-    territory, now = Territory.objects.get(pk=items[0].territory_id), clock.now()
+    territory, now = Territory.objects.get(pk=due[0][1].territory_id), clock.now()
     numbers = list(filter(phones.is_mobile, phones.list_numbers(user.phone, territory.country)))
-    recent = OutgoingSms.objects.filter(number__in=numbers, created_at__range=(now - SMS_INTERVAL, now))
-    if recent.filter(batch__startswith="urgent:").exists():
+    recent = OutgoingSms.objects.filter(number__in=numbers[:1], created_at__range=(now - SMS_WINDOW, now))
+    remaining = MAX_SMS_PER_WINDOW - recent.filter(batch__startswith="urgent:").count()
+    if remaining <= 0:
         return
-    url = settings.ORIGIN.rstrip("/") + reverse("watch:open_items")
+    parts = [
+        _("URGENT"),
+        *_summarize_items(due),
+        _("More may arrive without an SMS: keep this list open:") if remaining == 1 else "",
+        settings.ORIGIN.rstrip("/") + reverse("watch:open_items"),
+    ]
     enqueue.enqueue_many(
-        batch=f"urgent:{user.pk}:{int(now.timestamp() // SMS_INTERVAL.total_seconds())}",
+        batch=batch,
         numbers=numbers,
-        text=f"{_('URGENT: a possible emergency needs your attention.')} {url}",
+        text=sms.compose_message(parts),
         territory=territory,
         priority=Priority.CALL_OUT,
         expires_at=now + SMS_VALIDITY,
     )
+
+
+def _summarize_items(due: list[DueItem]) -> list[str]:
+    """Return a sentence for each crisis and kind of item, without anything that a resident wrote."""
+    crises = Situation.objects.in_bulk({item.situation_id for _label, item, _round in due} - {None})
+    places = Territory.objects.in_bulk({item.territory_id for _label, item, _round in due})
+    counts = Counter(
+        ((crises.get(item.situation_id) or places[item.territory_id]).name, label, item.summary)
+        for label, item, _round in due
+    )
+    template = _("%(where)s. %(kind)s awaiting action: %(count)s.")
+    return [
+        summary or template % {"where": where, "kind": label, "count": count}
+        for (where, label, summary), count in list(counts.items())[:MAX_SMS_SENTENCES]
+    ] + ["…"] * (len(counts) > MAX_SMS_SENTENCES)
 
 
 def _send_digest(user: User, due: list[DueItem]) -> OutgoingEmail:

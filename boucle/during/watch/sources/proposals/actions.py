@@ -126,9 +126,8 @@ def _notify_duty_person(proposal: Proposal) -> None:
         return
     subject = _("Scenario proposed: %(scenario)s") % {"scenario": proposal.scenario.name}
     url = settings.ORIGIN.rstrip("/") + reverse("watch:triggers", args=[plan.slug, proposal.scenario_id])
-    message = sms.compose_message(
-        [subject, proposal.reason, _("A coordinator must decide whether to activate it:"), url]
-    )
+    request = _("A coordinator must decide whether to activate it:")
+    message = sms.compose_message([subject, f"{proposal.reason}.", request, on_call.format_coordinators(plan), url])
     if person.email:
         content = {"subject": subject, "text": message}
         messages_actions.enqueue_email(template=Template.PRERENDERED, dedupe=key, contact=person.contact, once=content)

@@ -1,6 +1,7 @@
 """Find the people to notify first when a scenario is proposed."""
 
 from django.db.models import F
+from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.models import Plan
@@ -8,6 +9,8 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock
+
+MAX_NAMED_COORDINATORS = 2
 
 
 def find_duty_person(plan: Plan) -> recipients.ListedPerson | None:
@@ -24,3 +27,10 @@ def list_on_call(plan: Plan) -> list[User]:
     scopes = list(around.annotate(distance=F("territory__inward__distance")))
     closest = min(((scope.distance, scope.is_deputy) for scope in scopes), default=None)
     return [scope.user for scope in scopes if (scope.distance, scope.is_deputy) == closest]
+
+
+def format_coordinators(plan: Plan) -> str:
+    """Say which coordinators to phone, for a duty person who cannot sign in."""
+    users = sorted(list_on_call(plan), key=lambda user: not user.phone)[:MAX_NAMED_COORDINATORS]
+    names = ", ".join(f"{user} {user.phone}".strip() for user in users)
+    return _("phone %(coordinators)s.") % {"coordinators": names} if names else ""

@@ -146,9 +146,11 @@ def list_item_sources() -> list[ItemSource]:
 
 def _build_item(proposal: Proposal) -> OpenItem:
     scenario, is_met = proposal.scenario, proposal.is_met
+    title = _("Activate “%(scenario)s”?") % {"scenario": scenario.name}
     return OpenItem(
         key=f"scenario_proposal:{scenario.pk}",
-        title=_("Activate “%(scenario)s”?") % {"scenario": scenario.name},
+        title=title,
+        summary=f"{title} {proposal.reason}.",
         status=proposal.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": proposal.reason},
         url=reverse("watch:triggers", args=[scenario.plan.slug, scenario.pk]),
         territory_id=scenario.plan.territory_id,
@@ -185,6 +187,7 @@ def _build_worsening_item(worsening: Worsening) -> OpenItem:
     return OpenItem(
         key=f"worsening:{worsening.pk}",
         title=_("The situation is getting worse"),
+        summary=f"{worsening.situation.name}. {_('The situation is getting worse')}. {worsening.reason}.",
         status=worsening.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": worsening.reason},
         url=reverse("watch:sources", args=[territory.slug]),
         territory_id=territory.pk,
