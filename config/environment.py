@@ -5,6 +5,7 @@ import re
 import secrets
 import sys
 from contextlib import suppress
+from decimal import Decimal
 from pathlib import Path
 from tempfile import NamedTemporaryFile
 from typing import Any, NamedTuple
@@ -52,6 +53,15 @@ def get_int(name: str, default: int) -> int:
         return int(value) if value else default
     except ValueError:
         raise InvalidNumberError(name, value) from None
+
+
+def get_euros(name: str, *, is_required: bool = False) -> Decimal:
+    """Read an amount in euros, such as "0.045" or "0,045 €"; 0 if it is not set."""
+    value = get_str(name)
+    amount = value.removesuffix("€").strip().replace(",", ".") or "0"
+    if not re.fullmatch(r"[0-9]{1,9}(\.[0-9]+)?", amount) or (is_required and not Decimal(amount)):
+        raise InvalidNumberError(name, value)
+    return Decimal(amount)
 
 
 def get_list(name: str, default: str = "") -> list[str]:

@@ -277,6 +277,11 @@ BOUCLE = {
     "SMS_SIGNING_KEY": environment.get_str("BOUCLE_SMS_SIGNING_KEY"),
     "SMS_RATE": max(0, environment.get_int("BOUCLE_SMS_RATE", 0)),  # SMS per minute; 0: the backend's default
     "SMS_DAILY_LIMIT": max(0, environment.get_int("BOUCLE_SMS_DAILY_LIMIT", 0)),
+    "SMS_DAILY_BUDGET": environment.get_euros("BOUCLE_SMS_DAILY_BUDGET"),
+    # Without a price, a budget would silently cap nothing.
+    "SMS_PRICE": environment.get_euros(
+        "BOUCLE_SMS_PRICE", is_required=bool(environment.get_euros("BOUCLE_SMS_DAILY_BUDGET"))
+    ),
     "ECOWATT_CLIENT_ID": environment.get_str("BOUCLE_ECOWATT_CLIENT_ID"),
     "ECOWATT_CLIENT_SECRET": environment.get_str("BOUCLE_ECOWATT_CLIENT_SECRET"),
     "EMBEDDINGS": environment.get_str("BOUCLE_EMBEDDINGS"),  # the folder of a local model

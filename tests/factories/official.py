@@ -92,9 +92,10 @@ class HubEau:
         )
 
     def list_stations(self, asked: RecordedRequest) -> Reply:
-        west, south, east, north = map(float, asked.query["bbox"].split(","))
+        west, south, east, north = map(float, asked.query.get("bbox", "-180,-90,180,90").split(","))
         names = ("code_station", "libelle_station", "longitude_station", "latitude_station")
         inside = [each for each in self.STATIONS if west <= each[2] <= east and south <= each[3] <= north]
+        inside = [each for each in inside if asked.query.get("code_station", each[0]) == each[0]]
         return self.paginate(asked, [dict(zip(names, each, strict=True)) for each in inside])
 
     def paginate(self, asked: RecordedRequest, rows: list[dict[str, Any]]) -> Reply:

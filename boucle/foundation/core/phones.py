@@ -4,6 +4,8 @@ In every function, `country` is the country assumed for a number without a calli
 """
 
 import re
+from collections.abc import Iterable
+from itertools import accumulate
 
 import phonenumbers
 from phonenumbers import PhoneNumber, PhoneNumberFormat, PhoneNumberType, ValidationResult
@@ -25,6 +27,7 @@ AREA_CODE = re.compile(r"0\d{1,3}|(?:\+|00)\d{2,6}")  # Belgians write a slash a
 EXTENSION = re.compile(r"(?:(?<![^\W\d])(?:poste|p|ext|extension|x)|#)[\s.:]*(\d{1,5})(?![ ./]?\d)", re.IGNORECASE)
 HOURS = re.compile(r"\b\d{1,2}[hj](?:\d\d|/\d+)?\b")
 COUNTRIES = ("FR", "BE")
+MIN_DIGITS = 8  # a Belgian landline without its leading zero
 MAX_LENGTH = 40  # characters of one number
 MOBILE_TYPES = (PhoneNumberType.MOBILE, PhoneNumberType.FIXED_LINE_OR_MOBILE)
 
@@ -62,11 +65,18 @@ def split(text: str) -> list[str]:
 
 
 def is_same_number(written: str, e164: str, country: str) -> bool:
-    """Return whether `written` is the number `e164`.
+    """Return whether `written` is the number `e164`. The last digits are compared first, as parsing is slow."""
+    return get_index_key(e164) in re.sub(r"\D", "", written) and to_e164(written, country) == e164
 
-    The last digits are compared first, because parsing is slow and callers scan whole lists.
-    """
-    return e164[-6:] in re.sub(r"\D", "", written) and to_e164(written, country) == e164
+
+def list_index_keys(written: Iterable[str]) -> set[str]:
+    """Return the last six digits of whatever may be a number in these fields. Confirm a match with `is_same_number`."""
+    prefixes = (digits for each in written for digits in accumulate(re.findall(r"[0-9]+", each)))
+    return {get_index_key(digits) for digits in prefixes if len(digits) >= MIN_DIGITS}
+
+
+def get_index_key(number: str) -> str:
+    return number[-6:]
 
 
 def is_acceptable(text: str, country: str = "", *, allows_short: bool = False) -> bool:

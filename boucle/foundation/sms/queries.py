@@ -2,6 +2,7 @@
 
 import math
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import cast
 
 from django.conf import settings
@@ -28,6 +29,14 @@ class Usage:
         return max(0, self.limit - self.used) if self.limit else math.inf
 
     @property
+    def cost(self) -> Decimal:
+        return compute_cost(self.used)
+
+    @property
+    def max_cost(self) -> Decimal:
+        return compute_cost(self.limit)
+
+    @property
     def is_near_limit(self) -> bool:
         return bool(self.limit) and self.used >= WARNING_SHARE * self.limit
 
@@ -36,15 +45,32 @@ def has_gateway() -> bool:
     return bool(backends.get_backend_name())
 
 
+def can_receive_replies() -> bool:
+    """Return whether people can reply to this site's SMS. A phone cannot reply to a sender that is a name."""
+    return not any(map(str.isalpha, str(settings.BOUCLE["SMS_SENDER"])))
+
+
 def get_gateway_state() -> GatewayState:
     return GatewayState.objects.first() or GatewayState(pk=1)
 
 
 def get_usage(state: GatewayState | None = None) -> Usage:
-    state, limit = state or get_gateway_state(), cast(int, settings.BOUCLE["SMS_DAILY_LIMIT"])
+    state, limit = state or get_gateway_state(), _get_daily_limit()
     if state.day != clock.today():
         return Usage(0, limit)
     return Usage(state.segments_used, 0 if state.is_limit_lifted else limit)
+
+
+def _get_daily_limit() -> int:
+    """Return the lower of the limit in SMS and of the number of SMS that the budget pays for; 0 if neither is set."""
+    budget, price = cast(Decimal, settings.BOUCLE["SMS_DAILY_BUDGET"]), compute_cost(1)
+    limits = [cast(int, settings.BOUCLE["SMS_DAILY_LIMIT"]), max(1, int(budget / price)) if budget and price else 0]
+    return min(filter(None, limits), default=0)
+
+
+def compute_cost(segments: int) -> Decimal:
+    """Return the cost in euros, or 0 if no price is set."""
+    return segments * cast(Decimal, settings.BOUCLE["SMS_PRICE"])
 
 
 def get_blocking_error() -> ErrorType | None:

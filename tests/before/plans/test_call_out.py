@@ -9,9 +9,11 @@ from django.urls import reverse
 
 from boucle.before.plans.activation import open_items, replies
 from boucle.before.plans.activation.actions import call_out
-from boucle.before.plans.entries import on_call
+from boucle.before.plans.entries import engine, on_call
+from boucle.before.plans.entries.row_parser import RowParser
 from boucle.before.plans.enums import Content
 from boucle.during.watch.models import Signal
+from boucle.foundation import files
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages import jobs as messages_jobs
@@ -213,7 +215,40 @@ def test_a_period_includes_its_last_day_unless_it_gives_a_time(text, is_on_call)
     assert on_call.is_on_call(text, datetime.fromisoformat("2027-01-11 09:00")) == is_on_call
 
 
-@pytest.mark.parametrize("text", ["le week-end", "11/01/2027 - 04/01/2027", "du 4 au 11/01/2027", "31/02/2027"])
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("du vendredi à 18h au lundi à 8h", [True, False, True]),
+        ("Du lundi au vendredi de 18h à 8h", [False, False, False]),
+        ("tous les jours, 18:00 – 08:00", [True, False, False]),
+        ("le week-end", [False, False, True]),
+        ("lun. et mer.", [True, True, False]),
+    ],
+)
+def test_a_weekly_period_comes_back_each_week(text, expected):
+    monday_night, monday_noon, saturday = "2027-01-11 07:00", "2027-07-05 12:00", "2026-12-26 12:00"
+    moments = map(datetime.fromisoformat, (monday_night, monday_noon, saturday))
+    assert [on_call.is_on_call(text, each) for each in moments] == expected
+
+
+@pytest.mark.parametrize(
+    ("cell", "periods", "phone", "notes"),
+    [
+        ("lundi\n04/01/2027", "lundi; 04/01/2027", None, 0),
+        ("Oui", "tous les jours", None, 0),
+        ("06 39 98 00 01", "", "06 39 98 00 01", 0),
+        ("semaines paires", "", None, 1),
+    ],
+)
+def test_an_imported_on_call_cell_never_costs_the_row(cell, periods, phone, notes):
+    columns = engine.guess_column_mapping(["Astreinte"], Content.DIRECTORY)
+    parsed = RowParser(Content.DIRECTORY, columns, [], {}, "").parse(files.Row(line=2, cells={"Astreinte": cell}))
+    assert (parsed.data["on_call"], parsed.data.get("contact_phone"), len(parsed.notes)) == (periods, phone, notes)
+
+
+@pytest.mark.parametrize(
+    "text", ["un lundi sur deux", "lundi 25h - 8h", "11/01/2027 - 04/01/2027", "du 4 au 11/01/2027", "31/02/2027"]
+)
 def test_an_unreadable_period_is_refused(text):
     with pytest.raises(ValueError, match=text):
         on_call.parse_periods(text)

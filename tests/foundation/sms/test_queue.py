@@ -1,6 +1,7 @@
 """Priorities, outages, the daily limit, opt-outs and incoming messages."""
 
 from datetime import timedelta
+from decimal import Decimal
 
 import pytest
 from django.conf import settings
@@ -17,6 +18,7 @@ from boucle.foundation.sms.actions import enqueue, outcome, receive
 from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.enums import Priority
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
+from config import environment
 from tests.factories import accounts, contributions, exchange, situations, watch
 from tests.foundation.sms.helpers import NUMBER, reply, send
 
@@ -98,6 +100,23 @@ def test_the_daily_limit_warns_then_holds_everything_but_call_outs(gateway, coor
     assert jobs.send_all_due() == 1
     with later(days=1):
         assert queries.get_usage() == queries.Usage(0, 12)
+
+
+def test_a_budget_in_euros_warns_then_holds_messages(gateway, coordinator, monkeypatch):
+    monkeypatch.setenv("PRICE", "0,045 €")
+    for name, value in (
+        ("PRICE", environment.get_euros("PRICE")),
+        ("DAILY_BUDGET", Decimal("0.5")),
+        ("DAILY_LIMIT", 99),
+    ):
+        monkeypatch.setitem(settings.BOUCLE, f"SMS_{name}", value)
+    queue_alert()
+    jobs.send_all_due()
+    assert list_email_subjects() == ["Le plafond quotidien de SMS est presque atteint."]
+    assert send("Évacuez. " * 20, batch="alert:2").status == "queued"
+    assert "0,45" in coordinator.get("/state/sms/").text
+    with pytest.raises(environment.InvalidNumberError):
+        environment.get_euros("BOUCLE_SMS_PRICE", is_required=True)
 
 
 def test_an_expired_message_is_not_sent_and_old_ones_are_purged(gateway):

@@ -14,9 +14,9 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import actions, rules
 from boucle.before.plans.entries import access, queries, types
 from boucle.before.plans.enums import EntryVerb, MilestoneType, StakeType
-from boucle.before.plans.models import Entry, EntryChange, Milestone, Person, Plan, Section, Stake
+from boucle.before.plans.models import Entry, EntryChange, Milestone, Person, PersonPhoneKey, Plan, Section, Stake
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, phones, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
@@ -136,6 +136,7 @@ def add_entry(
     if type_.has_contact and contact:
         entry.contact = _save_unlinked_contact(contact, None)  # type: ignore[attr-defined]  # types with a contact have the column
     _save_entry(entry)
+    _index_phones([entry])
     _renumber_ranks(entry)
     _log_change(entry, user, EntryVerb.ADDED, {})
     actions.invalidate_pages(section.plan)
@@ -159,6 +160,7 @@ def add_entries(
         if type_.has_contact and draft.contact:
             entry.contact = _save_unlinked_contact(draft.contact, None)  # type: ignore[attr-defined]  # its type has a contact
     model._default_manager.bulk_create(created)
+    _index_phones(created)
     _log_changes(created, user, EntryVerb.ADDED)
     if created:
         _renumber_ranks(created[-1])
@@ -211,6 +213,9 @@ def update_entry(
         return entry
     entry.version += 1
     _save_entry(entry)
+    if isinstance(entry, Person) and {"contact", "public_phone"} & set(changed):
+        entry.phone_keys.all().delete()
+        _index_phones([entry])
     if "rank" in changed:
         _renumber_ranks(entry)
     _log_change(entry, user, EntryVerb.CHANGED, changed)
@@ -277,6 +282,15 @@ def _save_entry(entry: Entry) -> None:
     except ValidationError as error:
         raise NotAllowedError(" ".join(error.messages)) from error
     entry.save()
+
+
+def _index_phones(entries: Sequence[Entry]) -> None:
+    PersonPhoneKey.objects.bulk_create(
+        PersonPhoneKey(person=each, key=key)
+        for each in entries
+        if isinstance(each, Person)
+        for key in phones.list_index_keys([each.public_phone, each.contact.phone if each.contact else ""])
+    )
 
 
 def _update_contact(entry: Entry, details: ContactDetails) -> bool:

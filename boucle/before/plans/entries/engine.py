@@ -35,7 +35,8 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
         "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|telephone|tel|phone|numero",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
-        "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call",
+        "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call"
+        "|periode d'astreinte|jours d'astreinte|astreinte|astreintes|garde|permanence",
         **CONTACT_HEADERS,
         "contact_name": f"{CONTACT_HEADERS['contact_name']}|nom|name",
     },

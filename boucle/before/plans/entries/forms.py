@@ -34,7 +34,10 @@ class PersonForm(EntryForm):
         "function": gettext_lazy("The function, not the name: people change, functions stay."),
         "rank": gettext_lazy("1 is called first; whoever had this place is called next. Empty: not called first."),
         "public_phone": gettext_lazy("A switchboard or a duty number. A private number goes below."),
-        "on_call": gettext_lazy("One on each line: 04/01/2027 18:00 - 11/01/2027 08:00. Empty: always on call."),
+        "on_call": gettext_lazy(
+            "One on each line: 04/01/2027 18:00 - 11/01/2027 08:00, or every week: Friday 18:00 - Monday 08:00. "
+            "Empty: always on call."
+        ),
     }
     rows = {"on_call": 2}
 
@@ -61,7 +64,7 @@ class PersonForm(EntryForm):
         try:
             on_call.parse_periods(periods)
         except ValueError as error:
-            message = _("“%(line)s” is not a period. Write its first and last day: 04/01/2027 - 11/01/2027.")
+            message = _("“%(line)s” is not a period. Write 04/01/2027 - 11/01/2027, or Friday 18:00 - Monday 08:00.")
             raise forms.ValidationError(message % {"line": error.args[0][:80]}) from error
         return periods
 

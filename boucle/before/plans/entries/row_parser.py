@@ -7,16 +7,17 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.entries import engine, keywords
+from boucle.before.plans.entries import engine, keywords, on_call
 from boucle.before.plans.enums import Content
 from boucle.foundation import files
-from boucle.foundation.core import text
+from boucle.foundation.core import phones, text
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import kinds, numbers, scalars
 from boucle.foundation.files.cells.result import ParsedCell
 
 COUNT_FIELDS = frozenset({"quantity", "people", "minutes", "seats", "beds", "rank"})
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
+ALWAYS_ON_CALL = frozenset({"oui", "x", "yes", "toujours", "permanente", "24h/24", "24/7", "h24"})
 TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKES, Content.MEANS: keywords.MEANS}
 
 
@@ -60,11 +61,13 @@ class RowParser:
     def parse(self, row: files.Row) -> ParsedRow:
         parsed = ParsedRow({})
         for column, name in self.columns.items():
-            cell = text.clean_line(row.cells.get(column, ""))
+            raw = row.cells.get(column, "")
+            cell = text.clean_line("; ".join(raw.splitlines()) if name == "on_call" else raw)
             if name and cell:
                 parsed.data[name] = self.parse_cell(column, name, cell, parsed.notes)
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
         _normalize_contact(parsed.data)
+        _normalize_on_call(parsed)
         if self.names:
             self.fill_type(parsed)
         if "ownership" in self.choices and not parsed.data.get("ownership"):
@@ -110,3 +113,17 @@ def _normalize_contact(data: dict[str, Any]) -> None:
         name, data["contact_phone"] = "", scalars.format_phones(name)
     if name or "contact_name" in data:
         data["contact_name"] = name
+
+
+def _normalize_on_call(parsed: ParsedRow) -> None:
+    """Keep the row if its on-call cell is not a period: such a column may also hold ticks or duty numbers."""
+    cell = parsed.data.get("on_call", "")
+    try:
+        on_call.parse_periods(cell)
+    except ValueError:
+        parsed.data["on_call"] = _("every day") if text.fold(cell) in ALWAYS_ON_CALL else ""
+        if phones.is_acceptable(cell):
+            parsed.data["contact_phone"] = ", ".join(filter(None, [parsed.data.get("contact_phone"), cell]))
+        elif not parsed.data["on_call"]:
+            note = _("“%(value)s” is not an on-call period: this person may be called at any time.")
+            parsed.notes.append(note % {"value": cell[:80]})

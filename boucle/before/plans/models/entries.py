@@ -128,6 +128,19 @@ class Person(Entry):
         return self.function
 
 
+class PersonPhoneKey(models.Model):
+    """An index entry that finds a directory entry by phone number (`phones.list_index_keys`)."""
+
+    person = models.ForeignKey(Person, models.CASCADE, related_name="phone_keys")
+    key = models.CharField(max_length=6, db_index=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
 class Means(Entry):
     variety = models.CharField(max_length=9, choices=MeansType.choices)
     name = models.CharField(max_length=160)

@@ -24,6 +24,10 @@ def add_gauge_trigger(*, scenario: Scenario, user: User, station: str, station_n
     )[0]
 
 
+def name_station(*, station: str, name: str) -> None:
+    Trigger.objects.filter(station=station, station_name=station).update(station_name=name)
+
+
 def remove_trigger(*, trigger: Trigger, user: User) -> None:
     rules.check_manage(trigger.scenario.plan, user)
     trigger.delete()

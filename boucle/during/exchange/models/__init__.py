@@ -1,6 +1,13 @@
 """Models of the exchange."""
 
-from boucle.during.exchange.models.calls import CallAttempt, Callee, Campaign, RegisterAccess, RegisteredPerson
+from boucle.during.exchange.models.calls import (
+    CallAttempt,
+    Callee,
+    Campaign,
+    RegisterAccess,
+    RegisteredPerson,
+    RegisterPhoneKey,
+)
 from boucle.during.exchange.models.circles import Circle, CircleNote, Member
 from boucle.during.exchange.models.interest import Application, InterestCall
 from boucle.during.exchange.models.needs import HelpRules, Match, Need, Note, Notification, Offer, SuspendedContact
@@ -22,6 +29,7 @@ __all__ = [
     "Notification",
     "Offer",
     "RegisterAccess",
+    "RegisterPhoneKey",
     "RegisteredPerson",
     "SmsReply",
     "SuspendedContact",

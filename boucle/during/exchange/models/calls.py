@@ -37,6 +37,19 @@ class RegisteredPerson(models.Model):
         return self.confirmed_on + REGISTER_RETENTION
 
 
+class RegisterPhoneKey(models.Model):
+    """An index entry that finds a registered person by phone number (`phones.list_index_keys`)."""
+
+    person = models.ForeignKey(RegisteredPerson, models.CASCADE, related_name="phone_keys")
+    key = models.CharField(max_length=6, db_index=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
 class RegisterAccess(models.Model):
     """An entry in the register's access log. It is kept after the person is removed from the register."""
 

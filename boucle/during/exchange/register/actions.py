@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
-from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson
+from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
 from boucle.during.exchange.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
@@ -162,4 +162,8 @@ def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> 
     person.confirmed_on = clock.today()
     person.save()
     if not is_new:
+        person.phone_keys.all().delete()
         _select_running_calls().filter(contact=contact).update(phones=person.phones, known=person.remarks)
+    RegisterPhoneKey.objects.bulk_create(
+        RegisterPhoneKey(person=person, key=key) for key in phones.list_index_keys(person.phones)
+    )

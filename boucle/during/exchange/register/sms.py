@@ -10,7 +10,9 @@ from boucle.foundation.territories.models import Territory
 
 def identify_sender(*, number: str, territory: Territory) -> RegisteredPerson | None:
     """Return the registered person who has this number, and log the access."""
-    people = RegisteredPerson.objects.filter(territories_queries.match_within([territory.pk]))
+    people = RegisteredPerson.objects.filter(
+        territories_queries.match_within([territory.pk]), phone_keys__key=phones.get_index_key(number)
+    )
     ids = [
         pk
         for pk, written in people.values_list("pk", "phones")

@@ -15,6 +15,7 @@ from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
 from boucle.during.watch.shelters.queries import list_closed_shelter_names
 from boucle.foundation.core import clock
+from boucle.foundation.sms import queries as sms_queries
 
 MAX_NAMED_COMMUNES = 8
 
@@ -33,7 +34,7 @@ class AlertText:
     address: str
     exercise: str
     untranslated_steps: int  # steps that only the main language has
-    streets: Sequence[str] = ()
+    streets: Sequence[str] = ()  # or the circle around an address
 
     @property
     def name(self) -> str:
@@ -61,6 +62,12 @@ class AlertText:
     @cached_property
     def short(self) -> paste_texts.Paste:
         return paste_texts.compose_sms(self.paste_parts)
+
+    @cached_property
+    def subscriber_sms(self) -> paste_texts.Paste:
+        if not sms_queries.can_receive_replies():
+            return self.short
+        return paste_texts.append_if_free(self.short, phrases.get_phrase("opt_out", self.language))
 
 
 @dataclass(frozen=True)
@@ -103,10 +110,17 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
             address=settings.ORIGIN.rstrip("/") + reverse("watch:public_alerts", args=[place.slug]),
             exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
             untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"])),
-            streets=alert.streets,
+            streets=_list_places(alert, text["language"]),
         )
         for text in alert.texts
     ]
+
+
+def _list_places(alert: PublicAlert, language: str) -> list[str]:
+    circle = areas.parse_circle(alert.circle)
+    return (
+        [phrases.format_circle(alert.centre, circle.kilometres, language)] if circle and alert.centre else alert.streets
+    )
 
 
 def _correct_step(step: str, closed_names: Sequence[str]) -> str:
@@ -124,8 +138,8 @@ def format_area(alert: PublicAlert) -> str:
         listed = where % {"count": count, "place": place}
     else:
         listed = ", ".join(names) or place
-    if alert.streets:
-        return f"{', '.join(alert.streets)} ({listed})"
+    if places := _list_places(alert, (translation.get_language() or "fr")[:2]):
+        return f"{', '.join(places)} ({listed})"
     if alert.polygon:
         return _("A part of: %(where)s") % {"where": listed}
     circle = areas.parse_circle(alert.circle)

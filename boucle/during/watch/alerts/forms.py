@@ -17,6 +17,7 @@ from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.models import Territory
 
 MAX_STEPS = 8
@@ -246,6 +247,7 @@ class AlertForm(forms.Form):
             expires_at=data["expires_at"],
             communes=data["members"],
             circle=str(data["circle"] or ""),
+            centre="" if points.parse_point(data["point"]) else data["point"],
             **{name: data[name] for name in ("urgency", "severity", "certainty", "polygon", "streets", "is_silent")},
         )
 

@@ -116,7 +116,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "polygon": alert.polygon,
         "streets": "\n".join(alert.streets),
         "is_silent": alert.is_silent,
-        "point": f"{circle.lat}, {circle.lon}" if circle else "",
+        "point": (alert.centre or f"{circle.lat}, {circle.lon}") if circle else "",
         "radius": circle.kilometres if circle else None,
         **{name: getattr(alert, name) for name in ("begins_at", "expires_at", "severity", "urgency", "certainty")},
     }

@@ -101,6 +101,7 @@ class PublicAlert(models.Model):
     texts = models.JSONField(default=list)  # by language: event, headline, description, steps, instruction
     communes = models.ManyToManyField(Territory, related_name="+", blank=True)
     circle = models.CharField(max_length=60, blank=True)  # CAP format: "lat,lon km"
+    centre = models.CharField(max_length=300, blank=True, default="")  # the circle's address, as staff wrote it
     polygon = models.TextField(blank=True, default="")  # CAP format: "lat,lon lat,lon…"
     streets = models.JSONField(default=list, blank=True)  # names, as staff wrote them
     is_silent = models.BooleanField(default=False)  # published on the site, but not sent to subscribers

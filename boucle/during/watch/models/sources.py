@@ -68,6 +68,8 @@ class ExternalAlert(models.Model):
     is_open_ended = models.BooleanField(default=False)  # the issuer gave no end: `expires_at` is our own limit
     codes = models.JSONField(default=list)  # of the territories that it names by an official code
     phenomena = models.JSONField(default=list)  # values of `plans.enums.Phenomenon`
+    # If it has several periods or severities: the fields that differ, for each one that has not ended.
+    periods = models.JSONField(default=list, blank=True)
     version = models.CharField(max_length=64, blank=True, default="")  # digest of its feed entries when fetched
     absences = models.PositiveSmallIntegerField(default=0)  # consecutive polls in which its feed did not list it
     subject = models.CharField(max_length=100, blank=True, default="")  # Vigicrues: section code; Ecowatt: period

@@ -25,6 +25,7 @@ class AlertSubscriber(models.Model):
     contact = models.OneToOneField(Contact, models.CASCADE, null=True, blank=True, related_name="+")  # for email
     push_keys = models.JSONField(null=True, blank=True)
     name = models.TextField(blank=True)  # of everybody who shares this number and address
+    remarks = models.TextField(blank=True, default="")  # from an imported list, for whoever phones them
     other_numbers = models.JSONField(default=list, blank=True)  # landlines in E.164, for the call list
     address = models.CharField(max_length=200, blank=True)
     lat = models.FloatField(null=True, blank=True)

@@ -14,14 +14,16 @@ def find_territory(number: str) -> Territory | None:
     subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
     if subscriber := subscribers.select_related("territory").last():
         return subscriber.territory
-    matches = [pk for pk, country, written in _list_numbers() if phones.is_same_number(written, number, country)]
+    candidates = _list_candidates(phones.get_index_key(number))
+    matches = [pk for pk, country, written in candidates if phones.is_same_number(written, number, country)]
     return Territory.objects.filter(pk__in=matches).first()
 
 
-def _list_numbers() -> Iterator[tuple[int, str, str]]:
-    """Yield (territory id, country, number as written)."""
-    for pk, country, numbers in RegisteredPerson.objects.values_list("territory", "territory__country", "phones"):
+def _list_candidates(key: str) -> Iterator[tuple[int, str, str]]:
+    """Yield (territory id, country, number as written) for the people who have this index key."""
+    registered = RegisteredPerson.objects.filter(phone_keys__key=key)
+    for pk, country, numbers in registered.values_list("territory", "territory__country", "phones"):
         yield from ((pk, country, each) for each in numbers)
     columns = ("section__plan__territory", "section__plan__territory__country", "contact__phone", "public_phone")
-    for pk, country, *cells in Person.objects.values_list(*columns):
+    for pk, country, *cells in Person.objects.filter(phone_keys__key=key).values_list(*columns):
         yield from ((pk, country, each) for cell in cells for each in phones.split(cell or ""))

@@ -31,6 +31,16 @@ def search_stations(territory: Territory) -> list[hubeau.Station]:
     return stations[:MAX_STATIONS]
 
 
+def fetch_station_name(station: str) -> str:
+    """Return the station's name, or "" if Hub'Eau does not give it: its heights matter more."""
+    try:
+        return hubeau.parse_station_name(
+            fetch_url(hubeau.build_station_url(presets.HUBEAU_URL, station)).content, station
+        )
+    except FetchError:
+        return ""
+
+
 def fetch_heights(station: str, since: datetime) -> dict[datetime, int]:
     heights = hubeau.parse_heights(fetch_url(hubeau.build_heights_url(presets.HUBEAU_URL, station, since)).content)
     if heights is None:

@@ -1,6 +1,7 @@
 """Queries on watched sources and external alerts in force."""
 
 from collections.abc import Sequence
+from copy import copy
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -84,7 +85,8 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
     own come before a neighbour's.
     """
     found = select_warnings(territory).order_by("is_inside", "pk")
-    alerts = {(each.sender, each.subject or each.identifier): each for each in found}.values()
+    distinct = {(each.sender, each.subject or each.identifier): each for each in found}
+    alerts = [period for each in distinct.values() for period in _split_periods(each)]
     if not alerts:
         return []
     footprint = footprints.load_footprint(territory)
@@ -97,6 +99,15 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
         each.is_nearby, each.is_uncertain = certainty == "neighbour", certainty != "here"
     near.sort(key=_rank_warning)
     return list(near[:MAX_WARNINGS])
+
+
+def _split_periods(alert: ExternalAlert) -> list[ExternalAlert]:
+    """Return a copy of the alert for each period that has not ended. The copies must not be saved."""
+    copies = []
+    for period in alert.periods:
+        copies.append(copy(alert))
+        vars(copies[-1]).update(period, expires_at=datetime.fromisoformat(period["expires_at"]))
+    return [each for each in copies or [alert] if each.expires_at and each.expires_at > clock.now()]
 
 
 def _rank_warning(alert: ExternalAlert) -> tuple[bool, bool, bool, int, float, int]:

@@ -5,6 +5,7 @@ A subscriber is left out only if their address shows that they are outside the a
 
 from collections import Counter
 from dataclasses import dataclass, field
+from decimal import Decimal
 from typing import NamedTuple
 
 import shapely
@@ -130,6 +131,10 @@ class Preview:
     segments: int = 0  # billed SMS
     unlocated: int = 0
     dropped: int = 0  # were in the area of the previous version, and are not sent this one
+
+    @property
+    def cost(self) -> Decimal:
+        return sms_queries.compute_cost(self.segments)
 
     @property
     def exceeds_limit(self) -> bool:

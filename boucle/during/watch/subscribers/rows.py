@@ -46,6 +46,7 @@ class Row:
     numbers: list[str]  # in E.164
     emails: list[str] = field(default_factory=list)
     refusal: str = ""  # the cell that says that this person wants no alerts
+    remarks: list[str] = field(default_factory=list)  # for whoever phones this person
     problems: list[str] = field(default_factory=list)
 
 
@@ -67,7 +68,19 @@ def parse_row(person: parser.ListedPerson, country: str) -> Row:
             row.refusal = line
         elif not parser.THIRD_PARTY.search(column):
             _parse_cell(row, column, value, country)
+        if value != row.address and _is_remark(column, value):
+            row.remarks.append(line)
     return row
+
+
+def _is_remark(column: str, value: str) -> bool:
+    """Return whether a cell may help a caller. Dates, file numbers and the subscription's own details do not."""
+    if parser.THIRD_PARTY.search(column):
+        return True
+    is_tick = _normalize(value) in (*YES, *NO)
+    if LANGUAGE_COLUMN.search(column) or (is_tick and (CONSENT_COLUMN.search(column) or OPT_OUT_COLUMN.search(column))):
+        return False
+    return is_tick or any(map(str.isalpha, EMAIL.sub("", value.lower())))
 
 
 def _normalize(cell: str) -> str:

@@ -14,7 +14,7 @@ from django.utils.crypto import salted_hmac
 from boucle.foundation.core import http_client
 
 TOKEN_SECONDS = 12 * 60 * 60
-MAX_BODY_CHARACTERS = 900  # services take 4,096 bytes, and a character may take four
+MAX_PAYLOAD_BYTES = 3993  # what remains of 4,096 bytes after encryption (RFC 8291, section 4)
 MAX_ENDPOINT_LENGTH = 1000
 AUTH_BYTES = 16
 
@@ -58,7 +58,6 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
     from py_vapid import Vapid02
     from pywebpush import WebPusher
 
-    content = orjson.dumps({**payload, "body": payload["body"][:MAX_BODY_CHARACTERS]})
     subscription: dict[str, Any] = {"endpoint": endpoint, "keys": dict(keys)}
     parts = urlsplit(endpoint)
     claims = {
@@ -73,7 +72,7 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
         "Urgency": "high",
         "Topic": payload["tag"],
     }
-    body = WebPusher(subscription).encode(content)["body"]
+    body = WebPusher(subscription).encode(_serialize(payload))["body"]
     return http_client.fetch(
         endpoint,
         user_agent="Boucle",
@@ -83,3 +82,10 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
         allows=http_client.is_public_ip,
         max_bytes=0,
     ).status
+
+
+def _serialize(payload: dict[str, str]) -> bytes:
+    """Serialize a payload, cutting the end of its body if a push service would refuse it as too large."""
+    excess = len(orjson.dumps(payload)) - MAX_PAYLOAD_BYTES
+    body = payload["body"].encode()[:-excess].decode(errors="ignore") if excess > 0 else payload["body"]
+    return orjson.dumps({**payload, "body": body})

@@ -125,6 +125,20 @@ def test_only_the_parts_that_concern_us_are_stored(crew: Crew, server: Web) -> N
     assert (alert.severity, queries.localize_alert(alert).event, alert.area) == ("Minor", "Vent", "Bron")
 
 
+def test_each_period_of_an_alert_is_shown_with_its_own_severity_until_it_ends(crew: Crew, server: Web) -> None:
+    place, soon = crew.room.situation.territory, clock.now() + timedelta(hours=1)
+    parts = [{"severity": "Extreme", "event": "Tempête", "expires": soon.isoformat()}, {"event": "Vent"}]
+    import_alerts(crew, server, sources.alert("a", info=parts))
+    shown = queries.list_alerts_in_force(place)
+    assert [(each.event, each.alert.severity) for each in shown] == [("Tempête", "Extreme"), ("Vent", "Severe")]
+    assert shown[0].ends_at == soon
+    before = Territory.objects.get(pk=place.pk).revision
+    with clock.freeze(soon):
+        external_alerts.expire_alerts()
+        assert [each.severity for each in queries.list_warnings(place)] == ["Severe"]
+    assert Territory.objects.get(pk=place.pk).revision > before
+
+
 def test_an_alert_without_an_area_concerns_everybody_whom_it_reaches(crew: Crew, server: Web) -> None:
     [alert] = import_alerts(crew, server, sources.alert("a", info=[{"area": ""}]))
     assert (alert.is_here, alert.area) == (True, "")

@@ -236,12 +236,13 @@ def test_a_gauge_and_a_warning_make_one_item_and_one_sms(
     directory = plan_entries.section(Content.DIRECTORY, of=scenario.plan)
     plan_entries.entry(directory, ContactDetails(phone="0639980001"), rank=1, on_call="01/01/2020 - 01/01/2090")
     HubEau(server).measure(2500)
-    client.post(reverse("watch:choose_gauge", args=[scenario.plan.territory.slug]), {"station": STATION, "name": "P"})
+    client.post(reverse("watch:choose_gauge", args=[scenario.plan.territory.slug]), {"station": STATION})
     client.post(get_url(scenario), {"do": "gauge", "station": STATION, "height": "2,40"})
     for level, count in ((3, 1), (4, 2)):
         assert len(set_level(river, level)) == 1 and Proposal.objects.count() == 2
         sms_jobs.send_all_due()
         assert len(gateway.sent) == count
+    assert Proposal.objects.get(cause=STATION).reason.startswith("Le Rhône à Lyon")
 
 
 def test_a_warning_has_the_phenomena_of_both_its_type_and_its_name():

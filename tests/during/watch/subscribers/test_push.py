@@ -13,7 +13,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.models import AlertPush, AlertSubscriber
+from boucle.during.watch.models import AlertPush, AlertSubscriber, PublicAlert
 from boucle.during.watch.subscribers import web_push
 from boucle.during.watch.subscribers.actions import push
 from boucle.foundation.core import clock, http_client
@@ -76,6 +76,12 @@ def test_an_alert_arrives_encrypted_and_signed(reachable):
     assert (payload["title"], payload["body"], AlertPush.objects.get().status) == (f"Bron: {LOUD}", "Montez.", "sent")
 
 
+def test_a_long_list_of_streets_neither_hides_the_instruction_nor_exceeds_the_size_limit(reachable):
+    PublicAlert.objects.update(streets=["rue de l’Été"] * 400)
+    push.send_due_pushes()
+    assert reachable.received[0]["body"].startswith("Montez.\nrue de l’Été")
+
+
 def test_a_busy_service_is_tried_again_and_a_withdrawn_subscription_is_deleted(reachable):
     reachable.status = 429
     push.send_due_pushes()
@@ -112,7 +118,14 @@ def test_the_button_registers_the_worker_and_sends_the_subscription(page, live_s
     subscription = json.dumps({"endpoint": "https://push.example/1", "keys": KEYS})
     # A real subscription needs the browser maker's servers.
     page.add_init_script("Notification.requestPermission = async () => 'granted'")
-    page.add_init_script(f"PushManager.prototype.subscribe = async () => ({subscription})")
+    page.add_init_script(f"""
+        let former = {{unsubscribe: async () => {{ former = null }}}};  // made with another key
+        PushManager.prototype.getSubscription = async () => former;
+        PushManager.prototype.subscribe = async () => {{
+            if (former) throw new DOMException('', 'InvalidStateError');
+            return {subscription};
+        }};
+    """)
     page.goto(f"{live_server.url}/t/bron/alerts/sign-up/")
     page.get_by_role("button", name="notifications sur cet appareil").click()
     page.get_by_role("heading", name="est confirmée").wait_for()

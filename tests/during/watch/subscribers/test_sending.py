@@ -6,9 +6,10 @@ import pytest
 from django.conf import settings
 from django.core import mail
 
-from boucle.during.watch.alerts import exports
+from boucle.during.watch.alerts import exports, initial_data
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.alerts.display import AlertText
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertSubscriber, ExternalAlert, PublicAlert
 from boucle.during.watch.open_items.queries import list_open_items
@@ -20,6 +21,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.models import OptOut, OutgoingSms
+from boucle.foundation.territories.addresses import geocoder
 from tests import scenes
 from tests.during.watch.subscribers.helpers import subscribe, work
 from tests.during.watch.test_alerts import send, write
@@ -250,3 +252,22 @@ def test_the_end_of_an_alert_does_not_give_the_all_clear_during_an_official_warn
     monkeypatch.setattr(alerts_queries, "list_warnings", lambda territory: [ExternalAlert(severity="Extreme")])
     end = publication.cancel_alert(alert=send(crew), user=crew.mayor, reason="Décrue")
     assert "reprendre" not in str(end.texts)
+
+
+@pytest.mark.parametrize(("length", "sender", "has_stop"), [(10, "", True), (90, "", False), (10, "Mairie", False)])
+def test_an_sms_mentions_stop_if_that_is_free_and_phones_can_reply(monkeypatch, length, sender, has_stop):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_SENDER", sender)
+    text = AlertText("fr", "", "Crue", "", ["a" * length], "", "Bron", "https://bron.example/alerts/", "", 0)
+    assert text.subscriber_sms.text.startswith(text.short.text) and text.subscriber_sms.size.texts == 1
+    assert ("STOP" in text.subscriber_sms.text) == has_stop
+
+
+def test_an_alert_around_an_address_names_it_and_keeps_it_when_edited(crew, residents, gateway, client, monkeypatch):
+    monkeypatch.setattr(geocoder, "find_point", lambda text, inside: (45.733, 4.913))
+    url = f"/room/{crew.room.pk}/alerts/new/"
+    area = {"point": "3 rue Haute", "radius": "0.5", "event": "flood", "ready": ["upstairs"], "languages": []}
+    client.post(url, {**client.get(url).context["form"].initial, **area})
+    alert = publication.approve_alert(alert=PublicAlert.objects.get(), user=crew.press)
+    work()
+    assert all("0,5 km autour de : 3 rue Haute" in each for each in (gateway.sent[0][1], read(client, alert)))
+    assert initial_data.build_update_initial(alert)["point"] == "3 rue Haute"

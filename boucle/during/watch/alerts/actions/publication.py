@@ -58,6 +58,7 @@ class AlertDraft:
     steps: Sequence[str] = ()  # codes of preset steps
     communes: Sequence[Territory] = ()  # with a circle or a polygon: the communes it intersects
     circle: str = ""
+    centre: str = ""
     polygon: str = ""
     streets: Sequence[str] = ()
     is_silent: bool = False
@@ -155,6 +156,7 @@ def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
         steps=[phrases.ALL_CLEAR],
         communes=list(alert.communes.all()),
         circle=alert.circle,
+        centre=alert.centre,
         polygon=alert.polygon,
         streets=alert.streets,
         is_silent=alert.is_silent,
@@ -215,7 +217,7 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.urgency, alert.severity, alert.certainty = draft.urgency, draft.severity, draft.certainty
     alert.begins_at, alert.expires_at, alert.circle = draft.begins_at, draft.expires_at, draft.circle
     alert.polygon, alert.streets, alert.is_silent = draft.polygon, list(draft.streets), draft.is_silent
-    alert.written_by, alert.written_at = user, now
+    alert.centre, alert.written_by, alert.written_at = draft.centre, user, now
     _validate_and_save(alert)
     alert.communes.set(draft.communes)
     live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)

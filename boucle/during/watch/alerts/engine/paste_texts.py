@@ -46,6 +46,12 @@ def compose_sms(alert: AlertParts) -> Paste:
     return _build_paste([alert.exercise, headline, alert.streets, *alert.steps, alert.address])
 
 
+def append_if_free(paste: Paste, sentence: str) -> Paste:
+    """Append a sentence to an SMS, unless it would then take one more segment."""
+    longer = _build_paste([paste.text, sentence])
+    return longer if longer.size.texts == paste.size.texts else paste
+
+
 def _build_paste(parts: Sequence[str]) -> Paste:
     text = sms.transliterate(sms.compose_message(parts))
     return Paste(text, sms.measure_message(text))

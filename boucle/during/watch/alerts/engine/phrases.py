@@ -73,6 +73,11 @@ def join_with_colon(label: str, detail: str, language: str) -> str:
     return f"{label}{NBSP if language == 'fr' else ''}: {detail}"
 
 
+def format_circle(place: str, kilometres: float, language: str) -> str:
+    radius = f"{kilometres:g}".replace(".", "." if language in ("en", "ar") else ",")
+    return get_phrase("around", language).format(km=radius, place=place)
+
+
 def format_expiry(end: datetime, today: date, language: str) -> str:
     """Return e.g. "Jusqu’à 22 h", with the date if it is not today. Both arguments are in local time."""
     hour = _format_french_time(end) if language == "fr" else f"{end:%H:%M}"

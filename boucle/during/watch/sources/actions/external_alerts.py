@@ -1,6 +1,7 @@
 """Store, withdraw, expire and purge external CAP alerts."""
 
 import uuid
+from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
@@ -108,9 +109,14 @@ def _supersedes(fields: Mapping[str, Any], existing: ExternalAlert) -> bool:
     if fields["texts"] and fields["is_here"] != existing.is_here:  # the borders have changed
         return not existing.is_over
     # Some issuers edit an alert without dating it again.
-    return bool(fields["texts"]) and any(
-        fields[name] != getattr(existing, name) for name in ("severity", "texts", "expires_at")
+    return bool(fields["texts"]) and (
+        any(fields[name] != getattr(existing, name) for name in ("severity", "texts", "expires_at"))
+        or _list_period_ends(fields["periods"]) != _list_period_ends(existing.periods)
     )
+
+
+def _list_period_ends(periods: Sequence[Mapping[str, Any]]) -> list[tuple[str, str]]:
+    return [(each["severity"], each["expires_at"]) for each in periods]
 
 
 def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAlert]:
@@ -136,26 +142,49 @@ def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[st
     relevant = areas.filter_relevant_infos(alert.infos, footprint)
     infos = relevant or list(alert.infos)
     infos = [info for info in infos if not info.is_green] or infos
-    ends = [info.expires_at or (info.begins_at or alert.sent_at) + DEFAULT_DURATION for info in infos]
-    expires_at = max(ends, default=alert.sent_at + DEFAULT_DURATION)
-    is_clear = bool(infos) and all(info.is_green or "AllClear" in info.responses for info in infos)
-    descriptions = dict.fromkeys(area.description for info in infos for area in info.areas if area.description)
-    severities = [info.severity for info in infos if info.severity in SEVERITY_RANKS]
+    merged = _merge_infos(infos, alert.sent_at)
+    is_clear = bool(infos) and all(map(_is_all_clear, infos))
     return {
+        **merged,
         "sender": alert.sender[:200],
         "status": alert.status[:8],
         "type": alert.type[:8],
         "sent_at": alert.sent_at,
-        "expires_at": expires_at,
+        "periods": _build_periods(relevant, alert.sent_at),
+        "is_here": bool(relevant),
+        "is_over": alert.type not in queries.ACTIVE_TYPES or is_clear or merged["expires_at"] <= clock.now(),
+    }
+
+
+def _is_all_clear(info: cap.Info) -> bool:
+    return info.is_green or "AllClear" in info.responses
+
+
+def _build_periods(infos: Sequence[cap.Info], sent_at: datetime) -> list[dict[str, Any]]:
+    """Return the fields of each period that has not ended, or [] if the alert has only one period and severity."""
+    groups: dict[object, list[cap.Info]] = defaultdict(list)
+    for info in infos:
+        if not _is_all_clear(info):
+            groups[info.begins_at, info.expires_at, info.severity].append(info)
+    periods = [_merge_infos(group, sent_at) for group in groups.values()] if len(groups) > 1 else []
+    return [
+        {**each, "expires_at": each["expires_at"].isoformat()} for each in periods if each["expires_at"] > clock.now()
+    ]
+
+
+def _merge_infos(infos: Sequence[cap.Info], sent_at: datetime) -> dict[str, Any]:
+    ends = [info.expires_at or (info.begins_at or sent_at) + DEFAULT_DURATION for info in infos]
+    descriptions = dict.fromkeys(area.description for info in infos for area in info.areas if area.description)
+    severities = [info.severity for info in infos if info.severity in SEVERITY_RANKS]
+    return {
+        "expires_at": max(ends, default=sent_at + DEFAULT_DURATION),
         "severity": max(severities, key=SEVERITY_RANKS.__getitem__, default=CapSeverity.UNKNOWN),
-        "texts": _merge_texts(infos, alert.sent_at),
+        "texts": _merge_texts(infos, sent_at),
         "area": ", ".join(descriptions)[:500],
         "shape": areas.build_geojson(infos),
         "codes": areas.list_territory_codes(infos),
         "phenomena": sorted({name for info in infos for name in info.phenomena}),
         "is_open_ended": not any(info.expires_at for info in infos),
-        "is_here": bool(relevant),
-        "is_over": alert.type not in queries.ACTIVE_TYPES or is_clear or expires_at <= clock.now(),
     }
 
 
@@ -238,9 +267,22 @@ def expire_alerts() -> int:
     territory_ids = set(ended.filter(is_here=True).values_list("source__territory", flat=True))
     with transaction.atomic():
         count = ended.update(is_over=True)
+        territory_ids |= _drop_ended_periods()
         if territory_ids:
             invalidate_pages(territory_ids)
     return count
+
+
+def _drop_ended_periods() -> set[int]:
+    """Remove the ended periods of alerts that go on, and return the ids of their territories."""
+    territory_ids = set()
+    alerts = ExternalAlert.objects.filter(is_over=False).exclude(periods=[]).select_related("source")
+    for alert in alerts.select_for_update(of=("self",)):
+        left = [each for each in alert.periods if datetime.fromisoformat(each["expires_at"]) > clock.now()]
+        if left != alert.periods:
+            ExternalAlert.objects.filter(pk=alert.pk).update(periods=left, is_over=not left)
+            territory_ids.add(alert.source.territory_id)
+    return territory_ids
 
 
 def invalidate_pages(territory_ids: Collection[int]) -> None:

@@ -99,6 +99,9 @@ def _poll_gauges(sources: Sequence[Source]) -> None:
     heights = clients.fetch_heights(sources[0].query, gauges_actions.find_resume_time(sources))
     for source in sources:
         _record_poll(source, FetchResult(), gauges_actions.save_heights(source=source, heights=heights))
+    station = sources[0].query
+    if heights and any(source.name == station for source in sources) and (name := clients.fetch_station_name(station)):
+        gauges_actions.name_station(station=station, name=name)
 
 
 def _poll_grid(sources: Sequence[Source]) -> None:

@@ -45,6 +45,17 @@ def parse_stations(content: bytes, shape: base.BaseGeometry) -> list[Station] | 
     return sorted(stations, key=lambda each: (each.km, each.code))
 
 
+def build_station_url(root: str, station: str) -> str:
+    options = {"code_station": station, "format": "json", "fields": "code_station,libelle_station"}
+    return f"{root}/referentiel/stations?{urlencode(options, safe=',')}"
+
+
+def parse_station_name(content: bytes, station: str) -> str:
+    rows = documents.get_objects(documents.parse_object(content), "data") or []
+    names = (row.get("libelle_station") for row in rows if row.get("code_station") == station)
+    return text.clean_line(str(next(names, "") or ""))[:120]
+
+
 def build_heights_url(root: str, station: str, since: datetime) -> str:
     options = {
         "code_entite": station, "grandeur_hydro": "H", "date_debut_obs": f"{since.astimezone(UTC):%Y-%m-%dT%H:%M:%SZ}",

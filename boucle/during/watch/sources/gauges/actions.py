@@ -3,8 +3,11 @@
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 
+from django.db import transaction
 from django.db.models import Max
 
+from boucle.before.plans.triggers import actions as triggers_actions
+from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import GaugeReading, Source
 from boucle.during.watch.sources.gauges import queries
 from boucle.foundation.core import clock
@@ -32,6 +35,13 @@ def save_heights(*, source: Source, heights: Mapping[datetime, int]) -> str:
         readings, update_conflicts=True, unique_fields=["source", "measured_at"], update_fields=["height_mm"]
     )
     return "" if any(now - each.measured_at <= queries.MAX_AGE for each in readings) else "outdated"
+
+
+@transaction.atomic
+def name_station(*, station: str, name: str) -> None:
+    """Name the gauges, and their triggers, that were added by their code alone."""
+    Source.objects.filter(variety=SourceType.GAUGE, query=station, name=station).update(name=name)
+    triggers_actions.name_station(station=station, name=name)
 
 
 def purge_readings() -> int:

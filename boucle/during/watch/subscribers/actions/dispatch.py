@@ -98,7 +98,7 @@ def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[R
             enqueue.enqueue_many(
                 batch=queries.get_batch(alert.pk),
                 numbers=[each.destination for each in group],
-                text=text.short.text,
+                text=text.subscriber_sms.text,
                 territory=alert.room.situation.territory,
                 expires_at=alert.expires_at,
             )

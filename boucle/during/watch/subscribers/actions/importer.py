@@ -72,7 +72,13 @@ def _enrol_person(
     landlines = [number for number in row.numbers if number not in destinations]
     place, lat, lon = _locate(row.address, territory)
     shared: dict[str, Any] = {"name": person.name, "address": row.address, "language": row.language}
-    shared |= {"territory": place, "lat": lat, "lon": lon, "other_numbers": landlines}
+    shared |= {
+        "territory": place,
+        "lat": lat,
+        "lon": lon,
+        "other_numbers": landlines,
+        "remarks": "\n".join(row.remarks),
+    }
     is_new = [
         subscriptions.enrol(subscriptions.Details(channel=channel, destination=destination, **shared), user=user)
         for destination, channel in (destinations | dict.fromkeys(row.emails, AlertChannel.EMAIL)).items()

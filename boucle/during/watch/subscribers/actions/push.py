@@ -57,7 +57,8 @@ def _send(subscriber: AlertSubscriber | None, alert: PublicAlert, audience: Audi
     text = audience.get_text(subscriber.language)
     payload = {
         "title": f"{text.speaker}: {text.headline}",
-        "body": "\n".join(filter(None, [text.paste_parts.streets, *text.steps])),
+        # Instructions first: a phone shows only the first lines, and the list of streets may be long.
+        "body": "\n".join(filter(None, [*text.steps, text.paste_parts.streets])),
         "url": text.address,
         "tag": tag,
     }
@@ -75,5 +76,5 @@ def _record_status(push: AlertPush, status: int) -> None:
     if not is_temporary or push.attempts + 1 >= MAX_ATTEMPTS:
         outcome = Status.SENT if 200 <= status < 300 else Status.FAILED
         AlertPush.objects.filter(pk=push.pk).update(status=outcome, next_at=None)
-    if status in GONE_STATUSES:
-        AlertSubscriber.objects.filter(pk=push.subscriber_id or 0).delete()
+    if status in GONE_STATUSES and push.subscriber:  # the device may have subscribed in several territories
+        AlertSubscriber.objects.filter(destination=push.subscriber.destination).delete()

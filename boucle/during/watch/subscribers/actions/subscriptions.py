@@ -8,8 +8,10 @@ from django.db import transaction
 from django.db.models import F, Q, QuerySet
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
+from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertSubscriber, Unsubscription
 from boucle.during.watch.subscribers import queries
@@ -40,6 +42,7 @@ class Details:
     language: str
     name: str = ""
     address: str = ""
+    remarks: str = ""
     lat: float | None = None
     lon: float | None = None
     push_keys: dict[str, str] | None = None
@@ -87,10 +90,11 @@ def _send_code(subscriber: AlertSubscriber) -> None:
     code, key = queries.compute_code(subscriber), f"alert-code:{subscriber.pk}"
     message = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
     if subscriber.channel == AlertChannel.SMS:
+        opt_out = phrases.get_phrase("opt_out", get_language()[:2]) if sms_queries.can_receive_replies() else ""
         enqueue.enqueue_sms(
             batch=key,
             number=subscriber.destination,
-            text=message,
+            text=f"{message} {opt_out}".strip(),
             territory=subscriber.territory,
             expires_at=clock.now() + CODE_SMS_VALIDITY,
             ignores_opt_out=True,
@@ -134,10 +138,11 @@ def _confirm(subscriber: AlertSubscriber) -> AlertSubscriber:
     for previous in earlier.filter(Q(enrolled_by=None) | Q(address__in=("", subscriber.address))):
         previous.calls.exclude(alert__in=subscriber.calls.values("alert")).update(subscriber=subscriber)
         subscriber.name = subscriber.name or previous.name
+        subscriber.remarks = _merge_lines(subscriber.remarks, previous.remarks)
         subscriber.other_numbers = list(dict.fromkeys([*subscriber.other_numbers, *previous.other_numbers]))
         remove_subscribers(AlertSubscriber.objects.filter(pk=previous.pk))
     subscriber.confirmed_at = subscriber.confirmed_at or clock.now()
-    subscriber.save(update_fields=["confirmed_at", "name", "other_numbers"])
+    subscriber.save(update_fields=["confirmed_at", "name", "remarks", "other_numbers"])
     return subscriber
 
 
@@ -156,13 +161,19 @@ def enrol(details: Details, *, user: User) -> bool:
         AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
         dispatch.queue_current_alerts(created.pk)
         return True
+    is_correction = details.remarks and details.name == same.name
+    same.remarks = details.remarks if is_correction else _merge_lines(same.remarks, details.remarks)
     if details.name and f", {details.name}, " not in f", {same.name}, ":
         same.name = ", ".join(filter(None, [same.name, details.name]))
     same.other_numbers = list(dict.fromkeys([*same.other_numbers, *details.other_numbers]))
     if details.lat is not None:  # addresses may have been loaded since
         same.lat, same.lon = details.lat, details.lon
-    same.save(update_fields=["name", "other_numbers", "lat", "lon"])
+    same.save(update_fields=["name", "remarks", "other_numbers", "lat", "lon"])
     return False
+
+
+def _merge_lines(*texts: str) -> str:
+    return "\n".join(dict.fromkeys(line for each in texts for line in each.splitlines()))
 
 
 @transaction.atomic
