@@ -101,7 +101,7 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
     return list(near[:MAX_WARNINGS])
 
 
-def _split_periods(alert: ExternalAlert) -> list[ExternalAlert]:
+def _split_periods(alert: Any) -> list[Any]:
     """Return a copy of the alert for each period that has not ended. The copies must not be saved."""
     copies = []
     for period in alert.periods:
