@@ -53,11 +53,11 @@ def _measure_moves(port: int) -> Iterator[float]:
     while time.monotonic() < end:
         for key, _ in selector.select(1):
             connection, path = key.data
-            if connection.is_done():
+            if connection.poll_response():
                 if connection.status != 200:
                     raise SystemExit(f"An answer has the status {connection.status}.")
-                yield time.perf_counter() - connection.began
-                connection.ask(web.build_request(next(path)))
+                yield time.perf_counter() - connection.sent_at
+                connection.send_request(web.build_request(next(path)))
     for key in list(selector.get_map().values()):
         key.data[0].socket.close()
 

@@ -144,11 +144,11 @@ def _send_proposals(port: int, requests: Iterator[bytes], count: int) -> tuple[f
     while selector.get_map():
         for key, _ in selector.select(60):
             connection = key.data
-            if not connection.is_done():
+            if not connection.poll_response():
                 continue
             failures += connection.status != 201
             if remaining:
-                connection.ask(next(requests))
+                connection.send_request(next(requests))
                 remaining -= 1
             else:
                 selector.unregister(connection.socket)

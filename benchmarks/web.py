@@ -122,10 +122,10 @@ def run_load(port: int, requests: Sequence[bytes], connections: int, seconds: fl
     while (now := time.perf_counter()) - started < seconds or not times:
         for key, _ in selector.select(1):
             connection = key.data
-            if connection.is_done():
-                times.append(time.perf_counter() - connection.began)
+            if connection.poll_response():
+                times.append(time.perf_counter() - connection.sent_at)
                 failures += connection.status not in (200, 304)
-                connection.ask(requests[sent % len(requests)])
+                connection.send_request(requests[sent % len(requests)])
                 sent += 1
     times.sort()
     for key in list(selector.get_map().values()):

@@ -124,13 +124,13 @@ def _write_and_watch(port: int, room: Room, people: int) -> tuple[dict[int, floa
                 cards.append((timestamp + CARD_INTERVAL, number))
         for key, _ in selector.select(0.002):
             kind, number, connection = key.data
-            if not connection.is_done():
+            if not connection.poll_response():
                 continue
             now = time.perf_counter()
             if kind == "writer":
                 if connection.status != 204:
                     raise SystemExit(f"A card was refused with {connection.status}.")
-                write_times.append(now - connection.began)
+                write_times.append(now - connection.sent_at)
                 continue
             due.append((now + POLL_INTERVAL, "page", number))
             last = LAST_ID.search(connection.read)
