@@ -1,6 +1,7 @@
 """What the address base knows about a zone: its streets and houses, and where a written address lies."""
 
 from collections import Counter, defaultdict
+from string import ascii_lowercase
 from typing import NamedTuple
 
 import numpy as np
@@ -15,6 +16,7 @@ from boucle.foundation.territories.models import Street, Territory
 
 MAX_TRACED_STREETS = 400
 STREET_REACH_DEGREES = 0.05  # how far a house may lie from the centre of its street
+NUMBERS_ONLY = str.maketrans(",", " ", ascii_lowercase)  # "3bis,-2,15" becomes "3 -2 15"
 
 
 class StreetLine(NamedTuple):
@@ -77,11 +79,12 @@ def count_addresses(territory: Territory, area: engine.Shape) -> Counter[str]:
     if not rows:
         return Counter()
     sizes = [numbers.count(" ") + 1 for *_rest, numbers in rows]
-    cells = " ".join(numbers or "0,0,0" for *_rest, numbers in rows).replace(" ", ",").split(",")
-    offsets = np.array([cells[1::3], cells[2::3]], dtype=int) / house_numbers.UNITS_PER_DEGREE
+    cells = " ".join(numbers or "0,0,0" for *_rest, numbers in rows).translate(NUMBERS_ONLY)
+    offsets = np.fromstring(cells, dtype=int, sep=" ").reshape(-1, 3)[:, 1:].T / house_numbers.UNITS_PER_DEGREE
     lats, lons = offsets + np.repeat([(lat, lon) for _names, lat, lon, _numbers in rows], sizes, axis=0).T
     counts: Counter[str] = Counter()
-    for row, count in Counter(np.repeat(range(len(rows)), sizes)[shapely.contains_xy(area, lons, lats)]).items():
+    inside = np.repeat(range(len(rows)), sizes)[shapely.contains_xy(area, lons, lats)]
+    for row, count in Counter(inside.tolist()).items():
         counts[rows[row][0].partition("\n")[0]] += count
     return counts
 

@@ -3,9 +3,10 @@
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Generic, TypeVar
 
+import numpy as np
 import shapely
 from django.db.models import Q, QuerySet
 
@@ -52,7 +53,10 @@ class Impact:
         self.zone, self.user, self.territory = zone, user, zone.room.situation.territory
         self.shape = engine.load_shape(zone.geometry) if zone.geometry else None
         self.area = engine.add_margin(self.shape) if self.shape else None
-        self.key_words = [streets.list_key_words(engine.extract_street_name(name)) for name in zone.streets]
+        self.is_outage, self.is_drawn = zone.kind == ZoneKind.OUTAGE, zone.is_drawn
+        named = [streets.list_key_words(engine.extract_street_name(name)) for name in zone.streets]
+        # Cached, because thousands of addresses share the same words.
+        self._names_a_street = cache(lambda word: any(streets.is_in_street([word], each) for each in named))
 
     @cached_property
     def cascade(self) -> cascade.Cascade:
@@ -99,9 +103,13 @@ class Impact:
     def subscribers(self) -> Group[int]:
         related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
         rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()
-        return _split(
-            (row[0], self._test(*row[1:])) for row in rows.values_list("pk", "address", "territory", "lat", "lon")
-        )
+        verdicts: list[tuple[int, bool | None]] = []
+        if self.is_drawn and self.area is not None and not self.is_outage:  # faster to test all points at once
+            ids, lons, lats = np.array(list(rows.exclude(lat=None).values_list("pk", "lon", "lat"))).reshape(-1, 3).T
+            verdicts += zip(ids.astype(int).tolist(), shapely.contains_xy(self.area, lons, lats).tolist(), strict=True)
+            rows = rows.filter(lat=None)
+        rest = rows.values_list("pk", "address", "territory", "lat", "lon")
+        return _split(verdicts + [(row[0], self._test(*row[1:])) for row in rest])
 
     @cached_property
     def _locator(self) -> address_base.Locator:
@@ -118,7 +126,7 @@ class Impact:
         return around | dict.fromkeys(_select_inside(self.communes), True)
 
     def _test_address(self, address: str, territory: Territory) -> bool | None:
-        position = self._locator.locate(address, territory) if self.zone.is_drawn else None
+        position = self._locator.locate(address, territory) if self.is_drawn else None
         if position is None:
             return self._test(address, territory.pk, None, None)
         is_inside = self._test(address, territory.pk, position.lat, position.lon)
@@ -128,14 +136,14 @@ class Impact:
 
     def _test(self, address: str, territory_id: int, lat: float | None, lon: float | None) -> bool | None:
         """Return whether this place is in the zone, or None if that cannot be known."""
-        if self.zone.kind == ZoneKind.OUTAGE:
+        if self.is_outage:
             return self._verdict_by_territory.get(territory_id, False)
-        if lat is not None and self.area is not None and (self.zone.is_drawn or not address):
+        if lat is not None and self.area is not None and (self.is_drawn or not address):
             return bool(shapely.contains_xy(self.area, lon, lat))
         words = text.tokenize(address)
-        if any(streets.is_in_street(words, key_words) for key_words in self.key_words):
+        if any(map(self._names_a_street, words)):
             return True
-        return None if self.zone.is_drawn or not words else False
+        return None if self.is_drawn or not words else False
 
 
 def _select_inside(places: list[Territory]) -> QuerySet[Within, int]:

@@ -70,7 +70,9 @@ def locate_house(packed: str, middle: tuple[float, float], number: int | None, s
         gap = abs(int(match[1]) - number)
         return gap + OTHER_SIDE_PENALTY * (gap % 2), match[2] not in suffixes, match[2]
 
-    nearest = min(packed.split(" "), key=sort_key)
+    _, found, rest = f" {packed}".partition(f" {number},")
+    is_listed = found and not suffix  # the usual case, which spares ranking every house of the street
+    nearest = f"{number},{rest.partition(' ')[0]}" if is_listed else min(packed.split(" "), key=sort_key)
     _, north, east = nearest.split(",")
     is_exact = sort_key(nearest)[:2] == (0, False)
     lat, lon = middle[0] + int(north) / UNITS_PER_DEGREE, middle[1] + int(east) / UNITS_PER_DEGREE
