@@ -1,16 +1,19 @@
-"""Benchmark a crisis room with a long log and full shelters: how soon an entry reaches each board; the log's speed.
+"""Benchmark a crisis room with a long log and full shelters: how soon a change reaches each board; the log's speed.
 
 python -m benchmarks.room [lines]
 """
 
 import heapq
 import json
+import math
 import random
 import re
 import selectors
 import sys
 import time
 import uuid
+import zlib
+from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
 from typing import Any
@@ -19,11 +22,16 @@ from benchmarks import ground, lists, web
 
 BOARDS = 50
 SHELTERS, HOUSEHOLDS, HOUSEHOLD_SIZE = 20, 125, 2  # 5,000 people
-WRITE_INTERVAL, POLL_INTERVAL, RELOAD_INTERVAL = 0.5, 0.5, 5.0  # seconds; the last two match the page's scripts
-MAX_P99_MS = 1000  # for an entry to reach a board
+WRITE_INTERVALS = (4.0, 0.5)  # seconds: separate changes, then a burst
+POLL_INTERVAL, RELOAD_PAUSE = 0.5, 2.0  # seconds, as in the page's scripts
+DRAIN_SECONDS = 6  # for the last change to arrive
+MAX_P99_MS = 1000  # for a change to reach a board
+MAX_BURST_P99_MS = 5000  # for the whole board, during a burst
 MIN_RATIO = 1 / 3
 CSRF_TOKEN = "b" * 32
 EVENT = re.compile(rb'id: (\d+)\ndata: [^\n]*?"text":"line (\d+)"')
+FRAGMENT_EVENT = re.compile(rb'data-event="(\d+)"')
+GZIP_MAGIC = b"\x1f\x8b"
 
 
 def main() -> None:
@@ -46,11 +54,19 @@ def main() -> None:
     with web.run_both_servers({"statements": statements}) as ports:
         is_fast = web.compare_servers("the log, read again", ports, [web.build_request(log, **headers)], MIN_RATIO)
         web.compare_servers("the log, each page new", ports, [web.build_request(url, **headers) for url in older], 0)
-        written, delays = _write_and_watch(ports[0], room, headers)
-    p50, p99 = (delays[int(len(delays) * share)] * 1000 for share in (0.5, 0.99))
-    print(f"{written} lines, {len(delays)} times on one of {BOARDS} boards: p50 {p50:.0f} ms, p99 {p99:.0f} ms")
-    if not is_fast or len(delays) != written * BOARDS or p99 > MAX_P99_MS:
+        _warm_up(ports[0], web.build_request(f"/room/{room.pk}/?part=1", **headers))
+        calm, burst = (_measure_delays(Simulation(ports[0], room, headers, each)) for each in WRITE_INTERVALS)
+    if not is_fast or max(*calm, burst[0]) > MAX_P99_MS or burst[1] > MAX_BURST_P99_MS:
         raise SystemExit("Too slow, or a line is missing.")
+
+
+def _warm_up(port: int, request: bytes) -> None:
+    """Load the board's templates and map, as opening the page does."""
+    connection = web.Connection(port)
+    connection.send_request(request)
+    while not connection.poll_response():
+        time.sleep(0.01)
+    connection.socket.close()
 
 
 def create_room() -> Any:
@@ -125,49 +141,104 @@ def _build_entry_request(room: Any, headers: dict[str, str], number: int) -> byt
     return web.build_request(f"/room/{room.pk}/log/lines/", **headers, **more).replace(b"GET ", b"POST ", 1) + body
 
 
-def _write_and_watch(port: int, room: Any, headers: dict[str, str]) -> tuple[int, list[float]]:
-    """Return the number of entries written, and the sorted delays in seconds from each write to each board.
+@dataclass
+class Board:
+    """What an open overview has received, with the delay of each change in seconds."""
 
-    As in a browser, each board polls for events and also reloads its map and lists.
-    """
-    from boucle.foundation.live import queries as live_queries
+    heard: int  # event numbers
+    shown: int
+    is_catching_up: bool = False
+    awaited: list[tuple[int, float]] = field(default_factory=list)  # event number, time of the write
+    entry_delays: list[float] = field(default_factory=list)
+    fragment_delays: list[float] = field(default_factory=list)
 
-    rng, selector, started = random.Random(1), selectors.DefaultSelector(), time.perf_counter()
-    pauses = {"events": POLL_INTERVAL, "board": RELOAD_INTERVAL, "writer": WRITE_INTERVAL}
-    names = [("writer", 0), *((kind, number) for kind in ("events", "board") for number in range(BOARDS))]
-    connections = {name: web.Connection(port) for name in names}
-    for name, connection in connections.items():
-        selector.register(connection.socket, selectors.EVENT_READ, name)
-    due = sorted((started + pauses[name[0]] * rng.random(), name) for name in names)
-    after, ticket = (
-        [live_queries.get_last_event_number(room.channel)] * BOARDS,
-        live_queries.sign_ticket(room.channel, is_brief=True),
-    )
-    written, delays, end = list[float](), list[float](), started + 10 * web.SECONDS
-    while (now := time.perf_counter()) < end + 3:
-        while due and due[0][0] <= now:
-            kind, number = name = heapq.heappop(due)[1]
-            if kind == "events":
-                connections[name].send_request(web.build_request(f"/live/{ticket}/?after={after[number]}"))
-            elif kind == "board":
-                connections[name].send_request(web.build_request(f"/room/{room.pk}/?part=1", **headers))
-            elif now < end:
-                connections[name].send_request(_build_entry_request(room, headers, len(written)))
-                written.append(now)
-        for key, _ in selector.select(0.002):
-            (kind, number), connection = key.data, connections[key.data]
-            if not connection.poll_response():
-                continue
-            if connection.status != 200:
-                raise SystemExit(f"A request ({kind}) was answered with {connection.status}.")
-            now = time.perf_counter()
-            heapq.heappush(due, (now + pauses[kind] * (1 + rng.random() * (kind == "board")), key.data))
-            for event, entry in EVENT.findall(connection.buffer):
-                after[number] = int(event)
-                delays.append(now - written[int(entry)])
-    for connection in connections.values():
-        connection.socket.close()
-    return len(written), sorted(delays)
+    def read_events(self, body: bytes, written: list[float], now: float) -> None:
+        for event, entry in EVENT.findall(body):
+            self.heard = int(event)
+            self.awaited.append((self.heard, written[int(entry)]))
+            self.entry_delays.append(now - written[int(entry)])
+
+    def read_fragment(self, response: bytes, now: float) -> None:
+        html = zlib.decompressobj(zlib.MAX_WBITS | 16).decompress(response[response.index(GZIP_MAGIC) :])
+        self.shown = int(FRAGMENT_EVENT.findall(html)[0])
+        self.drop_shown(now)
+
+    def drop_shown(self, now: float) -> None:
+        self.fragment_delays += [now - at for event, at in self.awaited if event <= self.shown]
+        self.awaited = [(event, at) for event, at in self.awaited if event > self.shown]
+
+
+class Simulation:
+    """One writer, and boards that poll for events and reload their fragment as `board.js` does."""
+
+    def __init__(self, port: int, room: Any, headers: dict[str, str], write_interval: float) -> None:
+        from boucle.foundation.live import queries as live_queries
+
+        self.room, self.headers, self.write_interval = room, headers, write_interval
+        self.rng, self.selector, self.written = random.Random(1), selectors.DefaultSelector(), list[float]()
+        self.ticket = live_queries.sign_ticket(room.channel, is_brief=True)
+        last, now = live_queries.get_last_event_number(room.channel), time.perf_counter()
+        self.boards = [Board(last, last) for _ in range(BOARDS)]
+        self.due = sorted([(now + POLL_INTERVAL * self.rng.random(), "events", number) for number in range(BOARDS)])
+        self.due.append((now + 1, "writer", 0))
+        self.end = now + 10 * web.SECONDS
+        names = [("writer", 0), *((kind, number) for kind in ("events", "board") for number in range(BOARDS))]
+        self.connections = {name: web.Connection(port) for name in names}
+        for name, connection in self.connections.items():
+            self.selector.register(connection.socket, selectors.EVENT_READ, name)
+
+    def run(self) -> None:
+        while (now := time.perf_counter()) < self.end + DRAIN_SECONDS:
+            while self.due and self.due[0][0] <= now:
+                self._send(*heapq.heappop(self.due)[1:], now)
+            for key, _ in self.selector.select(0.002):
+                if self.connections[key.data].poll_response():
+                    self._receive(*key.data, time.perf_counter())
+        for connection in self.connections.values():
+            connection.socket.close()
+
+    def _send(self, kind: str, number: int, now: float) -> None:
+        board, connection = self.boards[number], self.connections[kind, number]
+        if kind == "events":
+            connection.send_request(web.build_request(f"/live/{self.ticket}/?after={board.heard}"))
+        elif kind == "board":
+            board.is_catching_up = board.shown < board.heard
+            if board.is_catching_up:
+                connection.send_request(web.build_request(f"/room/{self.room.pk}/?part=1", **self.headers))
+        elif now < self.end:
+            connection.send_request(_build_entry_request(self.room, self.headers, len(self.written)))
+            self.written.append(now)
+
+    def _receive(self, kind: str, number: int, now: float) -> None:
+        board, connection = self.boards[number], self.connections[kind, number]
+        if connection.status != 200:
+            raise SystemExit(f"A request ({kind}) was answered with {connection.status}.")
+        pause = self.write_interval
+        if kind == "board":
+            board.read_fragment(bytes(connection.buffer), now)
+            pause = RELOAD_PAUSE * (1 + self.rng.random() / 2)
+        elif kind == "events":
+            board.read_events(bytes(connection.buffer), self.written, now)
+            board.drop_shown(now)
+            pause = POLL_INTERVAL
+            if not board.is_catching_up:
+                self._send("board", number, now)
+        heapq.heappush(self.due, (now + pause, kind, number))
+
+
+def _measure_delays(simulation: Simulation) -> list[float]:
+    """Print and return the 99th percentile delays of entries and of whole boards, in ms; infinite if one is missing."""
+    simulation.run()
+    expected, percentiles = len(simulation.written) * BOARDS, []
+    for label, name in (("the entry", "entry_delays"), ("the whole board", "fragment_delays")):
+        delays = sorted(delay * 1000 for board in simulation.boards for delay in getattr(board, name))
+        arrived = len(delays)
+        delays += [math.inf] * (expected - arrived)
+        p50, p99 = (delays[int(expected * share)] for share in (0.5, 0.99))
+        pace = f"a change every {simulation.write_interval} s"
+        print(f"{pace}, {label}: p50 {p50:.0f} ms, p99 {p99:.0f} ms, {arrived} of {expected} arrived")
+        percentiles.append(p99 if arrived == expected else math.inf)
+    return percentiles
 
 
 if __name__ == "__main__":

@@ -288,8 +288,8 @@ def forgotten_places() -> None:
     """Clear in-process caches: each test's territories and events reuse the ids of earlier tests."""
     from boucle.after.lessons.queries import facts
     from boucle.commons.search.fulltext import vocabulary
-    from boucle.during.watch.board import views as board_views
     from boucle.during.watch.log import listing
+    from boucle.foundation.live import fragment_cache
     from boucle.foundation.live import queries as live_queries
     from boucle.foundation.territories import queries as territories_queries
 
@@ -298,7 +298,7 @@ def forgotten_places() -> None:
     facts.get_cached_event_facts.cache_clear()
     listing.render_listing.cache_clear()
     listing.get_session_cache_slot.cache_clear()
-    board_views.render_live_fragment.cache_clear()
+    fragment_cache.fragments.clear()
     live_queries.buffers.clear()
 
 

@@ -69,6 +69,14 @@ def decide(page: Page) -> None:
     expect(page.locator("#text")).to_have_value("")
 
 
+def test_an_open_wall_catches_up_after_each_event(page: Page, live_server: LiveServer, crew: Crew) -> None:
+    sign_in(page, live_server, crew.mayor)
+    page.goto(f"/room/{crew.room.pk}/")
+    for text in ("Rappeler la préfecture", "Rappeler l’école"):
+        entries.create_entry(room=crew.room, draft=entries.EntryDraft(text, kind=EntryKind.PROMISE))
+        page.locator("[aria-labelledby=oublis]").get_by_text(text).wait_for()
+
+
 def test_unsent_input_survives_a_page_refresh(page: Page, live_server: LiveServer, crew: Crew) -> None:
     enter(page, live_server, crew, crew.phone)
     page.keyboard.type("Le pont est")

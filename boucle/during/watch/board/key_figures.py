@@ -14,10 +14,11 @@ from boucle.before.plans.activation.board import count_roll_call
 from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.models import Recipient, Refuge
 from boucle.during.exchange.enums import SAFE_OUTCOMES
-from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
+from boucle.during.exchange.models import Campaign, RegisteredPerson
 from boucle.during.watch.alerts import initial_data
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.reports import people
 from boucle.during.watch.shelters import queries as shelters_queries
 
 MAX_PREPARED_MESSAGES = 3
@@ -44,9 +45,8 @@ class FirstSteps:
 
 def list_key_figures(room: Room) -> list[KeyFigure]:
     roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
-    callees = Callee.objects.filter(campaign__situation=room.pk).order_by("campaign_id")
-    outcomes = dict(callees.values_list("contact", "outcome"))  # each person once, by their latest campaign
-    safe = sum(outcome in SAFE_OUTCOMES for outcome in outcomes.values())
+    outcomes = list(people.select_latest_callees(room).values_list("outcome", flat=True))
+    safe = sum(outcome in SAFE_OUTCOMES for outcome in outcomes)
     campaigns = reverse("exchange:campaigns", args=[room.situation.territory.slug])
     figures = [
         KeyFigure(

@@ -1,7 +1,5 @@
 """The room's wall dashboard."""
 
-from functools import lru_cache
-from threading import Lock
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
@@ -10,21 +8,17 @@ from django.urls import reverse
 from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
-from boucle.during.exchange.board.queries import Shortage
 from boucle.during.watch import queries
 from boucle.during.watch.board import key_figures, overview, places
-from boucle.during.watch.models import Room
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.open_items.views import build_real_crisis_warning
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.gauges import queries as gauges_queries
-from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, ids
-
-FRAGMENT_CACHE_SECONDS = 2  # a dashboard reloads again if its last event is this recent
-FRAGMENT_LOCK = Lock()  # else every thread renders the same fragment when the cache expires
+from boucle.foundation.live import fragment_cache
 
 
 @require_safe
@@ -33,26 +27,27 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a room's dashboard. With `part`, return only the fragment that an open page reloads after an event."""
     ctx = get_room_context(request, number)
     room = ctx.room
-    needs = tuple(queries.list_unmet_needs(room, ctx.user))
     if "part" in request.GET:
-        with FRAGMENT_LOCK:
-            html = render_live_fragment(room, needs, get_language(), clock.now().timestamp() // FRAGMENT_CACHE_SECONDS)
+        html = fragment_cache.get_or_render(
+            (room.pk, get_language()), ctx.last_event_id, lambda: _render_live_fragment(ctx)
+        )
         if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
             html = render_to_string("watch/open_items/real_crisis.html", build_real_crisis_warning(ctx.user)) + html
         return HttpResponse(html)
     shortcuts = {"entry_key": ids.uuid7(), "first_steps": key_figures.get_first_steps(room)}
-    return render_room(request, ctx, "watch/board/board.html", _build_context(room, list(needs)) | shortcuts)
+    return render_room(request, ctx, "watch/board/board.html", _build_context(ctx) | shortcuts)
 
 
-@lru_cache(maxsize=16)
-def render_live_fragment(room: Room, needs: tuple[Shortage, ...], language: str, period: float) -> str:
-    """Render the dashboard's live part, cached so that all open dashboards share one rendering per period."""
-    return render_to_string("watch/board/live.html", {**_build_context(room, list(needs)), "page_date": clock.now()})
+def _render_live_fragment(ctx: RoomContext) -> str:
+    """Render the part that all readers share: whoever may enter a room sees every theme of its territory."""
+    context = {**_build_context(ctx), "page_date": clock.now(), "after": ctx.last_event_id}
+    return render_to_string("watch/board/live.html", context)
 
 
-def _build_context(room: Room, needs: list[Shortage]) -> dict[str, Any]:
+def _build_context(ctx: RoomContext) -> dict[str, Any]:
+    room = ctx.room
     territory = room.situation.territory
-    shown = places.list_places(room, needs)
+    shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
     return {
         "room": room,
         "warnings": sources_queries.list_alerts_in_force(territory),

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from uuid import uuid5
 
-from django.db.models import Count, Q, QuerySet, Sum
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Sum
 
 from boucle.during.exchange.models import Callee, Need
 from boucle.during.watch.enums import MessageCategory
@@ -29,9 +29,8 @@ class PeopleCounts:
 def count_people(room: Room) -> PeopleCounts:
     stays = Household.objects.filter(shelter__in=select_shelters(room))
     totals = stays.aggregate(total=Count("pk"), present=Sum("size", filter=Q(left_at=None), default=0))
-    callees = Callee.objects.filter(campaign__situation=room.pk).select_related("contact").order_by("campaign_id")
-    latest = {each.contact_id: each for each in callees}  # a person in several campaigns counts once
-    waiting = [each for each in latest.values() if not each.is_safe]
+    latest = list(select_latest_callees(room).select_related("contact"))
+    waiting = [each for each in latest if not each.is_safe]
     unmet, unsorted = _count_requests(room, stays)
     is_known = (
         unmet
@@ -47,6 +46,12 @@ def count_people(room: Room) -> PeopleCounts:
         unmet_needs=unmet if is_known else None,
         unsorted_requests=unsorted,
     )
+
+
+def select_latest_callees(room: Room) -> QuerySet[Callee]:
+    """Select each person of the crisis's welfare calls once, in their latest campaign."""
+    callees = Callee.objects.filter(campaign__situation=room.pk)
+    return callees.exclude(Exists(callees.filter(contact=OuterRef("contact"), campaign__gt=OuterRef("campaign"))))
 
 
 def _count_requests(room: Room, stays: QuerySet[Household]) -> tuple[int, int]:

@@ -1,12 +1,19 @@
-// Shows a new log entry on the wall at once, from the event itself, and refreshes the rest soon after.
+// Shows a new log entry on the wall at once, from the event itself, and reloads the rest.
 "use strict";
 (() => {
   const board = document.querySelector("#board");
-  const SOON = 5000; // milliseconds
+  const PAUSE = 2000; // milliseconds between reloads while events keep coming
   const MOST = 12, LONGEST = 160;
   let heard = []; // lines that the next answer may not have yet
   let timer = 0;
-  const refreshSoon = () => livePage.refresh(SOON * (1 + Math.random())); // fifty walls do not ask at once
+
+  // The server caches the wall, so a response may predate the last event.
+  function catchUp() {
+    timer = 0;
+    if (Number(board.querySelector("[data-event]")?.dataset.event) >= Number(board.dataset.after)) return;
+    livePage.refresh();
+    timer = setTimeout(catchUp, PAUSE * (1 + Math.random() / 2));
+  }
 
   board.addEventListener("live", ({ detail: told }) => {
     if (told.what === "line") {
@@ -14,9 +21,7 @@
       showLine(told.line);
     }
     if (told.what === "strike") heard = heard.filter(line => line.number !== told.number);
-    refreshSoon();
-    clearTimeout(timer);
-    timer = setTimeout(refreshSoon, SOON / 2); // the server caches the wall, so a response may predate the last event
+    if (!timer) catchUp();
   });
   board.addEventListener("live:refreshed", () => heard.forEach(showLine));
 

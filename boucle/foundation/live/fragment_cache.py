@@ -1,0 +1,45 @@
+"""A per-process cache of the HTML fragments that many open pages reload after the same event."""
+
+import threading
+from collections import OrderedDict
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass
+
+from boucle.foundation.core import clock
+
+MAX_AGE_SECONDS = 5  # some changes publish no event
+MIN_INTERVAL_SECONDS = 1  # between renderings caused by events, so that a burst cannot take all the CPU
+MAX_FRAGMENTS = 16
+LOCK = threading.Lock()  # else every thread would render the same fragment
+
+
+@dataclass(frozen=True)
+class Fragment:
+    html: str
+    event: int  # the number of the latest event that it includes
+    rendered_at: float  # Unix time
+    follows_event: bool  # False if it only replaced an expired copy
+
+    def is_usable(self, event: int) -> bool:
+        age = clock.now().timestamp() - self.rendered_at
+        if self.event >= event:
+            return 0 <= age < MAX_AGE_SECONDS
+        return self.follows_event and 0 <= age < MIN_INTERVAL_SECONDS
+
+
+fragments: OrderedDict[Hashable, Fragment] = OrderedDict()
+
+
+def get_or_render(key: Hashable, event: int, render: Callable[[], str]) -> str:
+    """Return the fragment as of this event number. During a burst of events, it may be a second older."""
+    if (known := fragments.get(key)) and known.is_usable(event):
+        return known.html
+    with LOCK:
+        if (known := fragments.get(key)) and known.is_usable(event):
+            return known.html
+        html = render()
+        fragments[key] = Fragment(html, event, clock.now().timestamp(), known is not None and known.event < event)
+        fragments.move_to_end(key)
+        if len(fragments) > MAX_FRAGMENTS:
+            fragments.popitem(last=False)
+        return html
