@@ -5,6 +5,7 @@ from django.db.models import F
 from boucle.during.exchange.board import queries as board_queries
 from boucle.during.watch.models import Room, Seat
 from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.core import fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
@@ -25,7 +26,10 @@ def list_situations(scope_territories: list[Territory]) -> list[Situation]:
 
 
 def find_seat(room: Room, user: accounts_queries.AnyUser) -> Seat | None:
-    return room.seats.filter(user=user.pk, until=None).first() if user.is_authenticated else None
+    if not user.is_authenticated:
+        return None
+    seats = fast_select.select(Seat, 'WHERE room_id = %s AND user_id = %s AND "until" IS NULL', room.pk, user.pk)
+    return seats[0] if seats else None
 
 
 def list_seats(room: Room) -> list[Seat]:

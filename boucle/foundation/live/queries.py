@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from django.db import connection
 
-from boucle.foundation.core import clock, tokens
+from boucle.foundation.core import clock, fast_select, tokens
 from boucle.foundation.live.models import Channel
 
 TICKET_SIGNER = tokens.TokenSigner("boucle.live")
@@ -60,7 +60,8 @@ def parse_ticket(ticket: str) -> Ticket | None:
 
 def get_last_event_number(channel: str) -> int:
     """Return a channel's latest event number. Call it before loading the page's data, so that no write is missed."""
-    return Channel.objects.filter(name=channel).values_list("last", flat=True).first() or 0
+    found = fast_select.get_by_unique_field(Channel, "name", channel)
+    return found.last if found else 0
 
 
 def render_events(channel: str, after: int) -> bytes:
