@@ -1,11 +1,12 @@
 """Template databases, built once and copied for each worker: one migrated, one with the demo data.
 
-The first takes 12 CPU seconds to build, the second a minute. They are cached in `var/tests` (a file for SQLite; for
+The first takes 30 CPU seconds to build, the second a minute. They are cached in `var/tests` (a file for SQLite; for
 PostgreSQL a data folder, see `tests.postgresql`, and a dump) under a hash of their inputs, so a new migration gives a
 new file.
 """
 
 import fcntl
+import gc
 import hashlib
 import os
 import shutil
@@ -254,6 +255,8 @@ def switch_database(name: str) -> None:
 if __name__ == "__main__":
     os.environ.update(DJANGO_SETTINGS_MODULE="config.settings_test", BOUCLE_DATA=str(KEPT))
     django.setup()
+    gc.freeze()  # as in conftest.py: migrations create many objects, and collecting them is slow
+    gc.set_threshold(50_000, 20, 50)
     if connection.vendor == "sqlite":
         ensure_sqlite_template()
     else:

@@ -2,8 +2,10 @@
 
 import re
 import sqlite3
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from typing import Any
 
 from django.core.management.sql import emit_post_migrate_signal
 from django.db import connection
@@ -19,9 +21,11 @@ Migration = tuple[str, str]  # (app label, name)
 class IncrementalState(ProjectState):
     """A faster migration state, for a database without rows.
 
-    When a model is added, Django renders all related models again. That matters only for deletes and joins, so this
-    class renders the new model alone.
+    When a model, a field, an index or a constraint is added, Django renders the related models again. That matters only
+    for deletes and joins, so this class renders the changed model alone.
     """
+
+    is_reloading_alone = False
 
     def add_model(self, model_state: ModelState) -> None:
         key = model_state.app_label, model_state.name_lower
@@ -33,6 +37,36 @@ class IncrementalState(ProjectState):
             self.resolve_model_relations(key)
         self.apps.render_multiple([model_state])
         self.apps.clear_cache()
+
+    def add_field(self, *args: Any, **kwargs: Any) -> None:
+        with self._reloading_alone():
+            super().add_field(*args, **kwargs)
+
+    def add_index(self, *args: Any) -> None:
+        with self._reloading_alone():
+            super().add_index(*args)
+
+    def add_constraint(self, *args: Any) -> None:
+        with self._reloading_alone():
+            super().add_constraint(*args)
+
+    def reload_model(self, app_label: str, model_name: str, delay: bool = False) -> None:
+        if not self.is_reloading_alone or "apps" not in self.__dict__:
+            super().reload_model(app_label, model_name, delay)
+        elif self.apps.get_model(app_label, model_name)._meta.many_to_many:  # its join tables are models too
+            super().reload_model(app_label, model_name, delay=True)
+        else:
+            self.is_delayed = True  # so that Django renders everything again before a data migration
+            self.apps.unregister_model(app_label, model_name)
+            self.apps.render_multiple([self.models[app_label, model_name]])
+
+    @contextmanager
+    def _reloading_alone(self) -> Iterator[None]:
+        self.is_reloading_alone = True
+        try:
+            yield
+        finally:
+            self.is_reloading_alone = False
 
     def clone(self) -> "IncrementalState":
         copy = super().clone()
