@@ -4,7 +4,10 @@
 adds its own.
 """
 
+import hashlib
 import json
+import os
+import shutil
 import sqlite3
 from contextlib import closing
 from pathlib import Path
@@ -34,6 +37,29 @@ BY_SQLITE, BY_POSTGRESQL = RELEASED / "release-0.1.0.backup", RELEASED / "releas
 EVENING = RELEASED / "release-6cbb49f-evening.backup"
 MOVED_ON = {Heartbeat: {"at"}, Territory: {"revision"}}  # by every restore
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
+MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/running/backups/staging.py")
+ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")
+
+
+@pytest.fixture(autouse=True)
+def cached_migrations(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Migrate each staged file once for all tests and both engines: it takes most of a minute."""
+    migrate = staging.migrate
+
+    def migrate_once(path: Path) -> None:
+        content = hashlib.sha256(path.read_bytes()).hexdigest()[:16]
+        kept = databases.KEPT / f"staged-{content}-{databases.fingerprint(MIGRATING_CODE)}.sqlite3"
+        with databases.locked(f"staged-{content}"):
+            if kept.exists():
+                shutil.copyfile(kept, path)
+            else:
+                migrate(path)
+                shutil.copyfile(path, kept.with_suffix(".unfinished")).rename(kept)
+            kept.touch()
+        for old in databases.list_stale_templates(databases.KEPT.glob("staged-*.sqlite3")):
+            old.unlink(missing_ok=True)
+
+    monkeypatch.setattr(staging, "migrate", migrate_once)
 
 
 def counts(tables: list[str]) -> dict[str, int]:
@@ -87,29 +113,38 @@ def test_a_backup_of_the_first_release_is_restored_row_by_row(monkeypatch: pytes
     Territory.objects.create(code="new", slug="new", name="New", level="commune")
 
 
+@ONCE
 def test_a_postgresql_backup_is_restored_into_sqlite(tmp_path: Path, settings: Settings) -> None:
     """The same rows were backed up on both engines; they are restored into an SQLite database of that release, and
     into an empty folder."""
     with staging.use_sqlite_file(tmp_path / "empty" / "boucle.sqlite3"):
         check_restored(restore.restore_backup(source=BY_SQLITE))
         expected = dump_rows()
+    assert read_schema(tmp_path / "empty" / "boucle.sqlite3") == read_schema(databases.ensure_sqlite_template())
     archive.extract_files(BY_SQLITE, tmp_path)
     with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
         check_restored(restore.restore_backup(source=BY_POSTGRESQL))
         assert dump_rows() == expected
 
 
+@ONCE
+@pytest.mark.skipif(not os.environ.get("ALL"), reason="in `make test-all`; the restores run the same migrations")
 def test_a_database_of_the_first_release_is_upgraded(tmp_path: Path, settings: Settings) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
     archive.extract_files(BY_SQLITE, tmp_path)
     with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
-        before = len(diagnostics.list_missing_migrations())
-        done = upgrade.upgrade_database()
-        assert (done.migrations, diagnostics.list_missing_migrations()) == (before, [])
-        assert (done.copy is not None) == (before > 0)
-    assert read_schema(tmp_path / "boucle.sqlite3") == read_schema(databases.ensure_sqlite_template())
+        check_upgrade(tmp_path / "boucle.sqlite3")
 
 
+def check_upgrade(path: Path) -> None:
+    before = len(diagnostics.list_missing_migrations())
+    done = upgrade.upgrade_database()
+    assert (done.migrations, diagnostics.list_missing_migrations()) == (before, [])
+    assert (done.copy is not None) == (before > 0)
+    assert read_schema(path) == read_schema(databases.ensure_sqlite_template())
+
+
+@ONCE
 def test_an_upgrade_brings_pending_items_to_the_attention_of_staff(tmp_path: Path, settings: Settings) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
     archive.extract_files(EVENING, tmp_path)
@@ -120,7 +155,7 @@ def test_an_upgrade_brings_pending_items_to_the_attention_of_staff(tmp_path: Pat
             [json.dumps({"event": "asked"}), json.dumps({"words": "code 4521B"})],
         )
     with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
-        upgrade.upgrade_database()
+        check_upgrade(tmp_path / "boucle.sqlite3")
         assert {match.offer.suspended_at is not None for match in Match.objects.all()} == {True}
         assert {len(once) for once in OutgoingEmail.objects.values_list("once", flat=True)} == {0}
         assert {need.attention_at is not None for need in Need.objects.filter(ended_at=None)} == {True}
