@@ -289,7 +289,7 @@ def forgotten_places() -> None:
     from boucle.after.lessons.queries import facts
     from boucle.commons.search.fulltext import vocabulary
     from boucle.during.watch.log import listing
-    from boucle.foundation.live import fragment_cache
+    from boucle.foundation.core import fragment_cache
     from boucle.foundation.live import queries as live_queries
     from boucle.foundation.territories import queries as territories_queries
 

@@ -12,9 +12,8 @@ from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Signal
 from boucle.during.watch.signals.actions import triage
 from boucle.during.watch.signals.actions.ingest import MessageDraft, ingest_messages
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fragment_cache
 from boucle.foundation.lifecycle.rules import ForbiddenError
-from boucle.foundation.live import fragment_cache
 from boucle.foundation.live import queries as live_queries
 from tests import scenes
 from tests.factories import watch

@@ -17,8 +17,7 @@ from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
-from boucle.foundation.core import clock, ids
-from boucle.foundation.live import fragment_cache
+from boucle.foundation.core import clock, fragment_cache, ids
 
 
 @require_safe
