@@ -19,7 +19,7 @@ from django.core.management import (
     get_commands,
     load_command_class,
 )
-from django.db import DatabaseError
+from django.db import DatabaseError, connection
 from django.utils.translation import gettext as _
 
 from config.environment import LANGUAGE, ROOT, InvalidNumberError
@@ -31,12 +31,21 @@ class BoucleUtility(ManagementUtility):
     def fetch_command(self, subcommand: str) -> Any:
         gc.enable()  # Django is loaded
         if subcommand in get_commands():
+            if str(get_commands()[subcommand]).startswith("boucle."):
+                _apply_stored_settings()
             return super().fetch_command(subcommand)
         close = get_close_matches(subcommand, get_commands(), n=1)
         name = {"name": subcommand, "close": close[0] if close else ""}
         if close:
             raise CommandError(_("There is no command “%(name)s”. Did you mean: boucle %(close)s") % name)
         raise CommandError(_("There is no command “%(name)s”. This lists them all: boucle help") % name)
+
+
+def _apply_stored_settings() -> None:
+    from boucle.foundation.running import stored_settings  # imports models, so Django must be loaded
+
+    stored_settings.refresh()
+    connection.close()  # some commands fork, or replace the database file
 
 
 def main() -> None:

@@ -75,6 +75,7 @@ INSTALLED_APPS = [
 MIDDLEWARE = [
     "boucle.foundation.running.middleware.measure",
     "django.middleware.security.SecurityMiddleware",
+    "boucle.site.middleware.secure_cookies",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "boucle.foundation.core.streaming.middleware",
     "csp.middleware.CSPMiddleware",
@@ -250,6 +251,8 @@ LOGGING = {
 
 BOUCLE = {
     "DEMO": environment.get_bool("BOUCLE_DEMO"),
+    "NAME": environment.get_str("BOUCLE_NAME", "Boucle"),
+    "LOGO": "",  # the hash of the logo uploaded in the browser
     "METRICS": environment.get_bool("BOUCLE_METRICS"),
     "METRICS_TOKEN": environment.get_str("BOUCLE_METRICS_TOKEN"),
     "CHECK_LINKS": environment.get_bool("BOUCLE_CHECK_LINKS"),

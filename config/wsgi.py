@@ -13,9 +13,11 @@ django_application = get_wsgi_application()
 
 from boucle.foundation.core import counters, page_cache, throttling  # noqa: E402  # after Django's own start, which reads the settings
 from boucle.foundation.live.middleware import LiveMiddleware  # noqa: E402  # as above
+from boucle.foundation.running.stored_settings import RefreshMiddleware  # noqa: E402  # as above
 from boucle.foundation.territories.basemap import tile_server  # noqa: E402  # as above
 
 counters.start_flush_thread()
+cache = page_cache.PageCache(django_application)
 application = LiveMiddleware(
-    throttling.RequestCountMiddleware(tile_server.TileMiddleware(page_cache.PageCache(django_application)))
+    throttling.RequestCountMiddleware(tile_server.TileMiddleware(RefreshMiddleware(cache, on_change=cache.clear)))
 )

@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 import pytest
 from django.conf import settings
 from django.db import connection, connections
+from django.test import override_settings
 from django.utils import translation
 from hypothesis import HealthCheck
 from hypothesis import settings as hypothesis_settings
@@ -311,3 +312,12 @@ def gateway(request, monkeypatch, settings):
         for name, value in server.settings.items():
             monkeypatch.setitem(settings.BOUCLE, name, value)
         yield server
+
+
+@pytest.fixture(autouse=True)
+def discarded_stored_settings() -> Iterator[None]:
+    from boucle.foundation.running import stored_settings
+
+    with override_settings():
+        yield
+        stored_settings.apply({})

@@ -32,6 +32,8 @@ def layout(request: HttpRequest) -> dict[str, Any]:
     territory = request.territory if hasattr(request, "territory") else queries.get_only_territory()
     home = navigation.get_request_home(request, territory)
     return {
+        "site_name": settings.BOUCLE["NAME"],
+        "site_logo": settings.BOUCLE["LOGO"],
         "territory": territory,
         "home_territory": home,
         "alerts_now": SimpleLazyObject(lambda: banner.list_banner_alerts(home)),

@@ -1,4 +1,4 @@
-"""Language and maintenance mode middleware."""
+"""Middleware for the language, maintenance mode and secure cookies."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -29,5 +29,21 @@ def maintenance(get_response: GetResponse) -> GetResponse:
         if request.path != "/health" and flag_file.exists():
             return errors.service_unavailable(request, is_maintenance=True)
         return get_response(request)
+
+    return middleware
+
+
+def secure_cookies(get_response: GetResponse) -> GetResponse:
+    """Mark cookies as secure on an https origin that was entered in the browser.
+
+    Other hosts are left alone, so that an administrator who mistypes the origin can still sign in and correct it.
+    """
+
+    def middleware(request: HttpRequest) -> HttpResponseBase:
+        response = get_response(request)
+        if response.cookies and f"https://{request.META.get('HTTP_HOST')}" == settings.ORIGIN:
+            for cookie in response.cookies.values():
+                cookie["secure"] = True
+        return response
 
     return middleware

@@ -1,7 +1,8 @@
-"""Home, language, legal and guide routes."""
+"""Home, language, legal, guide and set-up routes."""
 
 from django.urls import path
 
+from boucle.site.setup.views import administration, checklist, settings
 from boucle.site.views import home, languages, legal, pages
 
 app_name = "site"
@@ -16,4 +17,10 @@ urlpatterns = [
     path("charter/", pages.charter, name="charter"),
     path("guide/", pages.guide_list, name="guides"),
     path("guide/<str:role>/", pages.guide_detail, name="guide"),
+    path("logo/<slug:key>.webp", checklist.logo, name="logo"),
+    path("setup/", checklist.checklist, name="setup"),
+    path("setup/administrators/", administration.administrator_list, name="administrators"),
+    path("setup/backups/", administration.backup_list, name="backups"),
+    path("setup/backups/<str:name>", administration.download_backup, name="backup"),
+    path("setup/settings/<slug:key>/", settings.edit_settings, name="settings"),
 ]

@@ -91,7 +91,7 @@ def test_the_page_names_third_party_services_and_the_data_protection_officer(
 ) -> None:
     page = read(client, "/rights/")
     assert "Il n’appelle aucun service extérieur." in page
-    assert "BOUCLE_DATA_PROTECTION_OFFICER" in page
+    assert "pas encore indiqué" in page and "BOUCLE_" not in page
     tiles = "https://tuiles.example/{z}/{x}/{y}.png"
     settings.BOUCLE = {**settings.BOUCLE, "TILES_URL": tiles, "OFFICER": "dpo@lac.example"}
     settings.EMAIL_BACKEND, settings.EMAIL_HOST = settings.SMTP, "smtp.lac.example"

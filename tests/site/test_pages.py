@@ -58,7 +58,7 @@ def test_the_site_names_its_publisher(db: None, client: Client, settings: Settin
 
 
 def test_the_site_states_when_no_publisher_is_configured(db: None, client: Client) -> None:
-    assert "BOUCLE_PUBLISHER" in client.get("/about/").content.decode()
+    assert "pas encore indiqué" in client.get("/about/").content.decode()
 
 
 def test_a_language_is_remembered(db: None, client: Client) -> None:

@@ -168,6 +168,11 @@ def set_absence(*, user: User, until: date | None) -> None:
 
 
 @transaction.atomic
+def set_administrator(*, user: User, is_administrator: bool) -> None:
+    user.is_staff = is_administrator
+    user.save(update_fields=["is_staff"])
+
+
 def update_profile(*, user: User, name: str, phone: str) -> None:
     user.name, user.phone = text.clean_line(name), phone
     user.full_clean(exclude=["password", "email"])

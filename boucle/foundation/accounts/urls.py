@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, URLResolver, include, path
 
-from boucle.foundation.accounts.views import invitations, links, members, profile, sign_in
+from boucle.foundation.accounts.views import administrator, invitations, links, members, profile, sign_in
 
 account_patterns: list[URLPattern] = [
     path("", profile.account_detail, name="space"),
@@ -21,6 +21,7 @@ account_patterns: list[URLPattern] = [
 urlpatterns: list[URLPattern | URLResolver] = [
     path("", include((account_patterns, "accounts"))),
     path("logout/", sign_in.SignOutView.as_view(), name="account_logout"),
+    path("password/set/", administrator.set_first_password),
     path("oidc/<str:provider_id>/login/", sign_in.start_single_sign_on),
     path("", include("allauth.urls")),
 ]

@@ -116,6 +116,10 @@ class ImageField(forms.FileField):
 
     widget = forms.FileInput(attrs={"accept": "image/jpeg,image/png,image/webp"})
 
+    def __init__(self, *, max_side: int = images.MAX_SIDE_PIXELS, **options: Any) -> None:
+        super().__init__(**options)
+        self.max_side = max_side
+
     def clean(self, data: Any, initial: Any = None) -> images.EncodedImage | None:
         file: File[bytes] | None = super().clean(data, initial)
         if not file:
@@ -123,7 +127,7 @@ class ImageField(forms.FileField):
         try:
             if (file.size or 0) > images.MAX_BYTES:
                 raise images.ImageError("heavy")
-            return images.reencode(file.read())
+            return images.reencode(file.read(), self.max_side)
         except images.ImageError as error:
             raise forms.ValidationError(format_image_error(error.code)) from error
 

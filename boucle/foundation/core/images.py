@@ -35,7 +35,7 @@ class EncodedImage:
         return hashlib.sha256(self.image).hexdigest()
 
 
-def reencode(data: bytes) -> EncodedImage:
+def reencode(data: bytes, max_side: int = MAX_SIDE_PIXELS) -> EncodedImage:
     """Apply the EXIF rotation, downscale and encode the first frame as WebP. Raise ImageError if it is unusable."""
     if len(data) > MAX_BYTES:
         raise ImageError("heavy")
@@ -45,17 +45,24 @@ def reencode(data: bytes) -> EncodedImage:
             opened = Image.open(io.BytesIO(data), formats=FORMATS)
         if opened.width * opened.height > MAX_PIXELS:
             raise ImageError("large")
-        upright = ImageOps.exif_transpose(opened).convert("RGB")
+        upright = _flatten(ImageOps.exif_transpose(opened))
     except Image.DecompressionBombError as error:
         raise ImageError("large") from error
     except (UnidentifiedImageError, OSError, SyntaxError, ValueError) as error:
         if isinstance(error, ImageError):
             raise
         raise ImageError("unreadable") from error
-    upright.thumbnail((MAX_SIDE_PIXELS, MAX_SIDE_PIXELS))
+    upright.thumbnail((max_side, max_side))
     buffer = io.BytesIO()
     upright.save(buffer, "WEBP", quality=ENCODING_QUALITY, method=4)
     return EncodedImage(buffer.getvalue(), upright.width, upright.height)
+
+
+def _flatten(image: Image.Image) -> Image.Image:
+    """Convert to RGB on a white background, since a plain conversion turns transparent areas black."""
+    if image.has_transparency_data:
+        image = Image.alpha_composite(Image.new("RGBA", image.size, "white"), image.convert("RGBA"))
+    return image.convert("RGB")
 
 
 def convert_to_jpeg(image: bytes) -> bytes:

@@ -1,4 +1,4 @@
-"""Worker heartbeats and daily counts of server errors."""
+"""Worker heartbeats, daily counts of server errors, and the settings entered in the browser."""
 
 from django.db import models
 
@@ -29,3 +29,17 @@ class Failure(models.Model):
 
     def __str__(self) -> str:
         return f"{self.route}: {self.error}, {self.place}"
+
+
+class StoredSetting(models.Model):
+    """A value saved by the set-up pages. A setting has the name of its environment variable."""
+
+    name = models.CharField(max_length=60, primary_key=True)
+    value = models.TextField()
+    file = models.BinaryField(null=True)  # the logo; `value` is then its hash
+
+    class Meta:
+        ordering = ["name"]
+
+    def __str__(self) -> str:
+        return self.name

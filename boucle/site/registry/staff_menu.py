@@ -53,6 +53,7 @@ class StaffMenuItem:
     label: Any  # lazy translation
     route: str
     is_allowed: Callable[[Scopes], bool]
+    is_for_administrators: bool = False
     in_territory: bool = False  # the route takes the coordinated territory's slug
     is_public: bool = False  # the route is a public page, so it takes the enclosing open territory
     pages: str = ""  # dotted path of the URL patterns on which the item is current
@@ -118,6 +119,7 @@ STAFF_MENU = (
     StaffMenuGroup(
         _("Administration"),
         (
+            StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("People"), "accounts:people", _is_coordinator),
             _for_coordinators(_("Import"), "opendata:import"),
             StaffMenuItem(_("State of this site"), "running:state", _is_coordinator),
@@ -137,6 +139,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     is_of_page = place is not None and place == getattr(request, "territory", None)
     home = navigation.get_request_home(request, place) if is_of_page else navigation.find_home_territory(place)
     items = [item for group in STAFF_MENU for item in group.items if item.is_allowed(scopes)]
+    items = [item for item in items if getattr(request.user, "is_staff", False) or not item.is_for_administrators]
     urls = {item: url for item in items if (url := _build_item_url(item, home if item.is_public else place))}
     here = max((url for item, url in urls.items() if _is_current(item, url, request)), key=len, default="")
     counts = _count_waiting(request, scopes) if urls else {}

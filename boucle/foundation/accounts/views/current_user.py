@@ -1,14 +1,22 @@
 """The signed-in user of a request."""
 
 from collections.abc import Callable
+from typing import Any
 
 from django.contrib.auth.decorators import login_required
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.cache import never_cache
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+
+SIGNED_IN_AT = "signed_in_at"  # session key
 
 View = Callable[..., HttpResponseBase]
+
+
+def record_sign_in(request: HttpRequest, **kwargs: Any) -> None:
+    request.session[SIGNED_IN_AT] = clock.now().timestamp()
 
 
 def get_member(request: HttpRequest) -> User:

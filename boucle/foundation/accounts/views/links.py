@@ -3,6 +3,7 @@
 from allauth.account.utils import perform_login
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.urls import reverse
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
@@ -18,7 +19,13 @@ def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
     if link_user is None:
         return render(request, "accounts/link_closed.html", status=410)
     form_data = request.POST if request.method == "POST" else None
-    form = forms.JoinForm(form_data, email=link_user.email, initial={"name": link_user.name, "phone": link_user.phone})
+    is_first_administrator = link_user.is_staff and link_user.last_login is None
+    form = forms.JoinForm(
+        form_data,
+        email=link_user.email,
+        needs_password=is_first_administrator and not link_user.has_usable_password(),  # email is not set up yet
+        initial={"name": link_user.name, "phone": link_user.phone},
+    )
     if not form.is_valid():
         return render(request, "accounts/link.html", {"member": link_user, "form": form}, status=get_form_status(form))
     data = form.cleaned_data
@@ -27,5 +34,6 @@ def sign_in_by_link(request: HttpRequest, secret: str) -> HttpResponse:
     )
     if user is None:
         return render(request, "accounts/link_closed.html", status=410)
-    response: HttpResponse = perform_login(request, user, email_verification="none")
+    next_url = reverse("site:setup") if is_first_administrator else None
+    response: HttpResponse = perform_login(request, user, email_verification="none", redirect_url=next_url)
     return response

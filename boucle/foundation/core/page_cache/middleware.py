@@ -102,6 +102,11 @@ class PageCache:
             close()
         return pages.build_page(headers, body), ()
 
+    def clear(self) -> None:
+        with self.lock:
+            self.pages.clear()
+            self.bytes = 0
+
     def touch(self, key: CacheKey) -> None:
         with self.lock:
             if key in self.pages:

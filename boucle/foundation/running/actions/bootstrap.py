@@ -41,6 +41,7 @@ def configure_site(*, territory: Territory, email: str) -> User:
     territories_actions.open_territory(territory=territory)
     user = User.objects.filter(email=email.lower()).first() or accounts_actions.create_member(email=email)
     accounts_actions.grant_scope(user=user, offer=rules.ScopeOffer(territory, None, Post.COORDINATOR, frozenset(Right)))
+    accounts_actions.set_administrator(user=user, is_administrator=True)
     return user
 
 

@@ -14,6 +14,7 @@ from django.db import DatabaseError, connection
 from boucle.foundation.core import wakeup
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.running import stored_settings
 from boucle.foundation.running.actions import scheduler
 
 logger = logging.getLogger("boucle.work")
@@ -34,6 +35,7 @@ class WorkerThread:
             self.is_woken.clear()  # before the work, so that a concurrent commit is not missed
             try:
                 version = wakeup.get_data_version()
+                stored_settings.refresh()
                 if not self.do():
                     self.sleep_until_change(self.pause(), version)
                 failures = 0

@@ -181,6 +181,7 @@ CREATE TABLE "plans_activation" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT
 CREATE TABLE "plans_personphonekey" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "key" varchar(6) NOT NULL, "person_id" bigint NOT NULL REFERENCES "plans_person" ("id") DEFERRABLE INITIALLY DEFERRED);
 CREATE TABLE "running_heartbeat" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "name" varchar(60) NOT NULL UNIQUE, "at" datetime NOT NULL);
 CREATE TABLE "running_failure" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "day" date NOT NULL, "route" varchar(80) NOT NULL, "error" varchar(80) NOT NULL, "place" varchar(120) NOT NULL, "count" integer unsigned NOT NULL CHECK ("count" >= 0), CONSTRAINT "failure_once" UNIQUE ("day", "route", "error", "place"));
+CREATE TABLE "running_storedsetting" ("name" varchar(60) NOT NULL PRIMARY KEY, "value" text NOT NULL, "file" BLOB NULL);
 CREATE TABLE "search_document" ("contribution_id" bigint NOT NULL PRIMARY KEY REFERENCES "lifecycle_contribution" ("id") DEFERRABLE INITIALLY DEFERRED, "rank" bigint NOT NULL, "tile" bigint NOT NULL, "title" text NOT NULL, "body" text NOT NULL, "names" text NOT NULL, "shelf" text NOT NULL);
 CREATE TABLE "search_term" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "word" varchar(40) NOT NULL UNIQUE, "documents" integer unsigned NOT NULL CHECK ("documents" >= 0));
 CREATE TABLE "search_neighbour" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "key" varchar(40) NOT NULL, "word" varchar(40) NOT NULL, CONSTRAINT "neighbour_once" UNIQUE ("key", "word"));
@@ -938,6 +939,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('plans', '0012_phone_
 INSERT INTO django_migrations (app, name, applied) VALUES ('plans', '0013_index_phones', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('running', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('running', '0002_failures', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('running', '0003_stored_settings', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0002_words', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0003_newest_first', CURRENT_TIMESTAMP);

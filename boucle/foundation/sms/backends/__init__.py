@@ -42,6 +42,10 @@ def get_backend() -> Backend:
     return backend_class(Config(**values, webhook_url=build_webhook_url()))
 
 
+def list_required_settings(short_name: str) -> list[str]:
+    return [SETTING_NAMES[field] for field in import_string(SHORT_NAMES[short_name]).required]
+
+
 def get_webhook_token() -> str:
     """Return the secret part of the webhook's URL, which authenticates calls: most gateways do not sign them."""
     return salted_hmac("boucle.sms.webhook", "", algorithm="sha256").hexdigest()[:32]

@@ -27,6 +27,7 @@ class Command(BaseCommand):
         parser.add_argument("--post", choices=Post.values, default=Post.COORDINATOR, help="post held")
         parser.add_argument("--rights", default=",".join(Right.values), help="see,decide,edit,export or fewer")
         parser.add_argument("--name", default="", help="name that colleagues see")
+        parser.add_argument("--admin", action="store_true", help="also allow site-wide settings and backup downloads")
         parser.add_argument(
             "--password-stdin", action="store_true", help="read a password from standard input; default: emailed codes"
         )
@@ -40,6 +41,8 @@ class Command(BaseCommand):
                     options, sys.stdin.readline().rstrip("\r\n") if options["password_stdin"] else None
                 )
                 scope = actions.grant_scope(user=user, offer=offer)
+                if options["admin"]:
+                    actions.set_administrator(user=user, is_administrator=True)
         except ValidationError as error:
             raise CommandError(" ".join(error.messages)) from None
         self.stdout.write(f"{user.email} : {scope}")

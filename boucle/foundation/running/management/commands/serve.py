@@ -10,6 +10,7 @@ from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
 from boucle.foundation.running.actions import preload, static_files, supervisor
+from boucle.foundation.running.actions.settings import save_listen_origin
 from boucle.foundation.running.queries import diagnostics
 
 
@@ -31,6 +32,7 @@ class Command(BaseCommand):
             supervisor.wait_for_port(options["host"], options["port"])
         except supervisor.BindError as error:
             raise CommandError(str(error)) from error
+        save_listen_origin(host=options["host"], port=options["port"])
         static_files.collect_if_changed()
         self.prepare_metrics()
         preload.warm_up()

@@ -19,12 +19,10 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import rules
 from boucle.foundation.running.actions import bootstrap, supervisor
+from boucle.foundation.running.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin
 from boucle.foundation.running.queries import diagnostics
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
-
-WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}
-DEFAULT_ORIGIN = "http://localhost:8000"
 
 
 class Command(BaseCommand):
@@ -60,8 +58,9 @@ class Command(BaseCommand):
             )
             user = bootstrap.configure_site(territory=territory, email=options["email"] or self.prompt_email())
             self.stdout.write(_("%(name)s is open; %(email)s coordinates.") % {"name": territory, "email": user.email})
+        save_listen_origin(host=options["host"], port=options["port"])
         if options["only_make"]:
-            self.print_welcome(_get_origin(options["host"], options["port"]))
+            self.print_welcome()
             return
         welcome_thread = threading.Thread(
             target=self.print_welcome_when_listening, args=(options["host"], options["port"]), daemon=True
@@ -110,14 +109,14 @@ class Command(BaseCommand):
     def print_welcome_when_listening(self, host: str, port: int) -> None:
         while not _is_listening(WILDCARD_TO_LOOPBACK.get(host, host), port):
             time.sleep(0.2)
-        self.print_welcome(_get_origin(host, port))
+        self.print_welcome()
 
-    def print_welcome(self, origin: str) -> None:
+    def print_welcome(self) -> None:
         user = bootstrap.find_new_coordinator()
         if user:
-            link = origin + reverse("accounts:link", args=[rules.build_sign_in_secret(user)])
+            link = settings.ORIGIN + reverse("accounts:link", args=[rules.build_sign_in_secret(user)])
             self.stdout.write(_("Your space opens with this link, once, within a day:") + f"\n{link}")
-            state = {"address": origin + reverse("running:state")}
+            state = {"address": settings.ORIGIN + reverse("site:setup")}
             self.stdout.write(_("Then read what is still to set up: %(address)s") % state)
         self.stdout.flush()
 
@@ -147,12 +146,3 @@ def _is_listening(host: str, port: int) -> bool:
     except OSError:
         return False
     return True
-
-
-def _get_origin(host: str, port: int) -> str:
-    display_host = WILDCARD_TO_LOOPBACK.get(host, host)
-    return (
-        f"http://{f'[{display_host}]' if ':' in display_host else display_host}:{port}"
-        if settings.ORIGIN == DEFAULT_ORIGIN
-        else settings.ORIGIN
-    )

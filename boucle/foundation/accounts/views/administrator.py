@@ -1,0 +1,58 @@
+"""Restrict site-wide pages to an administrator who signed in recently."""
+
+from datetime import timedelta
+from functools import wraps
+from typing import Any
+
+from allauth.account.authentication import get_authentication_records
+from allauth.account.views import password_set
+from django.contrib import messages
+from django.contrib.auth import logout
+from django.contrib.auth.decorators import login_required
+from django.contrib.auth.views import redirect_to_login
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponseBase
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import clock
+
+RECENT = timedelta(minutes=30)
+TYPING_ALLOWANCE = timedelta(minutes=30)  # so that a form opened in time is not lost when it is submitted
+
+
+def check_administrator(request: HttpRequest) -> None:
+    if not current_user.get_member(request).is_staff:
+        raise PermissionDenied(_("This page is for the site’s administrators."))
+
+
+def administrator_required(view: current_user.View) -> current_user.View:
+    @wraps(view)
+    @current_user.require_sign_in
+    def checked(request: HttpRequest, *args: Any, **kwargs: Any) -> Any:
+        check_administrator(request)
+        return view(request, *args, **kwargs) if _is_recent(request) else _ask_to_sign_in(request)
+
+    return checked
+
+
+@login_required
+def set_first_password(request: HttpRequest) -> Any:
+    """Set a first password. An administrator must sign in first, since that password would count as a sign-in."""
+    is_stale = current_user.get_member(request).is_staff and not _is_recent(request)
+    return _ask_to_sign_in(request) if is_stale else password_set(request)
+
+
+def _is_recent(request: HttpRequest) -> bool:
+    confirmations = [record["at"] for record in get_authentication_records(request)]
+    times = [request.session.get(current_user.SIGNED_IN_AT, 0), *confirmations]
+    limit = RECENT + TYPING_ALLOWANCE if request.method == "POST" else RECENT
+    return bool(clock.now().timestamp() - max(times) <= limit.total_seconds())
+
+
+def _ask_to_sign_in(request: HttpRequest) -> HttpResponseBase:
+    if current_user.get_member(request).has_usable_password():
+        return redirect_to_login(request.get_full_path(), "account_reauthenticate")
+    logout(request)
+    messages.info(request, _("Sign in again to open the site’s settings."))
+    return redirect_to_login(request.get_full_path())

@@ -1,0 +1,44 @@
+"""Save the settings entered in the browser, and apply them to this process at once."""
+
+import logging
+from collections.abc import Mapping
+
+from django.db import transaction
+
+from boucle.foundation.core import images, wakeup
+from boucle.foundation.running import stored_settings
+from boucle.foundation.running.models import StoredSetting
+
+logger = logging.getLogger("boucle.settings")
+WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}
+
+
+def save_settings(*, values: Mapping[str, str]) -> None:
+    """Save the values, except those of locked settings. An empty value deletes its setting."""
+    with transaction.atomic():
+        current = stored_settings.load()
+        changed = {
+            name: value
+            for name, value in values.items()
+            if value != current.get(name, "") and not stored_settings.is_locked(name)
+        }
+        for name, value in changed.items():
+            if value:
+                StoredSetting.objects.update_or_create(name=name, defaults={"value": value})
+            else:
+                StoredSetting.objects.filter(name=name).delete()
+        if changed:
+            logger.info("settings changed: %s", ", ".join(sorted(changed)))
+            wakeup.wake_workers()
+    stored_settings.refresh()
+
+
+def save_logo(*, logo: images.EncodedImage) -> None:
+    StoredSetting.objects.update_or_create(name=stored_settings.LOGO, defaults={"value": logo.key, "file": logo.image})
+    stored_settings.refresh()
+
+
+def save_listen_origin(*, host: str, port: int) -> None:
+    """Record the server's own URL, which links in emails and PDFs use until a public one is set."""
+    host = WILDCARD_TO_LOOPBACK.get(host, host)
+    save_settings(values={stored_settings.LISTEN_ORIGIN: f"http://{f'[{host}]' if ':' in host else host}:{port}"})

@@ -1,0 +1,150 @@
+"""Overlay the settings saved in the browser on Django's, in each process. The environment always wins.
+
+See docs/adr/server.md for why Django's settings are changed at run time.
+"""
+
+import os
+import threading
+import time
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+from urllib.parse import urlsplit
+
+from django.conf import settings
+from django.db import DatabaseError, connection
+
+from boucle.foundation.core.page_cache import Application
+from boucle.foundation.running.models import StoredSetting
+
+RECHECK_SECONDS = 1.0
+ORIGIN, HOSTS, PROXY = "BOUCLE_ORIGIN", "BOUCLE_HOSTS", "BOUCLE_BEHIND_PROXY"
+SMTP_PORT, SMTP_TLS = "BOUCLE_SMTP_PORT", "BOUCLE_SMTP_TLS"
+LISTEN_ORIGIN = "listen_origin"  # where `boucle serve` listens, which is the origin until one is set
+LOGO = "logo"
+
+# Variable: the attributes of Django's settings that take its text.
+ATTRIBUTES = {
+    "BOUCLE_SMTP_HOST": ("EMAIL_HOST",),
+    "BOUCLE_SMTP_USER": ("EMAIL_HOST_USER",),
+    "BOUCLE_SMTP_PASSWORD": ("EMAIL_HOST_PASSWORD",),
+    "BOUCLE_MAIL_FROM": ("DEFAULT_FROM_EMAIL", "SERVER_EMAIL"),
+}
+# Variable: its key in `settings.BOUCLE`.
+KEYS = {
+    LOGO: "LOGO",
+    "BOUCLE_DATA_PROTECTION_OFFICER": "OFFICER",
+    **{
+        f"BOUCLE_{key}": key
+        for key in (
+            *("NAME", "PUBLISHER", "CONTACT", "AUDIT", "ECOWATT_CLIENT_ID", "ECOWATT_CLIENT_SECRET"),
+            *("SMS", "SMS_BACKEND", "SMS_USER", "SMS_KEY", "SMS_SENDER", "SMS_ACCOUNT"),
+            *("SMS_CONSUMER_KEY", "SMS_SIGNING_KEY", "SMS_DAILY_LIMIT"),
+        )
+    },
+}
+# Secret: the settings that say where it is sent. Changing one of them must never reveal the secret.
+DESTINATIONS = {
+    "BOUCLE_SMTP_PASSWORD": ("BOUCLE_SMTP_HOST", SMTP_PORT, SMTP_TLS),
+    "BOUCLE_SMS_KEY": ("BOUCLE_SMS", "BOUCLE_SMS_BACKEND"),
+    "BOUCLE_SMS_CONSUMER_KEY": ("BOUCLE_SMS", "BOUCLE_SMS_BACKEND"),
+}
+
+_lock = threading.Lock()
+_applied: dict[str, str] = {}
+_originals: dict[str, Any] = {}  # of the Django settings that are overlaid now
+
+
+def is_locked(name: str) -> bool:
+    """Return whether the environment or `boucle.env` sets this setting, or a secret that it would redirect."""
+    names = [name, *(secret for secret, destinations in DESTINATIONS.items() if name in destinations)]
+    return any(os.environ.get(each, "").strip() for each in names)
+
+
+def load() -> dict[str, str]:
+    return dict(StoredSetting.objects.values_list("name", "value"))
+
+
+def refresh() -> None:
+    """Apply the stored values. Keep the current ones if the database is down or has no table for them yet."""
+    try:
+        apply(load())
+    except DatabaseError:
+        connection.close()
+
+
+def apply(stored: Mapping[str, str]) -> None:
+    global _applied  # one state per process, like the settings themselves
+    values = {name: value for name, value in stored.items() if value and not is_locked(name)}
+    with _lock:
+        if values == _applied:
+            return
+        overlay = _build_overlay(values)
+        for name in overlay:
+            _originals.setdefault(name, getattr(settings, name))
+        for name in list(_originals):
+            setattr(settings, name, overlay[name] if name in overlay else _originals.pop(name))
+        _applied = values
+
+
+def _get_original(name: str) -> Any:
+    return _originals.get(name, getattr(settings, name))
+
+
+def _build_overlay(values: Mapping[str, str]) -> dict[str, Any]:
+    overlay = {attribute: values[name] for name in ATTRIBUTES if name in values for attribute in ATTRIBUTES[name]}
+    original = _get_original("BOUCLE")
+    own = {key: type(original[key])(values[name]) for name, key in KEYS.items() if name in values}
+    if PROXY in values:
+        own["BEHIND_PROXY"] = True
+        overlay["SECURE_PROXY_SSL_HEADER"] = ("HTTP_X_FORWARDED_PROTO", "https")  # type: ignore[assignment]
+    return {
+        **overlay,
+        **_build_origin_overlay(values),
+        **_build_encryption_overlay(values),
+        **({"BOUCLE": original | own} if own else {}),
+    }
+
+
+def _build_origin_overlay(values: Mapping[str, str]) -> dict[str, Any]:
+    origin = values.get(ORIGIN) or ("" if is_locked(ORIGIN) else values.get(LISTEN_ORIGIN))
+    if not origin:
+        return {}
+    hosts = [urlsplit(origin).hostname, *values.get(HOSTS, "").split(",")]
+    return {
+        "ORIGIN": origin,
+        "SECURE": origin.startswith("https://"),
+        "CSRF_TRUSTED_ORIGINS": [origin],
+        "ALLOWED_HOSTS": [*_get_original("ALLOWED_HOSTS"), *filter(None, hosts)],
+    }
+
+
+def _build_encryption_overlay(values: Mapping[str, str]) -> dict[str, Any]:
+    if SMTP_PORT not in values and SMTP_TLS not in values:
+        return {}
+    port = int(values.get(SMTP_PORT) or _get_original("EMAIL_PORT"))
+    if is_locked(SMTP_TLS):
+        is_encrypted = _get_original("EMAIL_ENCRYPTED")
+    else:
+        is_encrypted = values[SMTP_TLS] == "1" if SMTP_TLS in values else port in (465, 587)
+    return {
+        "EMAIL_PORT": port,
+        "EMAIL_USE_SSL": is_encrypted and port == 465,
+        "EMAIL_USE_TLS": is_encrypted and port != 465,
+    }
+
+
+class RefreshMiddleware:
+    """WSGI middleware that rereads the stored settings at most once a second, and calls `on_change` after a change."""
+
+    def __init__(self, application: Application, on_change: Callable[[], None]) -> None:
+        self.application, self.on_change = application, on_change
+        self.next_at, self.seen = 0.0, _applied
+
+    def __call__(self, environ: dict[str, Any], start: Any) -> Iterable[bytes]:
+        if time.monotonic() >= self.next_at:
+            self.next_at = time.monotonic() + RECHECK_SECONDS
+            refresh()
+        if self.seen is not _applied:
+            self.seen = _applied
+            self.on_change()
+        return self.application(environ, start)

@@ -1,0 +1,1 @@
+"""The administrator's set-up checklist and site-wide settings."""

@@ -1,0 +1,235 @@
+"""Forms for site-wide settings. A field has the name of its environment variable, without `BOUCLE_`, in lower case."""
+
+import os
+import re
+from email.utils import formataddr, parseaddr
+from typing import Any
+from urllib.parse import urlsplit
+
+from django import forms
+from django.core.validators import RegexValidator
+from django.http.request import host_validation_re
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, textarea
+from boucle.foundation.running import stored_settings
+from boucle.foundation.sms import backends
+from boucle.site.registry.accessibility import AUDIT_PATTERN
+
+LOGO_PIXELS = 160  # a public page weighs under 50 kB in all
+VARIABLE = re.compile(r"BOUCLE_([A-Z_]+)")
+
+
+class SecretField(forms.CharField):
+    widget = forms.PasswordInput(attrs={"autocomplete": "new-password"})
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(required=False, max_length=500, **options)
+
+
+def _line(label: Any, help_text: Any = "", **options: Any) -> LineField:
+    return LineField(label=label, help_text=help_text, **{"required": False, "max_length": 300, **options})
+
+
+def get_variable(field_name: str) -> str:
+    return f"BOUCLE_{field_name.upper()}"
+
+
+class SettingsForm(forms.Form):
+    """Shows the stored settings, and locks those of the environment. A secret is never shown."""
+
+    extra_fields: tuple[str, ...] = ()  # that are not settings
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.stored = stored_settings.load()
+        for name in self.list_names():
+            field, variable = self.fields[name], get_variable(name)
+            if stored_settings.is_locked(variable):
+                field.disabled, field.required = True, False
+                field.help_text = _("Locked: the server’s configuration decides this.")
+            if not isinstance(field, SecretField):
+                self.initial[name] = self.get_current(name)
+            elif variable in self.stored and not field.disabled:
+                field.help_text = _("One is saved. Leave this empty to keep it, unless you change servers.")
+
+    def list_names(self) -> list[str]:
+        return [name for name in self.fields if name not in self.extra_fields]
+
+    def get_current(self, name: str) -> str:
+        variable = get_variable(name)
+        return (os.environ if stored_settings.is_locked(variable) else self.stored).get(variable, "")
+
+    def _clean_fields(self) -> None:
+        # The environment accepts values that these fields would not, and the user could not correct them.
+        super()._clean_fields()  # type: ignore[misc]  # private, so absent from the stubs
+        for name in self.list_names():
+            if self.fields[name].disabled:
+                self.errors.pop(name, None)
+                self.cleaned_data[name] = self.get_current(name)
+
+    def get_values(self) -> dict[str, str]:
+        """Return the values by variable. A secret left empty is kept, unless it would now be sent elsewhere."""
+        data = self.cleaned_data
+        values = {
+            get_variable(name): "1" if data[name] is True else str(data[name] or "") for name in self.list_names()
+        }
+        for name in self.list_names():
+            variable = get_variable(name)
+            if isinstance(self.fields[name], SecretField) and not values[variable]:
+                destinations = stored_settings.DESTINATIONS.get(variable, ())
+                if all(values[each] == self.get_current(each.removeprefix("BOUCLE_")) for each in destinations):
+                    values[variable] = self.stored.get(variable, "")
+        return values
+
+    def name_fields(self, text: str) -> str:
+        """Replace the environment variables that a message names with this form's labels."""
+
+        def replace(match: re.Match[str]) -> str:
+            field = self.fields.get(match[1].lower())
+            return match[0] if field is None or field.disabled else _("“%(words)s”") % {"words": field.label}
+
+        return VARIABLE.sub(replace, text)
+
+
+class IdentityForm(SettingsForm):
+    extra_fields = ("logo", "removes_logo")
+
+    name = _line(gettext_lazy("Name of the site"), gettext_lazy("For example: Ville de Bron."), max_length=40)
+    logo = ImageField(
+        label=gettext_lazy("Logo"), help_text=gettext_lazy("PNG or JPEG."), required=False, max_side=LOGO_PIXELS
+    )
+    removes_logo = forms.BooleanField(label=gettext_lazy("Remove the logo"), required=False)
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        if stored_settings.LOGO not in self.stored:
+            del self.fields["removes_logo"]
+
+    def get_values(self) -> dict[str, str]:
+        return super().get_values() | ({stored_settings.LOGO: ""} if self.cleaned_data.get("removes_logo") else {})
+
+
+class OriginForm(SettingsForm):
+    origin = _line(
+        gettext_lazy("Public URL"),
+        gettext_lazy("Such as https://crise.ma-commune.fr. Emails, SMS and printed plans link to it."),
+    )
+    behind_proxy = forms.BooleanField(
+        label=gettext_lazy("The site is reached only through a reverse proxy"),
+        help_text=gettext_lazy("Usual with https. If in doubt, ask whoever installed the server."),
+        required=False,
+    )
+
+    def clean_origin(self) -> str:
+        typed: str = self.cleaned_data["origin"]
+        if not typed:
+            return ""
+        try:
+            url = urlsplit(typed if "://" in typed else f"https://{typed}")
+            host = url.netloc.encode("idna").decode().lower()
+            is_valid = url.scheme in ("http", "https") and host_validation_re.match(host) and url.port != 0
+        except ValueError:
+            is_valid = False
+        if not is_valid or url.path.strip("/") or url.query:
+            raise forms.ValidationError(_("Enter a URL such as https://crise.ma-commune.fr, with nothing after it."))
+        return f"{url.scheme}://{host}"
+
+
+class LegalForm(SettingsForm):
+    publisher = TextField(
+        label=gettext_lazy("Publisher of the site"),
+        help_text=gettext_lazy("Name and postal address of the authority, director of publication, host."),
+        max_length=1000,
+        widget=textarea(4),
+    )
+    contact = EmailField(label=gettext_lazy("Contact email address"))
+    data_protection_officer = _line(
+        gettext_lazy("Data protection officer"), gettext_lazy("An email address, or a name and a postal address.")
+    )
+    audit = _line(
+        gettext_lazy("Latest accessibility audit"),
+        gettext_lazy("Such as: 72 % Atelier Accès, March 2027. Without one, the site says that it does not conform."),
+        validators=[RegexValidator(f"^{AUDIT_PATTERN.pattern}", gettext_lazy("Begin with the percentage."))],
+    )
+
+
+class EmailForm(SettingsForm):
+    smtp_host = _line(
+        gettext_lazy("Outgoing mail server (SMTP)"),
+        gettext_lazy("OVHcloud: ssl0.ovh.net. Infomaniak: mail.infomaniak.com. Microsoft 365: smtp.office365.com."),
+        required=True,
+        validators=[RegexValidator(r"^[\w-]{1,63}(\.[\w-]{1,63})*$", gettext_lazy("Enter the server’s name alone."))],
+    )
+    smtp_port = forms.IntegerField(
+        label=gettext_lazy("Port"), help_text=gettext_lazy("Usually 587 or 465."), min_value=1, max_value=65535
+    )
+    smtp_tls = forms.ChoiceField(
+        label=gettext_lazy("Encryption"),
+        choices=[("", gettext_lazy("on ports 465 and 587")), ("1", gettext_lazy("on any port"))],
+        required=False,
+    )
+    smtp_user = _line(gettext_lazy("User name"), gettext_lazy("Usually the full email address."))
+    smtp_password = SecretField(label=gettext_lazy("Password of the mailbox"))
+    mail_from = _line(
+        gettext_lazy("Sender"), gettext_lazy("An email address, or: Mairie de Bron <crise@bron.fr>"), required=True
+    )
+
+    def clean_mail_from(self) -> str:
+        name, address = parseaddr(self.cleaned_data["mail_from"])
+        EmailField().clean(address)
+        return f'"{name}" <{address}>' if name and not name.isascii() else formataddr((name, address))
+
+
+class SmsForm(SettingsForm):
+    sms_backend = forms.ChoiceField(
+        label=gettext_lazy("SMS provider"),
+        choices=[
+            ("", gettext_lazy("none")),
+            ("brevo", "Brevo"),
+            ("ovh", "OVHcloud"),
+            ("android", gettext_lazy("an Android phone (SMS Gateway)")),
+            ("kannel", "Kannel"),
+            ("generic", gettext_lazy("another HTTP gateway")),
+        ],
+        required=False,
+    )
+    sms_key = SecretField(label=gettext_lazy("API key, application secret or password"))
+    sms_sender = _line(gettext_lazy("Sender’s name"), gettext_lazy("Brevo: required, 11 letters or digits at most."))
+    sms_user = _line(gettext_lazy("User name or application key"), "OVHcloud, Android, Kannel")
+    sms = _line(
+        gettext_lazy("URL of the gateway"),
+        "Android, Kannel, HTTP",
+        validators=[RegexValidator(r"^https?://\S+$", gettext_lazy("Begin with http:// or https://."))],
+    )
+    sms_account = _line(gettext_lazy("SMS account"), "OVHcloud (sms-ab12-1)")
+    sms_consumer_key = SecretField(label=gettext_lazy("Consumer key"), help_text="OVHcloud")
+    sms_signing_key = SecretField(label=gettext_lazy("Webhook signing key"), help_text="Android")
+    sms_daily_limit = forms.IntegerField(
+        label=gettext_lazy("Maximum number of SMS a day"),
+        help_text=gettext_lazy("Call-outs of the crisis cell are sent even beyond it."),
+        min_value=1,
+        required=False,
+    )
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.errors or not data["sms_backend"] or self.fields["sms_backend"].disabled:
+            return data
+        values = self.get_values()
+        for setting in backends.list_required_settings(data["sms_backend"]):
+            if not values[f"BOUCLE_{setting}"]:
+                self.add_error(setting.lower(), _("This provider needs it."))
+        return data
+
+    def get_values(self) -> dict[str, str]:
+        # A URL without a provider would select the generic gateway.
+        return super().get_values() | ({} if self.cleaned_data["sms_backend"] else {"BOUCLE_SMS": ""})
+
+
+class EcowattForm(SettingsForm):
+    ecowatt_client_id = _line(
+        gettext_lazy("Client ID"), gettext_lazy("Of an application subscribed to Ecowatt at data.rte-france.com.")
+    )
+    ecowatt_client_secret = SecretField(label=gettext_lazy("Client secret"))

@@ -1,0 +1,115 @@
+"""The steps of the set-up checklist. A step is done only when the site's data shows it."""
+
+from dataclasses import dataclass
+
+from django.conf import settings
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.models import Plan
+from boucle.during.watch.models import Source
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Post
+from boucle.foundation.accounts.models import Invitation, User
+from boucle.foundation.core.counts import count_together
+from boucle.foundation.running import stored_settings
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms.enums import Status
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory
+
+EMAIL_TESTED = "email_tested"  # stored once the mail server accepts a test
+POSTPONED = "postponed:"  # prefix of a stored step key
+
+
+@dataclass(frozen=True)
+class Step:
+    key: str
+    title: str
+    help_text: str
+    url: str
+    is_done: bool
+
+
+@dataclass(frozen=True)
+class Checklist:
+    steps: list[Step]
+    postponed: set[str]  # keys
+
+    @property
+    def done_count(self) -> int:
+        return sum(step.is_done for step in self.steps)
+
+    @property
+    def next_step(self) -> Step | None:
+        return next((step for step in self.steps if not step.is_done and step.key not in self.postponed), None)
+
+
+def build_checklist(user: User) -> Checklist:
+    stored = stored_settings.load()
+    counts = count_together(
+        {
+            "sms": OutgoingSms.objects.filter(status__in=(Status.SENT, Status.DELIVERED)),
+            "members": User.objects.filter(is_active=True).exclude(pk=user.pk),
+            "invitations": Invitation.objects.all(),
+            "sources": Source.objects.filter(is_on=True),
+            "plans": Plan.objects.all(),
+            "exercises": Situation.objects.filter(nature=Nature.EXERCISE),
+        }
+    )
+    scope = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR).first()
+    steps = _list_site_steps(stored, counts) + (_list_territory_steps(scope.territory, counts) if scope else [])
+    return Checklist(steps, {name.removeprefix(POSTPONED) for name in stored if name.startswith(POSTPONED)})
+
+
+def _list_site_steps(stored: dict[str, str], counts: dict[str, int]) -> list[Step]:
+    def is_set(*names: str) -> bool:
+        return all(name in stored or stored_settings.is_locked(name) for name in names)
+
+    has_name = is_set("BOUCLE_NAME") or bool(settings.BOUCLE["LOGO"])
+    has_publisher = is_set("BOUCLE_PUBLISHER", "BOUCLE_CONTACT")
+    rows = [
+        ("identity", _("Name and logo"), _("Shown at the top of every page."), has_name),
+        ("origin", _("Public URL"), _("Where residents will find the site."), is_set(stored_settings.ORIGIN)),
+        ("legal", _("Legal notice"), _("Publisher, contact and data protection officer."), has_publisher),
+        ("email", _("Email"), _("For invitations, tasks and alerts. Ends with a test."), EMAIL_TESTED in stored),
+        ("sms", _("SMS"), _("To call out the crisis cell and alert residents at night."), bool(counts["sms"])),
+    ]
+    return [Step(key, title, text, reverse("site:settings", args=[key]), is_done) for key, title, text, is_done in rows]
+
+
+def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[Step]:
+    slug, has_colleagues = [territory.slug], bool(counts["members"] or counts["invitations"])
+    return [
+        Step("colleagues", _("Colleagues"), _("Invite the crisis cell."), reverse("accounts:invite"), has_colleagues),
+        Step(
+            "map",
+            _("Map data"),
+            _("Borders, addresses, streets and known risks."),
+            reverse("running:state"),
+            geocoder.has_addresses(territory),
+        ),
+        Step(
+            "sources",
+            _("Official sources"),
+            _("Weather warnings, floods and power cuts."),
+            reverse("watch:sources", args=slug),
+            bool(counts["sources"]),
+        ),
+        Step(
+            "plan",
+            _("First plan"),
+            _("Answer a few questions, or import the plan that you have."),
+            reverse("plans:kept" if counts["plans"] else "plans:new", args=slug),
+            bool(counts["plans"]),
+        ),
+        Step(
+            "exercise",
+            _("First exercise"),
+            _("Play a scenario. Residents see nothing of it."),
+            reverse("watch:start", args=slug),
+            bool(counts["exercises"]),
+        ),
+    ]

@@ -1,0 +1,108 @@
+"""The pages of site-wide settings."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.http.request import split_domain_port
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.debug import sensitive_post_parameters
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.running import stored_settings
+from boucle.foundation.running.actions import mail_check
+from boucle.foundation.running.actions.settings import save_logo, save_settings
+from boucle.foundation.running.queries.mail_server import MailServerError
+from boucle.foundation.running.views import TEST_EMAIL_TIMEOUT_SECONDS
+from boucle.foundation.sms import backends
+from boucle.foundation.sms.actions import outcome
+from boucle.foundation.sms.backends.base import GatewayError
+from boucle.site.setup import forms, queries
+
+
+def _finish(request: HttpRequest, form: forms.SettingsForm) -> str:
+    messages.success(request, _("The settings are saved."))
+    return "site:setup"
+
+
+def _save_logo(request: HttpRequest, form: forms.SettingsForm) -> str:
+    if form.cleaned_data["logo"]:
+        save_logo(logo=form.cleaned_data["logo"])
+    return _finish(request, form)
+
+
+def _keep_current_host(request: HttpRequest, form: forms.SettingsForm) -> str:
+    """Keep accepting the host in use, so that a mistyped URL does not lock the administrator out."""
+    save_settings(values={stored_settings.HOSTS: split_domain_port(request.META.get("HTTP_HOST", ""))[0]})
+    return _finish(request, form)
+
+
+def _test_email(request: HttpRequest, form: forms.SettingsForm) -> str:
+    try:
+        to = current_user.get_member(request).email
+        result = mail_check.send_test_email(to=to, timeout=TEST_EMAIL_TIMEOUT_SECONDS)
+    except MailServerError as error:
+        save_settings(values={queries.EMAIL_TESTED: ""})
+        reason = form.name_fields(f"{error.what}. {error.mend}")
+        messages.error(request, _("The settings are saved, but the test failed. %(reason)s") % {"reason": reason})
+        return request.path
+    save_settings(values={queries.EMAIL_TESTED: "1"})
+    messages_actions.retry_emails(messages_queries.list_failed_emails())
+    messages.success(request, result)
+    return "site:setup"
+
+
+def _connect_gateway(request: HttpRequest, form: forms.SettingsForm) -> str:
+    if not backends.get_backend_name():
+        return _finish(request, form)
+    outcome.resume_sending()
+    try:
+        backends.get_backend().register_webhook()
+    except GatewayError as error:
+        message = _("The gateway will not report deliveries or replies: %(reason)s.")
+        messages.warning(request, message % {"reason": form.name_fields(str(error))})
+    messages.success(request, _("The settings are saved. Now send a test SMS."))
+    return "sms:status"
+
+
+@dataclass(frozen=True)
+class Page:
+    title: Any  # lazy
+    form_class: type[forms.SettingsForm]
+    after_save: Callable[[HttpRequest, forms.SettingsForm], str] = _finish  # returns where to go next
+    button: Any = gettext_lazy("Save")  # noqa: RUF009  # immutable
+
+
+PAGES = {
+    "identity": Page(gettext_lazy("Name and logo"), forms.IdentityForm, _save_logo),
+    "origin": Page(gettext_lazy("Public URL"), forms.OriginForm, _keep_current_host),
+    "legal": Page(gettext_lazy("Legal notice"), forms.LegalForm),
+    "email": Page(gettext_lazy("Email"), forms.EmailForm, _test_email, gettext_lazy("Save and send me a test")),
+    "sms": Page(gettext_lazy("SMS"), forms.SmsForm, _connect_gateway),
+    "ecowatt": Page("Ecowatt", forms.EcowattForm),
+}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@sensitive_post_parameters()
+@administrator_required
+def edit_settings(request: HttpRequest, key: str) -> HttpResponse:
+    """Edit one group of site-wide settings."""
+    page = or_404(PAGES.get(key))
+    form = page.form_class(form_actions.get_post_data(request), request.FILES or None)
+    if form.is_valid():
+        save_settings(values=form.get_values())
+        return redirect(page.after_save(request, form))
+    is_generic = key == "sms" and backends.get_backend_name() in ("generic", "kannel")
+    context = {"page": page, "form": form, "webhook": backends.build_webhook_url() if is_generic else ""}
+    return render(request, "site/setup/settings.html", context, status=form_actions.get_form_status(form))
