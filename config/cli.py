@@ -42,7 +42,7 @@ class BoucleUtility(ManagementUtility):
 
 
 def _apply_stored_settings() -> None:
-    from boucle.foundation.running import stored_settings  # imports models, so Django must be loaded
+    from boucle.foundation.running.queries import stored_settings  # imports models, so Django must be loaded
 
     stored_settings.refresh()
     connection.close()  # some commands fork, or replace the database file

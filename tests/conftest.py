@@ -316,7 +316,7 @@ def gateway(request, monkeypatch, settings):
 
 @pytest.fixture(autouse=True)
 def discarded_stored_settings() -> Iterator[None]:
-    from boucle.foundation.running import stored_settings
+    from boucle.foundation.running.queries import stored_settings
 
     with override_settings():
         yield

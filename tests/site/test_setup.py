@@ -15,10 +15,10 @@ from PIL import Image
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.running import stored_settings
 from boucle.foundation.running.actions import bootstrap
 from boucle.foundation.running.actions.settings import save_listen_origin
 from boucle.foundation.running.models import StoredSetting
+from boucle.foundation.running.queries import stored_settings
 from boucle.site.setup import queries
 from tests.factories import accounts, contributions
 from tests.factories.lesson_pages import client_for
@@ -141,8 +141,10 @@ def test_a_wrong_smtp_password_is_named_and_the_step_resumes(user, admin, smtp, 
 
 def test_an_sms_provider_names_the_fields_that_it_needs(admin):
     assert set(save(admin, "sms", sms_backend="brevo").context["form"].errors) == {"sms_key", "sms_sender"}
-    page = save(admin, "sms", sms_backend="brevo", sms_key="k", sms_sender="Bron", sms_daily_limit="50")
-    assert page.request["PATH_INFO"] == "/state/sms/" and live.BOUCLE["SMS_DAILY_LIMIT"] == 50
+    page = save(
+        admin, "sms", sms_backend="brevo", sms_key="k", sms_sender="Bron", sms_daily_budget="5", sms_price="0,05"
+    )
+    assert page.request["PATH_INFO"] == "/state/sms/" and page.context["usage"].limit == 100
 
 
 def test_another_process_sees_a_change_and_drops_its_cached_pages(db):

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, textarea
-from boucle.foundation.running import stored_settings
+from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.sms import backends
 from boucle.site.registry.accessibility import AUDIT_PATTERN
 
@@ -30,6 +30,10 @@ class SecretField(forms.CharField):
 
 def _line(label: Any, help_text: Any = "", **options: Any) -> LineField:
     return LineField(label=label, help_text=help_text, **{"required": False, "max_length": 300, **options})
+
+
+def _euros(label: Any) -> forms.DecimalField:
+    return forms.DecimalField(label=label, min_value=0, max_digits=10, decimal_places=4, localize=True, required=False)
 
 
 def get_variable(field_name: str) -> str:
@@ -186,7 +190,7 @@ class SmsForm(SettingsForm):
     sms_backend = forms.ChoiceField(
         label=gettext_lazy("SMS provider"),
         choices=[
-            ("", gettext_lazy("none")),
+            ("", gettext_lazy("no SMS")),
             ("brevo", "Brevo"),
             ("ovh", "OVHcloud"),
             ("android", gettext_lazy("an Android phone (SMS Gateway)")),
@@ -212,9 +216,13 @@ class SmsForm(SettingsForm):
         min_value=1,
         required=False,
     )
+    sms_daily_budget = _euros(gettext_lazy("Maximum spending a day, in euros"))
+    sms_price = _euros(gettext_lazy("Price of one SMS, in euros"))
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
+        if data.get("sms_daily_budget") and not data.get("sms_price"):
+            self.add_error("sms_price", _("A spending limit needs a price."))
         if self.errors or not data["sms_backend"] or self.fields["sms_backend"].disabled:
             return data
         values = self.get_values()

@@ -12,7 +12,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core.counts import count_together
-from boucle.foundation.running import stored_settings
+from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.enums import Status

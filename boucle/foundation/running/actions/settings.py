@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from django.db import transaction
 
 from boucle.foundation.core import images, wakeup
-from boucle.foundation.running import stored_settings
 from boucle.foundation.running.models import StoredSetting
+from boucle.foundation.running.queries import stored_settings
 
 logger = logging.getLogger("boucle.settings")
 WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}

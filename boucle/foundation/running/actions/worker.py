@@ -14,8 +14,8 @@ from django.db import DatabaseError, connection
 from boucle.foundation.core import wakeup
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.running import stored_settings
 from boucle.foundation.running.actions import scheduler
+from boucle.foundation.running.queries import stored_settings
 
 logger = logging.getLogger("boucle.work")
 PARENT_CHECK_SECONDS = 1.0

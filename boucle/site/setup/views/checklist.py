@@ -8,9 +8,9 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.views import administrator, current_user
 from boucle.foundation.core.attachments import IMAGE_CONTENT_TYPE
-from boucle.foundation.running import stored_settings
 from boucle.foundation.running.actions.settings import save_settings
 from boucle.foundation.running.models import StoredSetting
+from boucle.foundation.running.queries import stored_settings
 from boucle.site.setup import queries
 
 YEAR_SECONDS = 365 * 24 * 60 * 60

@@ -38,7 +38,7 @@ KEYS = {
         for key in (
             *("NAME", "PUBLISHER", "CONTACT", "AUDIT", "ECOWATT_CLIENT_ID", "ECOWATT_CLIENT_SECRET"),
             *("SMS", "SMS_BACKEND", "SMS_USER", "SMS_KEY", "SMS_SENDER", "SMS_ACCOUNT"),
-            *("SMS_CONSUMER_KEY", "SMS_SIGNING_KEY", "SMS_DAILY_LIMIT"),
+            *("SMS_CONSUMER_KEY", "SMS_SIGNING_KEY", "SMS_DAILY_LIMIT", "SMS_DAILY_BUDGET", "SMS_PRICE"),
         )
     },
 }
@@ -91,12 +91,14 @@ def _get_original(name: str) -> Any:
 
 
 def _build_overlay(values: Mapping[str, str]) -> dict[str, Any]:
-    overlay = {attribute: values[name] for name in ATTRIBUTES if name in values for attribute in ATTRIBUTES[name]}
+    overlay: dict[str, Any] = {
+        attribute: values[name] for name in ATTRIBUTES if name in values for attribute in ATTRIBUTES[name]
+    }
     original = _get_original("BOUCLE")
     own = {key: type(original[key])(values[name]) for name, key in KEYS.items() if name in values}
     if PROXY in values:
         own["BEHIND_PROXY"] = True
-        overlay["SECURE_PROXY_SSL_HEADER"] = ("HTTP_X_FORWARDED_PROTO", "https")  # type: ignore[assignment]
+        overlay["SECURE_PROXY_SSL_HEADER"] = ("HTTP_X_FORWARDED_PROTO", "https")
     return {
         **overlay,
         **_build_origin_overlay(values),
