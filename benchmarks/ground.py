@@ -46,9 +46,15 @@ def setup_database(name: str) -> None:
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     import django
     from django.core.management import call_command
+    from django.db import connection
 
     django.setup()
-    call_command("migrate", verbosity=0)
+    from boucle.foundation.running.actions.schema import create_tables
+
+    if connection.introspection.table_names():
+        call_command("migrate", verbosity=0)
+    else:
+        create_tables()
     if not (DATA_DIR / name / "static").exists():
         call_command("collectstatic", verbosity=0, interactive=False)
 
