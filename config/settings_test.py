@@ -26,3 +26,4 @@ BOUCLE = {**BOUCLE, "DEMO": False, "COPIES": ""}
 # Use a file, as in production, because each thread of a test has its own connection.
 if DATABASES["default"]["ENGINE"] == "django.db.backends.sqlite3":
     DATABASES["default"]["TEST"] = {"NAME": str(DATA / "test.sqlite3")}
+    DATABASES["default"]["OPTIONS"]["init_command"] += "PRAGMA synchronous=OFF;"  # no waiting for the disk
