@@ -193,7 +193,7 @@ def deny_rumour(evening: Evening) -> None:
     press(checker, "C’est vrai")
     expect(checker.locator("main")).to_contain_text("Il manque une voix")
     evening.look(checker)
-    follow(checker, "Revenir", "C’est faux")
+    follow(checker, "Retour", "C’est faux")
     press(checker, "C’est faux", note="Le gestionnaire du barrage, par téléphone")
     press(checker, "Publier", said="Le barrage a cédé", title="Le barrage est intact", seen="Groupes de parents")
     follow(checker, "Le barrage est intact")

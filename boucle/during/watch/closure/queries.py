@@ -15,7 +15,7 @@ from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 
 # Closing freezes these kinds, which need a writable log or an open situation. Every other kind stays open.
-FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient")
+FROZEN_KINDS = ("alert", "situation_report", "log_entry", "recipient", "worsening")
 
 
 @dataclass(frozen=True)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.watch.enums import OPEN_ENTRY_KINDS, EntryKind, MessageCategory, Priority, Urgency
-from boucle.during.watch.models import LogEntry, Message, Signal
+from boucle.during.watch.models import LogEntry, Message, Room, Signal
 from boucle.during.watch.signals import queue
 from boucle.during.watch.verification import queries as verification_queries
 from boucle.foundation.core import clock
@@ -133,7 +133,7 @@ def _build_log_entry_source() -> ItemSource:
         kind="log_entry",
         label=_("Open decisions, promises and questions"),
         # A closed log cannot be written to, so its entries can no longer be settled.
-        rows=entries.filter(room__situation__closed_at=None)
+        rows=entries.filter(room__in=Room.objects.filter(situation__closed_at=None))  # so that an index is used
         .select_related("room__situation")
         .order_by("-priority", F("due_at").asc(nulls_last=True), "number"),
         build=_build_log_entry_item,

@@ -24,6 +24,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_revision, match_containing, match_within
 
 MIN_PHONE_DIGITS = 6
+TITLES = frozenset({"famille", "family", "m", "mr", "mrs", "mme", "mlle", "monsieur", "madame", "et"})
 MESSAGE_PREFIX = "shelter:"
 # A need outlives the stay: a missing relative is still missing after the household has left.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
@@ -99,8 +100,9 @@ def list_alternatives(shelter: Shelter) -> list[Shelter]:
 
 
 def build_name_key(name: str) -> str:
-    """Return a comparison key that ignores case, accents and word order (“Léa MARTIN” equals “martin, lea”)."""
-    return " ".join(sorted(re.findall(r"\w+", text.fold(name)))) or name
+    """Return a comparison key that ignores case, accents, titles and word order (“Mme Léa MARTIN”, “martin lea”)."""
+    words = re.findall(r"\w+", text.fold(name))
+    return " ".join(sorted([word for word in words if word not in TITLES] or words)) or name
 
 
 def find_similar_stay(household: Household) -> Household | None:

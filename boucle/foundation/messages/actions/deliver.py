@@ -8,7 +8,7 @@ duplicate.
 import os
 import smtplib
 import socket
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -74,6 +74,9 @@ def deliver_email(*, email: OutgoingEmail, backend: BaseEmailBackend) -> bool:
 
     A failure is recorded on its row and affects no other. Raise MailServerDownError if the server accepts nothing.
     """
+    if "expires_at" in email.context and datetime.fromisoformat(email.context["expires_at"]) <= clock.now():
+        outcome.abandon_email(email, "expired")
+        return False
     address = queries.get_recipient_email(email)
     if not address and not (email.template == Template.HELP and email.contact and sms_queries.has_gateway()):
         outcome.abandon_email(email, "no address")

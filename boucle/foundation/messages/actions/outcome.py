@@ -136,7 +136,7 @@ def discard_emails(emails: QuerySet[OutgoingEmail]) -> int:
 
 @_retry_on_database_error
 def abandon_email(email: OutgoingEmail, error: str) -> None:
-    """Stop trying to send an email whose recipient no longer exists, and erase its private content."""
+    """Stop trying to send an email that has expired or has no recipient, and erase its private content."""
     email.next_at, email.once, email.error = None, {}, error
     _save_outcome(email, "")
 

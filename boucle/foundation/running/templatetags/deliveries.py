@@ -13,6 +13,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
+from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
@@ -25,6 +26,12 @@ def mail_outage() -> dict[str, bool]:
     """Show a warning if emails are delayed, because the mail server is down or the worker is behind."""
     stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
     return {"is_down": OutgoingEmail.objects.filter(stuck).exists()}
+
+
+@register.inclusion_tag("running/sms_outage.html")
+def sms_outage() -> dict[str, object]:
+    """Show a warning if queued SMS cannot leave."""
+    return {"error": sms_queries.get_blocking_error() if sms_queries.has_gateway() else None}
 
 
 @register.simple_tag

@@ -54,6 +54,12 @@ def enqueue_many(
     wakeup.wake_workers()
 
 
+def replace_text(*, messages: QuerySet[OutgoingSms], text: str, territory: Territory | None) -> None:
+    """Change the text of those of the messages that are still queued."""
+    text = prepare_text(text, territory)
+    messages.filter(status=Status.QUEUED).update(text=text, segments=sms.measure_message(text).texts)
+
+
 def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
     """Insert one copy of a message per number. It uses raw SQL, because `bulk_create` takes ten times as long."""
     if not numbers:

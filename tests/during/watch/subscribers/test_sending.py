@@ -1,6 +1,7 @@
 """An approved alert reaches the subscribers of its area, and staff see who is left to call."""
 
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from django.conf import settings
@@ -13,10 +14,12 @@ from boucle.during.watch.alerts.display import AlertText
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertSubscriber, ExternalAlert, PublicAlert
 from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.shelters.actions import opening
 from boucle.during.watch.subscribers import audience, queries
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.actions import deliver
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Receipt
@@ -159,9 +162,23 @@ def test_an_expired_alert_is_not_emailed_late(crew):
     subscribe(crew, "resident@example.org", AlertChannel.EMAIL)
     alert = send(crew)
     dispatch.queue_next_chunks()
-    with clock.freeze(alert.expires_at):
-        work()
+    with clock.freeze(alert.expires_at):  # the email thread may run before the task that stops expired alerts
+        assert not deliver.deliver_email(email=queries.select_emails(alert.pk).get(), backend=mail.get_connection())
     assert queries.load_delivery(alert).email == {"queued": 0, "sent": 0, "failed": 1}
+
+
+def test_queued_messages_stop_sending_people_to_a_shelter_that_has_closed(crew, gateway):
+    contributions.theme("hebergement")
+    subscribe(crew, "resident@example.org", AlertChannel.EMAIL)
+    subscribe(crew, "+33639980001", AlertChannel.SMS)
+    draft = opening.ShelterDraft("La Ruche")
+    shelter, _new = opening.open_shelter(room=crew.room, user=crew.mayor, draft=draft, form_key=uuid4())
+    alert = send(crew)
+    PublicAlert.objects.update(texts=[{**alert.texts[0], "steps": ["Allez à La Ruche"]}])
+    dispatch.queue_next_chunks()
+    opening.close_shelter(shelter=shelter, user=crew.mayor)
+    assert "PLUS VALABLE" in queries.select_emails(alert.pk).get().context["text"]
+    assert "PLUS VALABLE" in OutgoingSms.objects.get(batch=queries.get_batch(alert.pk)).text
 
 
 def test_alert_emails_wait_for_other_emails_and_unsubscribe_in_one_click(crew, client):

@@ -12,10 +12,11 @@ from boucle.during.watch import actions, rules
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.enums import EntryKind, Priority
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import Room, Shelter
+from boucle.during.watch.models import PublicAlert, Room, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import publication, register
+from boucle.during.watch.subscribers.actions import dispatch
 from boucle.during.watch.workspace.actions import evidence
 from boucle.during.watch.workspace.engine import Act
 from boucle.foundation.accounts.models import User
@@ -122,6 +123,13 @@ def _assign_commune(shelter: Shelter) -> None:
 def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
     publication.sync_fiche(shelter)
     register.log(shelter, text, user, is_published=not is_exercise(shelter.room))
+    for alert in _list_alerts_naming(shelter):
+        dispatch.rewrite_unsent(alert)
+
+
+def _list_alerts_naming(shelter: Shelter) -> list[PublicAlert]:
+    current = [] if is_exercise(shelter.room) else alerts_queries.list_current(shelter.territory)
+    return [alert for alert in current if any(shelter.name in step for step in alert.texts[0]["steps"])]
 
 
 @transaction.atomic
@@ -177,8 +185,8 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
 
 def _ask_for_alert_update(shelter: Shelter, user: User) -> None:
     """Log an urgent question, which stays an open item, for each alert in force that names the closed shelter."""
-    for alert in [] if is_exercise(shelter.room) else alerts_queries.list_current(shelter.territory):
-        if any(shelter.name in step for step in alert.texts[0]["steps"]) and rules.can_publish(alert.room, user):
+    for alert in _list_alerts_naming(shelter):
+        if rules.can_publish(alert.room, user):
             text = _("The alert “%(headline)s” still sends people to %(name)s, which has closed: update it.")
             draft = entries.EntryDraft(
                 text % {"headline": alert.texts[0]["headline"], "name": shelter.name},

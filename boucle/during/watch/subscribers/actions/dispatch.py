@@ -7,6 +7,7 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
 from django.urls import reverse
+from django.utils import timezone
 
 from boucle.during.watch.alerts import queries as alerts_queries
 from boucle.during.watch.alerts.display import AlertText
@@ -118,28 +119,42 @@ def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[R
 
 
 def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> OutgoingEmail:
-    lines = [
-        text.headline,
-        ", ".join(text.streets),
-        text.until,
-        *(f"- {step}" for step in text.steps),
-        text.description,
-    ]
     return OutgoingEmail(
         template=Template.ALERT,
         dedupe=f"{queries.get_batch(alert.pk)}:{hashlib.sha256(recipient.destination.encode()).hexdigest()}",
         contact_id=recipient.contact_id,
         language=text.language if text.language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE,
-        context={
-            "subject": f"[{text.speaker}] {text.headline}",
-            "text": "\n".join(filter(None, lines)),
-            "path": reverse("watch:public_alerts", args=[alert.room.situation.territory.slug]),
-        },
+        context=_build_email_context(alert, text),
         once={"leave_path": queries.build_manage_path(recipient.id)},
         is_bulk=True,
         created_at=clock.now(),
         next_at=clock.now(),
     )
+
+
+def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
+    published = timezone.localtime(alert.sent_at).strftime("%d/%m/%Y %H:%M")  # an email may be read days later
+    steps = [f"- {step}" for step in text.steps]
+    lines = [f"{text.headline} ({published})", ", ".join(text.streets), text.until, *steps, text.description]
+    return {
+        "subject": f"[{text.speaker}] {text.headline}",
+        "text": "\n".join(filter(None, lines)),
+        "path": reverse("watch:public_alerts", args=[alert.room.situation.territory.slug]),
+        "expires_at": alert.expires_at.isoformat(),
+    }
+
+
+def rewrite_unsent(alert: PublicAlert) -> None:
+    """Rebuild the texts of an alert's queued messages, after a shelter that it names has closed or reopened."""
+    audience, territory = Audience(alert), alert.room.situation.territory
+    for language in AlertSubscriber.objects.order_by().values_list("language", flat=True).distinct():
+        text, subscribers = audience.get_text(language), AlertSubscriber.objects.filter(language=language)
+        emails = queries.select_emails(alert.pk).filter(sent_at=None, contact__in=subscribers.values("contact"))
+        emails.update(context=_build_email_context(alert, text))
+        messages = OutgoingSms.objects.filter(
+            batch=queries.get_batch(alert.pk), number__in=subscribers.values("destination")
+        )
+        enqueue.replace_text(messages=messages, text=text.subscriber_sms.text, territory=territory)
 
 
 def update_call_lists() -> int:
