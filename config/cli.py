@@ -3,6 +3,7 @@
 import errno
 import gc
 import os
+import signal
 import sys
 from difflib import get_close_matches
 from importlib import metadata
@@ -55,6 +56,10 @@ def main() -> None:
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
             stream.reconfigure(errors="replace")  # old terminals lack some characters
+    if sys.argv[1:2] in (["backup"], ["restore"], ["upgrade"]):  # so that they delete their temporary copy of secrets
+        for stop in (signal.SIGTERM, signal.SIGHUP):
+            if signal.getsignal(stop) == signal.SIG_DFL:  # nohup ignores SIGHUP
+                signal.signal(stop, lambda number, frame: sys.exit(128 + number))
     try:
         run_command(sys.argv[1:])
     except KeyboardInterrupt:

@@ -26,6 +26,16 @@ TILE_SERVERS = {
 }
 
 
+PROCONNECT_DOMAINS = (".agentconnect.gouv.fr", ".dev-agentconnect.fr", ".proconnect.gouv.fr")
+PROCONNECT_SETTINGS = {
+    "is_proconnect": True,
+    "scope": ["openid", "email", "given_name", "usual_name", "uid", "siret"],
+    "oauth_pkce_enabled": False,  # ProConnect rejects parameters that it does not list
+    "token_auth_method": "client_secret_post",
+    "verified_email": True,  # it sends no `email_verified`: the agent's employer vouches for the address
+}
+
+
 class TileServer(NamedTuple):
     url: str
     attribution: str
@@ -220,12 +230,13 @@ def build_oidc_providers() -> dict[str, Any]:
     issuer = get_str("BOUCLE_OIDC_ISSUER")
     if not issuer:
         return {}
+    is_proconnect = get_bool("BOUCLE_OIDC_PROCONNECT", (urlsplit(issuer).hostname or "").endswith(PROCONNECT_DOMAINS))
     app = {
         "provider_id": "sso",
-        "name": get_str("BOUCLE_OIDC_NAME", "SSO"),
+        "name": get_str("BOUCLE_OIDC_NAME", "ProConnect" if is_proconnect else "SSO"),
         "client_id": get_str("BOUCLE_OIDC_CLIENT_ID"),
         "secret": get_str("BOUCLE_OIDC_SECRET"),
-        "settings": {"server_url": issuer},
+        "settings": {"server_url": issuer, **(PROCONNECT_SETTINGS if is_proconnect else {})},
     }
     return {"openid_connect": {"OAUTH_PKCE_ENABLED": True, "APPS": [app]}}
 

@@ -4,3 +4,9 @@ from django.apps import AppConfig
 class SiteConfig(AppConfig):
     name = "boucle.site"
     label = "site"
+
+    def ready(self) -> None:
+        from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+        from boucle.site.setup.datasets.actions import queue
+
+        register_periodic(PeriodicTask("map data", 3, queue.run_next_load, threads=1))

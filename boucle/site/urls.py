@@ -2,7 +2,8 @@
 
 from django.urls import path
 
-from boucle.site.setup.views import administration, checklist, settings
+from boucle.site.setup.datasets.views import dataset_list
+from boucle.site.setup.views import administration, api_keys, checklist, settings, themes
 from boucle.site.views import home, languages, legal, pages
 
 app_name = "site"
@@ -22,5 +23,9 @@ urlpatterns = [
     path("setup/administrators/", administration.administrator_list, name="administrators"),
     path("setup/backups/", administration.backup_list, name="backups"),
     path("setup/backups/<str:name>", administration.download_backup, name="backup"),
+    path("setup/api-keys/", api_keys.key_list, name="api_keys"),
+    path("setup/map-data/", dataset_list, name="datasets"),
+    path("setup/themes/", themes.edit_themes, name="themes"),
+    path("setup/themes/<slug:slug>/", themes.edit_themes, name="theme"),
     path("setup/settings/<slug:key>/", settings.edit_settings, name="settings"),
 ]

@@ -17,7 +17,7 @@ def named_in(page: str) -> set[str]:
 def test_every_setting_is_documented() -> None:
     text = "".join(path.read_text(encoding="utf-8") for path in (ROOT / "config").glob("*.py"))
     used = set(re.findall(r'environment\.\w+\(\s*"([A-Z_]+)"', text)) | set(
-        re.findall(r'(?:get_str|get_list)\("([A-Z_]+)"', text)
+        re.findall(r'(?:get_str|get_list|get_bool)\("([A-Z_]+)"', text)
     )
     assert named_in("settings.md") == used
 

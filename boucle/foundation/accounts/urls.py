@@ -23,5 +23,6 @@ urlpatterns: list[URLPattern | URLResolver] = [
     path("logout/", sign_in.SignOutView.as_view(), name="account_logout"),
     path("password/set/", administrator.set_first_password),
     path("oidc/<str:provider_id>/login/", sign_in.start_single_sign_on),
+    path("oidc/<str:provider_id>/login/callback/", sign_in.finish_single_sign_on),
     path("", include("allauth.urls")),
 ]

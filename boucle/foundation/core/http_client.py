@@ -12,12 +12,14 @@ import zlib
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from http import HTTPStatus
 from typing import Any
 from urllib.parse import quote, unquote, urljoin, urlsplit, urlunsplit
 
 import urllib3
 
 TIMEOUT_SECONDS = 15.0  # for the whole response
+MAX_SILENCE_SECONDS = 300.0  # during a long download
 MAX_BYTES = 5_000_000
 CHUNK_BYTES = 64 * 1024
 REDIRECT_STATUSES, PERMANENT_REDIRECT_STATUSES = frozenset({301, 302, 303, 307, 308}), frozenset({301, 308})
@@ -87,14 +89,15 @@ def fetch(
     allows: AddressFilter = is_public_ip,
     timeout: float = TIMEOUT_SECONDS,
     max_bytes: int = MAX_BYTES,
+    on_chunk: Callable[[bytes], object] | None = None,
 ) -> Response:
     """Send a request and return the response, whatever its status. Raise FetchError if no complete one arrives.
 
     Redirects are followed unless the request has a body. `max_bytes` limits the decompressed response body, and 0 means
-    that the body is not read.
+    that the body is not read. With `on_chunk`, the body of a 200 response is passed to it instead of being returned.
     """
     defaults = {"User-Agent": user_agent, "Accept": "*/*", "Accept-Encoding": "gzip", "Connection": "close"}
-    fetcher = _Fetcher(method, {**defaults, **(headers or {})}, allows, timeout, max_bytes, body)
+    fetcher = _Fetcher(method, {**defaults, **(headers or {})}, allows, timeout, max_bytes, body, on_chunk)
     timer = threading.Timer(timeout, fetcher.abort)
     timer.daemon = True
     timer.start()
@@ -119,6 +122,7 @@ class _Fetcher:
     timeout: float
     max_bytes: int
     body: bytes | None
+    on_chunk: Callable[[bytes], object] | None
     sockets: list[socket.socket] = field(default_factory=list)
     timed_out: bool = False
 
@@ -145,7 +149,12 @@ class _Fetcher:
         with self.build_manager(url) as manager:
             options: dict[str, Any] = {"redirect": False, "retries": False, "preload_content": False}
             response = manager.request(
-                self.method, url, body=self.body, headers=self.headers, timeout=self.timeout, **options
+                self.method,
+                url,
+                body=self.body,
+                headers=self.headers,
+                timeout=min(self.timeout, MAX_SILENCE_SECONDS),
+                **options,
             )
             with response:
                 headers = {name.lower(): value for name, value in response.headers.items()}
@@ -198,6 +207,13 @@ class _Fetcher:
 
     def read_body(self, response: urllib3.BaseHTTPResponse) -> bytes:
         content = b""
+        if self.on_chunk is not None:
+            for chunk in response.stream(CHUNK_BYTES) if response.status == HTTPStatus.OK else ():
+                self.max_bytes -= len(chunk)
+                if self.max_bytes < 0:
+                    raise FetchError("heavy")
+                self.on_chunk(chunk)
+            return content
         while len(content) <= self.max_bytes and (chunk := response.read(CHUNK_BYTES, decode_content=False)):
             content += chunk
         is_encoded = response.headers.get("content-encoding", "identity") != "identity"

@@ -11,3 +11,19 @@ class Level(models.TextChoices):
     EPCI = "epci", _("intercommunality")
     BASIN = "basin", _("basin: communes that share a risk")
     COMMUNE = "commune", _("commune")
+
+
+class Dataset(models.TextChoices):
+    """Reference data about a territory, in the order of loading: the extent of the streets comes from the borders."""
+
+    BORDERS = "borders", _("Commune borders")
+    RISKS = "risks", _("Known risks")
+    ADDRESSES = "addresses", _("Addresses")
+    STREETS = "streets", _("Street map")
+
+
+class LoadStatus(models.TextChoices):
+    QUEUED = "queued", _("waiting to start")
+    RUNNING = "running", _("loading")
+    DONE = "done", _("loaded")
+    FAILED = "failed", _("loading failed")

@@ -9,7 +9,7 @@ from typing import Self
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.enums import Dataset, Level, LoadStatus
 
 
 class TerritoryQuerySet(models.QuerySet["Territory"]):
@@ -179,3 +179,35 @@ class StreetWordUse(models.Model):
 
     def __str__(self) -> str:
         return f"{self.word_id} ∈ {self.street_id}"
+
+
+class DatasetLoad(models.Model):
+    """The latest request to load a dataset from the browser."""
+
+    dataset = models.CharField(max_length=9, choices=Dataset.choices, primary_key=True)
+    status = models.CharField(max_length=7, choices=LoadStatus.choices)
+    upload = models.CharField(max_length=80, blank=True)  # a file's name; empty: download from the publisher
+    message = models.CharField(max_length=500, blank=True)  # progress, result or error
+    updated_at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["dataset"]
+
+    def __str__(self) -> str:
+        return self.dataset
+
+
+class KnownRisk(models.Model):
+    """A risk that the national register (GASPAR) lists for a commune."""
+
+    territory = models.ForeignKey(Territory, models.CASCADE, related_name="known_risks")
+    code = models.CharField(max_length=20)
+    label = models.CharField(max_length=160)
+    hazard = models.CharField(max_length=10)  # a value of `situations.enums.Hazard`
+
+    class Meta:
+        ordering = ["territory", "code"]
+        constraints = [models.UniqueConstraint(fields=["territory", "code"], name="known_risk_once")]
+
+    def __str__(self) -> str:
+        return self.label

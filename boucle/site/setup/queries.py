@@ -17,8 +17,8 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import OutgoingSms
-from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
+from boucle.site.setup.datasets import queries as datasets_queries
 
 EMAIL_TESTED = "email_tested"  # stored once the mail server accepts a test
 POSTPONED = "postponed:"  # prefix of a stored step key
@@ -88,8 +88,8 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
             "map",
             _("Map data"),
             _("Borders, addresses, streets and known risks."),
-            reverse("running:state"),
-            geocoder.has_addresses(territory),
+            reverse("site:datasets"),
+            all(state.is_present for state in datasets_queries.list_states()),
         ),
         Step(
             "sources",

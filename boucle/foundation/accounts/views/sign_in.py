@@ -11,14 +11,17 @@ from allauth.account.views import LogoutView
 from allauth.core.exceptions import ImmediateHttpResponse
 from allauth.mfa.adapter import DefaultMFAAdapter
 from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
+from allauth.socialaccount.providers.oauth2.views import OAuth2CallbackView
 from allauth.socialaccount.providers.openid_connect import views as openid
 from django.conf import settings
 from django.core.mail import EmailMessage, get_connection
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.urls import reverse
+from django.utils.crypto import get_random_string
 
 from boucle.foundation.accounts import queries
+from boucle.foundation.accounts.views import proconnect
 from boucle.foundation.guard import rules as guard_rules
 
 log = logging.getLogger(__name__)
@@ -67,6 +70,9 @@ class SingleSignOnAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  #
         # Single sign-on also requires an invitation.
         return False
 
+    def generate_state_param(self, state: dict[str, Any]) -> str:
+        return get_random_string(proconnect.RANDOM_LENGTH)
+
 
 def start_single_sign_on(request: HttpRequest, provider_id: str) -> HttpResponse:
     """Start single sign-on through an intermediate page.
@@ -76,15 +82,26 @@ def start_single_sign_on(request: HttpRequest, provider_id: str) -> HttpResponse
     """
     response: HttpResponse = openid.login(request, provider_id)
     if isinstance(response, HttpResponseRedirect) and response.url.startswith(("http://", "https://")):
-        return render(request, "accounts/leave.html", {"url": response.url})
+        url = proconnect.add_nonce(request, response.url) if proconnect.is_configured() else response.url
+        return render(request, "accounts/leave.html", {"url": url})
     return response
+
+
+def finish_single_sign_on(request: HttpRequest, provider_id: str) -> Any:
+    """Sign in the agent whom the provider sends back."""
+    if provider_id != "sso" or not proconnect.is_configured():
+        return openid.callback(request, provider_id)
+    return OAuth2CallbackView.adapter_view(proconnect.ProConnectAdapter(request, provider_id))(request)
 
 
 class SignOutView(LogoutView):  # type: ignore[misc]  # allauth has no types
     """Sign out and clear the browser's drafts and offline plan (W3C Clear Site Data)."""
 
     def post(self, *args: Any, **kwargs: Any) -> HttpResponse:
+        url = proconnect.build_sign_out_url(self.request)
         response: HttpResponse = super().post(*args, **kwargs)
+        if url:
+            response = render(self.request, "accounts/leave.html", {"url": url, "is_signing_out": True})
         return clear_site_data(response)
 
 

@@ -1,15 +1,17 @@
 """Pack, extract and verify backup archives."""
 
 import errno
+import fcntl
 import hashlib
 import json
+import os
 import shutil
 import sqlite3
 import tarfile
 import tempfile
 import zlib
 from collections.abc import Iterable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import closing, contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
@@ -51,8 +53,35 @@ def format_file_size(path: Path) -> str:
 
 @contextmanager
 def temporary_folder(parent: Path) -> Iterator[Path]:
-    with tempfile.TemporaryDirectory(prefix=TEMP_PREFIX, dir=parent) as name:
+    """Yield a private folder, locked while in use, after deleting those that a killed process left."""
+    delete_abandoned_folders(parent)
+    with tempfile.TemporaryDirectory(prefix=TEMP_PREFIX, dir=parent) as name, _lock_folder(Path(name)):
         yield Path(name)
+
+
+def delete_abandoned_folders(parent: Path) -> None:
+    for folder in parent.glob(f"{TEMP_PREFIX}*"):
+        # An empty folder may be one that another process has yet to lock.
+        with suppress(OSError):
+            if any(folder.iterdir()):
+                with _lock_folder(folder) as is_locked:
+                    if is_locked:
+                        shutil.rmtree(folder)
+
+
+@contextmanager
+def _lock_folder(folder: Path) -> Iterator[bool]:
+    """Yield whether the lock was obtained. The system releases it when the process dies."""
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        try:
+            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except OSError:  # held by another process, or unsupported by the file system
+            yield False
+        else:
+            yield True
+    finally:
+        os.close(descriptor)
 
 
 def create_archive(folder: Path, manifest: dict[str, Any]) -> Path:

@@ -39,12 +39,21 @@ class RestoreResult:
     safety_backup: Path | None  # the backup of the data that was replaced
 
 
-def restore_backup(*, source: Path, on_table: Callable[[str], object] = lambda table: None) -> RestoreResult:
+def restore_backup(
+    *,
+    source: Path,
+    on_table: Callable[[str], object] = lambda table: None,
+    on_progress: Callable[[str], object] = lambda message: None,
+) -> RestoreResult:
     """Verify, migrate and restore a backup. If this raises BackupError, nothing has changed."""
     with archive.temporary_folder(Path(settings.DATA)) as folder:
+        on_progress(_("1/5 Verifying the backup…"))
         manifest = archive.extract_and_verify(source, folder)
+        on_progress(_("2/5 Upgrading it to this version, which takes a few minutes if it is old…"))
         _prepare_staged_database(folder, manifest)
+        on_progress(_("3/5 Backing up the current data…"))
         safety_backup = retention.create_pre_restore_backup()
+        on_progress(_("4/5 Replacing the data…"))
         if connection.vendor == "sqlite":
             sqlite.replace_database(folder / archive.DATABASE_FILE)
         else:
@@ -53,6 +62,7 @@ def restore_backup(*, source: Path, on_table: Callable[[str], object] = lambda t
         _restore_settings(folder / archive.SETTINGS_FILE)
         _restore_basemap(folder / archive.BASEMAP_FILE)
     _reset_after_restore(datetime.fromisoformat(manifest["made_at"]))
+    on_progress(_("5/5 Checking the histories…"))
     contributions = Contribution.objects.all()
     broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
     return RestoreResult(manifest, contributions.count(), broken, key, safety_backup)

@@ -41,6 +41,10 @@ def load_themes() -> LoadResult:
     return LoadResult(roots.created + below.created, roots.changed + below.changed)
 
 
+def list_bundled_theme_slugs() -> set[str]:
+    return {theme["slug"] for root in _read_data_file("themes.json") for theme in (root, *root["children"])}
+
+
 def _iter_theme_rows(
     rows: list[dict[str, Any]], themes: dict[str, Theme], parent: Theme | None
 ) -> Iterator[dict[str, Any]]:

@@ -1,6 +1,6 @@
 """Import borders from GeoJSON."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -28,9 +28,10 @@ class OutlineReport:
 
 
 @transaction.atomic
-def import_outlines(*, features: Sequence[Mapping[str, Any]]) -> OutlineReport:
+def import_outlines(*, features: Sequence[Mapping[str, Any]], only_ids: Collection[int] | None = None) -> OutlineReport:
     """Repair, simplify and save the border of each feature that matches a territory."""
-    territories = _match_features(features)
+    matched = _match_features(features)
+    territories = {number: pk for number, pk in matched.items() if only_ids is None or pk in only_ids}
     shapes: dict[int, outlines.Border] = {}
     outcomes: dict[str, list[str]] = {"drawn": [], "repaired": [], "unknown": [], "refused": [], "doubled": []}
     for number, feature in enumerate(features):

@@ -1,7 +1,7 @@
 """Import address files: read everything, then replace the old rows in one transaction."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import islice
 from pathlib import Path
@@ -58,13 +58,17 @@ class ParsedAddresses:
     without_point: int = 0
 
 
-def load_addresses(*, paths: Sequence[Path], on_progress: ProgressCallback = lambda rows: None) -> ImportReport:
+def load_addresses(
+    *, paths: Sequence[Path], on_progress: ProgressCallback = lambda rows: None, only_ids: Collection[int] | None = None
+) -> ImportReport:
     """Replace the addresses of the communes that appear in the files. If an error is raised, nothing changes."""
     content = ParsedAddresses()
     for path in paths:
         _read_file(path, content, on_progress)
     report = ImportReport(without_point=content.without_point)
     territories = _match_communes(content, report)
+    if only_ids is not None:
+        territories = {commune: pk for commune, pk in territories.items() if pk in only_ids}
     if not territories:
         raise NoKnownCommuneError([name for name, _ in report.unknown.most_common(3)])
     with transaction.atomic():

@@ -25,7 +25,7 @@ class OutsideTerritoryError(ValueError):
 
 def load_basemap(path: Path, on_progress: ProgressCallback) -> int:
     """Render the open territories' streets and return the number of tiles. A failure keeps the old basemap."""
-    area = _get_served_area()
+    area = get_served_area()
     if geojson.is_geojson(path):
         traces = geojson.read_streets(path, area)
         traces.places.extend(() if traces.places else _iter_commune_places(traces))
@@ -54,7 +54,7 @@ def _iter_commune_places(traces: Traces) -> Iterator[Place]:
             yield Place(name, rank, x, y)
 
 
-def _get_served_area() -> tiles.Box | None:
+def get_served_area() -> tiles.Box | None:
     boxes = [queries.get_communes_box(territory, MARGIN_DEGREES) for territory in queries.list_open_territories()]
     known = [box for box in boxes if box is not None]
     if not known:

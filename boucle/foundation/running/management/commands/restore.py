@@ -49,7 +49,7 @@ class Command(BaseCommand):
         if not options["yes"]:
             raise CommandError(_("This replaces everything that is there now. Run it again with --yes."))
         try:
-            restored = restore.restore_backup(source=options["file"].resolve())
+            restored = restore.restore_backup(source=options["file"].resolve(), on_progress=self.print_progress)
         except BackupError as error:
             raise CommandError(str(error)) from error
         except OSError as error:
@@ -61,6 +61,10 @@ class Command(BaseCommand):
         self.stdout.write(_("Restored the backup of %(made_at)s: %(rows)d rows.") % params)
         self.print_result(restored)
         return None
+
+    def print_progress(self, message: str) -> None:
+        self.stdout.write(message)
+        self.stdout.flush()
 
     def print_result(self, restored: restore.RestoreResult) -> None:
         params = {"held": restored.histories - len(restored.broken), "total": restored.histories}

@@ -11,6 +11,7 @@ from django.core.management.base import BaseCommand, CommandError
 
 from boucle.foundation.running.actions import preload, static_files, supervisor
 from boucle.foundation.running.actions.settings import save_listen_origin
+from boucle.foundation.running.backups import archive
 from boucle.foundation.running.queries import diagnostics
 
 
@@ -33,6 +34,7 @@ class Command(BaseCommand):
         except supervisor.BindError as error:
             raise CommandError(str(error)) from error
         save_listen_origin(host=options["host"], port=options["port"])
+        archive.delete_abandoned_folders(Path(settings.DATA))
         static_files.collect_if_changed()
         self.prepare_metrics()
         preload.warm_up()

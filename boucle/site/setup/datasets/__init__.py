@@ -1,0 +1,1 @@
+"""Borders, risks, addresses and streets of the open territories, loaded in the background."""

@@ -1,0 +1,42 @@
+"""The page on which an administrator loads map data."""
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.accounts.views import administrator, current_user
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.territories.enums import Dataset
+from boucle.site.setup.datasets import queries
+from boucle.site.setup.datasets.actions import queue
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@current_user.require_sign_in
+def dataset_list(request: HttpRequest) -> HttpResponse:
+    """Show the map data and its progress. POST queues a download, or an uploaded file."""
+    administrator.check_administrator(request)
+    states = queries.list_states()
+    if request.method != "POST":
+        context = {
+            "states": states,
+            "is_busy": any(state.is_busy for state in states),
+            "missing": [state.dataset for state in states if not (state.is_present or state.is_busy)],
+        }
+        return render(request, "site/setup/datasets.html", context)
+    for dataset in (state.dataset for state in states):
+        if dataset in request.POST.getlist("download") or dataset == request.POST.get("upload"):
+            _request_load(request, dataset)
+    return redirect("site:datasets")
+
+
+def _request_load(request: HttpRequest, dataset: Dataset) -> None:
+    file = request.FILES.get("file")
+    if "upload" in request.POST and not (file and file.size):
+        messages.error(request, _("Choose a file."))
+    elif file and (file.size or 0) > queue.MAX_FILE_BYTES:
+        messages.error(request, _("The file is larger than %(size)d MB.") % {"size": queue.MAX_FILE_BYTES // 10**6})
+    else:
+        form_actions.run_with_message(request, "", lambda: queue.request_load(dataset=dataset, file=file))

@@ -1,0 +1,48 @@
+"""The page on which an administrator creates and revokes API keys."""
+
+from contextlib import suppress
+
+from django import forms
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext_lazy
+from django.views.decorators.http import require_http_methods
+
+from boucle.commons.opendata.actions import keys
+from boucle.commons.opendata.models import ApiKey
+from boucle.commons.opendata.rules import ImportRefusedError
+from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.core.fields import LineField
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.territories.models import Territory
+
+
+class KeyForm(forms.Form):
+    name = LineField(label=gettext_lazy("Partner or application"), max_length=80)
+    territory = forms.ModelChoiceField(
+        Territory.objects.open(),
+        label=gettext_lazy("Territory where it can write"),
+        empty_label=gettext_lazy("All territories"),
+        required=False,
+    )
+    per_hour = forms.IntegerField(
+        label=gettext_lazy("Maximum writes an hour"), initial=60, min_value=1, max_value=10**6
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@administrator_required
+def key_list(request: HttpRequest) -> HttpResponse:
+    """List the API keys, revoke one, or create one and show its secret once."""
+    if "revoke" in request.POST:
+        with suppress(ImportRefusedError):  # already revoked
+            keys.revoke_key(name=request.POST["revoke"])
+        return redirect("site:api_keys")
+    form, secret = KeyForm(form_actions.get_post_data(request)), ""
+    if form.is_valid():
+        try:
+            form, secret = KeyForm(), keys.create_key(**form.cleaned_data)
+        except ImportRefusedError as error:
+            form.add_error("name", str(error))
+    context = {"form": form, "secret": secret, "keys": ApiKey.objects.select_related("territory")}
+    return render(request, "site/setup/api_keys.html", context, status=form_actions.get_form_status(form))
