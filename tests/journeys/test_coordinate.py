@@ -89,7 +89,7 @@ def close(page: Page, place: Territory, made: Situation) -> None:
     for box in page.get_by_label("Il reste :").all():
         box.uncheck()
     page.get_by_label("Il reste : Manger et faire ses courses").check()
-    page.get_by_role("button", name="Voir ce qui va se passer").click()
+    page.get_by_role("button", name="Voir le récapitulatif").click()
     expect(page.locator(".counts")).to_contain_text("fiches archivées")
     assert not Situation.objects.get(pk=made.pk).is_closed
     page.get_by_role("button", name="Clore la situation").click()

@@ -69,7 +69,7 @@ def check_page(page: Page) -> None:
 def play_evening(evening: Evening) -> None:
     for page, role in zip(evening.windows, ROLES, strict=True):
         follow(page, "Exercice du soir")
-        press(page, "Prendre place", role=role)
+        press(page, "Prendre ce poste", role=role)
     evening.reach_minute(6)
     take_call(evening)
     close_road(evening)
@@ -86,7 +86,7 @@ def play_evening(evening: Evening) -> None:
     expect(evening.mayor.locator("main")).to_contain_text("silence")
     evening.look(evening.mayor)
     follow(evening.mayor, "Préparer le débriefing")
-    expect(evening.mayor.locator("main")).to_contain_text("Plus long silence de la main courante")
+    expect(evening.mayor.locator("main")).to_contain_text("Plus longue interruption de la main courante")
     for public in ("alerts/", "alerts.atom", "checked/", "checked/?format=csv"):
         answer = evening.mayor.request.get(f"/t/trooz/{public}")
         assert answer.ok and "N61" not in answer.text(), "nothing of an exercise leaves"
@@ -107,9 +107,9 @@ def press(page: Page, button: str, **typed: str) -> None:
 
 def take_call(evening: Evening) -> None:
     phone, mayor = evening.phone, evening.mayor
-    follow(phone, "Signaux", "Quelqu’un est au téléphone")
+    follow(phone, "Signaux", "Saisir un appel")
     evening.look(phone)
-    press(phone, "Noter, et écrire", text="Mon voisin est coincé dans sa cave", place="rue du Lavoir")
+    press(phone, "Enregistrer et inscrire", text="Mon voisin est coincé dans sa cave", place="rue du Lavoir")
     expect(mayor.locator("#latest")).to_contain_text("coincé dans sa cave", timeout=PATIENCE)
     follow(mayor, "Signaux")
     evening.look(mayor)
@@ -125,18 +125,18 @@ def close_road(evening: Evening) -> None:
     follow(checker, "C’est vrai")
     checker.locator("[name=first_hand][value=team]").check()
     press(checker, "C’est vrai", note="Les pompiers, par radio")
-    follow(checker, "Le dire à tout le monde")
+    follow(checker, "Publier l’information")
     evening.look(checker)
     press(checker, "Publier", title="La N61 est fermée dans les deux sens")
 
 
 def send_alert(evening: Evening) -> None:
     writer, mayor = evening.press, evening.mayor
-    follow(writer, "Communication", "Écrire une alerte")
+    follow(writer, "Communication", "Rédiger une alerte")
     writer.locator("[name=event]").select_option("flood")
     writer.locator("[name=ready]").first.check()
     evening.look(writer)
-    press(writer, "La voir comme les gens", headline="La Vesdre déborde, évitez la N61")
+    press(writer, "Prévisualiser", headline="La Vesdre déborde, évitez la N61")
     follow(mayor, "Vue d’ensemble", "La Vesdre déborde")
     press(mayor, "Valider et publier")
     evening.look(mayor)
@@ -152,7 +152,7 @@ def sign_report(evening: Evening, sentence: str) -> None:
     follow(writer, "Communication", "Points de situation")
     press(writer, "Commencer le")
     evening.look(writer)
-    press(writer, "demander la signature", changed=sentence)
+    press(writer, "Soumettre à la signature", changed=sentence)
     follow(mayor, "Vue d’ensemble", "Point de situation ")
     press(mayor, "Signer le point")
     expect(mayor.locator("main")).to_contain_text(sentence)

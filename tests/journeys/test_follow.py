@@ -41,7 +41,7 @@ def test_a_search_leads_to_a_month_and_then_to_a_mail(page: Page, place: Territo
     page.get_by_label("Mots").fill("fontaine")
     page.get_by_role("search").get_by_role("button", name="Chercher").click()
     expect(page.get_by_text("2 résultats")).to_be_visible()
-    page.get_by_role("navigation", name="Ce que c’est").get_by_role("link", name="fiche de la bibliothèque").click()
+    page.get_by_role("navigation", name="Type").get_by_role("link", name="fiche de la bibliothèque").click()
     expect(page.get_by_role("heading", level=3)).to_have_text(["Une fontaine à clé"])
     page.get_by_role("navigation", name="Présentation").get_by_role("link", name="Par date").click()
     page.locator("svg a").last.focus()

@@ -80,7 +80,7 @@ def test_an_error_links_to_its_field_and_preserves_the_input(page_without_script
     page.get_by_label("À", exact=True).fill("08:00")
     page.get_by_role("button", name="Envoyer ma fiche").click()
     alert = page.get_by_role("alert")
-    expect(alert).to_contain_text("Une réponse est à corriger")
+    expect(alert).to_contain_text("Un champ est à corriger")
     alert.get_by_role("link").first.click()
     expect(page).to_have_url(re.compile("#id_closes$"))
     expect(page.get_by_label("Un titre court")).to_have_value("Recharge de téléphones au garage")
@@ -171,7 +171,7 @@ def test_a_referents_question_is_answered(page_without_scripts: Page, lyon: Terr
     page.goto(f"/follow/{made.secret}/")
     expect(page.get_by_text("À quelle heure ouvrez-vous ?").first).to_be_visible()
     page.get_by_role("link", name="Répondre et corriger").click()
-    page.get_by_label("Un mot aux référents").fill("De midi à deux heures.")
+    page.get_by_label("Message aux référents").fill("De midi à deux heures.")
     page.get_by_role("button", name="Envoyer la correction").click()
     expect(page.get_by_text("Des référents la relisent.")).to_be_visible()
 

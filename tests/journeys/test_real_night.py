@@ -77,7 +77,7 @@ def call_report_and_debrief(page):
     page.locator("button[value=ready]").click()
     press(page, "Signer")
     follow(page, "Vue d’ensemble", "Fin de crise")
-    press(page, "Voir ce qui va se passer")
+    press(page, "Voir le récapitulatif")
     page.locator("button[value=close]").click()
     expect(page.get_by_label("Que s’est-il passé")).to_have_value("La crue est étale.")
     page.get_by_label("Que s’est-il passé").fill("Le gymnase a ouvert en dix minutes.")

@@ -60,10 +60,10 @@ def visitor() -> Client:
     [
         ("/damaged/", 400, "Cette demande n’a pas pu être lue"),
         ("/closed/", 403, "Cette page est pour les coordinateurs."),
-        ("/nowhere/", 404, "Cette page n’est pas là"),
-        ("/heavy/", 413, "Ce que vous avez envoyé est trop lourd"),
-        ("/broken/", 500, "Quelque chose a cassé de notre côté"),
-        ("/unmade/", 500, "Quelque chose a cassé de notre côté"),
+        ("/nowhere/", 404, "Page introuvable"),
+        ("/heavy/", 413, "Le fichier envoyé est trop volumineux"),
+        ("/broken/", 500, "Une erreur est survenue sur le site"),
+        ("/unmade/", 500, "Une erreur est survenue sur le site"),
         ("/locked/", 503, "Beaucoup de monde en ce moment"),
     ],
 )
@@ -118,7 +118,7 @@ def test_a_forged_form_is_rejected_with_advice_on_resubmitting(db: None) -> None
     strict = Client(enforce_csrf_checks=True, headers={"accept-language": "fr"})
     answer = strict.post("/account/login/", {"login": "x"})
     assert answer.status_code == 403
-    assert "Ce formulaire a attendu trop longtemps" in answer.content.decode()
+    assert "Ce formulaire a expiré" in answer.content.decode()
 
 
 @pytest.fixture

@@ -49,7 +49,7 @@ def test_the_commands_that_it_names_exist(db: None, client: Client) -> None:
 def test_the_root_page_is_the_home_of_the_only_open_territory(db: None, client: Client) -> None:
     territory = places.only("Bron")
     assert "Métropole de Lyon" in body(client, "/")
-    assert "Trouver de l’aide près de chez vous" in body(client, f"/t/{territory.slug}/")
+    assert "Trouver ou proposer de l’aide près de chez vous" in body(client, f"/t/{territory.slug}/")
 
 
 def test_several_territories_are_chosen_by_name_or_postal_code(db: None, client: Client) -> None:
@@ -101,7 +101,7 @@ def test_the_home_shows_what_to_do_now(db: None, client: Client) -> None:
     assert situation.name in page
     assert "Que faire maintenant" in page
     assert "<strong>Regardez l’heure de coupure de votre rue</strong>" in page
-    assert "Souvent cherché" in page
+    assert "Recherches fréquentes" in page
 
 
 def test_instructions_cannot_carry_a_script(db: None, client: Client) -> None:
@@ -241,5 +241,5 @@ def test_the_entry_form_works_with_the_keyboard_and_without_scripts(page_without
     window.keyboard.press("Enter")
     window.get_by_role("heading", level=3).get_by_role("link", name="Oullins").first.click()
     assert (
-        window.get_by_role("heading", level=1).inner_text() == "Trouver de l’aide près de chez vous, ou donner la vôtre"
+        window.get_by_role("heading", level=1).inner_text() == "Trouver ou proposer de l’aide près de chez vous"
     )

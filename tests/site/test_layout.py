@@ -66,11 +66,11 @@ def test_a_hidden_field_shows_nothing() -> None:
 
 def test_the_error_summary_links_to_each_invalid_field() -> None:
     html = rendered('{% include "site/alarm.html" %}', form=Soup({"title": "Soupe", "theme": "a", "key": "1"}))
-    assert "Une réponse est à corriger" in html
+    assert "Un champ est à corriger" in html
     assert '<a href="#id_consent">' in html
-    assert "Tout ce que vous avez écrit est encore là." in html
+    assert "Votre saisie est conservée." in html
     both = rendered('{% include "site/alarm.html" %}', form=Soup({"title": "", "theme": "a", "key": "1"}))
-    assert "2 réponses sont à corriger" in both
+    assert "2 champs sont à corriger" in both
 
 
 def test_a_valid_form_has_no_error_summary() -> None:

@@ -120,7 +120,7 @@ STAFF_MENU = (
         _("Administration"),
         (
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
-            StaffMenuItem(_("People"), "accounts:people", _is_coordinator),
+            StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
             _for_coordinators(_("Import"), "opendata:import"),
             StaffMenuItem(_("State of this site"), "running:state", _is_coordinator),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),

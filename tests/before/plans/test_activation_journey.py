@@ -68,7 +68,7 @@ def debrief(page: Page, row: Activation) -> None:
     page.get_by_role("link", name="Vue d’ensemble").first.click()
     page.get_by_role("link", name="Fin de crise").click()
     page.get_by_role("checkbox", name="Tenir le standard").uncheck()
-    page.get_by_role("button", name="Voir ce qui va se passer").click()
+    page.get_by_role("button", name="Voir le récapitulatif").click()
     page.locator("button[value=close]").click()
     page.locator("form summary").click()
     page.get_by_label("Combien de personnes y étaient").fill("12")

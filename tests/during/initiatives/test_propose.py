@@ -116,7 +116,7 @@ def test_errors_are_displayed_on_their_field_and_all_input_is_preserved(lyon: Te
         consent="",
     )
     for output in (
-        "réponses sont à corriger",
+        "champs sont à corriger",
         "Ce thème n’existe pas ici",
         "Nous ne connaissons pas de commune « Atlantide »",
         "La fin (9 h) vient avant le début (14 h). Corrigez l’une des deux heures.",
@@ -126,7 +126,7 @@ def test_errors_are_displayed_on_their_field_and_all_input_is_preserved(lyon: Te
         'value="pas une adresse"',
         'value="14:00"',
         "À midi, sans inscription.",
-        "Tout ce que vous avez écrit est encore là.",
+        "Votre saisie est conservée.",
     ):
         assert output in html, output
     assert not Contribution.objects.exists()

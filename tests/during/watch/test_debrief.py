@@ -61,7 +61,7 @@ def test_the_debrief_starts_from_these_facts(crew: Crew) -> None:
     simulate_hour(crew)
     room = Room.objects.get(pk=crew.room.pk)
     facts = {str(fact.what): fact.figure for fact in registry.FACT_PROVIDERS["watch"](room.situation)}
-    assert facts["Plus long silence de la main courante"] == 35 and facts["Lignes de la main courante"] == 3
+    assert facts["Plus longue interruption de la main courante"] == 35 and facts["Lignes de la main courante"] == 3
 
 
 def test_bars_show_the_hours_without_a_log_entry() -> None:

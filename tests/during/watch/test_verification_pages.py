@@ -41,7 +41,7 @@ def test_everybody_in_the_room_sees_who_checks_and_until_when(crew: Crew, bridge
     assert "Je vérifie" in phone.get(address).content.decode()
     phone.post(f"{address}take/")
     assert "Telephone vérifie ceci jusqu’à" in checker.get(address).content.decode()
-    assert "Il me faut plus de temps" in phone.get(address).content.decode()
+    assert "Prolonger la vérification" in phone.get(address).content.decode()
     assert "Prenez d’abord le relais" in checker.post(f"{address}take/", follow=True).content.decode()
     checker.post(f"{address}take/", {"over": "1"})
     checker.post(f"{address}let-go/")

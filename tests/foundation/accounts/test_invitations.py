@@ -75,7 +75,7 @@ def test_the_email_states_who_what_and_where(link: str, mailbox: Mailbox) -> Non
 
 def test_a_newcomer_joins_with_a_password_and_is_signed_in(link: str) -> None:
     client = Client()
-    assert "Accepter et ouvrir mon compte" in client.get(link).content.decode()
+    assert "Accepter et créer mon compte" in client.get(link).content.decode()
     answer = client.post(link, {"name": "Référente eau, Bron", "password": "un orage sur Bron"})
     assert answer.status_code == 302
     user = User.objects.get(email=ADDRESS)

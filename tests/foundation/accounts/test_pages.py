@@ -38,13 +38,13 @@ def test_a_visitor_signs_in_first(page: str, db: None) -> None:
 def test_my_space_shows_my_scopes(bron: Territory, themes: Themes) -> None:
     page = signed_in(accounts.referent(bron, themes["eau"])).get("/account/").content.decode()
     assert "Référent ou référente, Bron, Trouver de l’eau" in page
-    assert "voir, décider" in page and "Pas de second facteur" in page
-    assert "Inviter quelqu’un" not in page
+    assert "voir, décider" in page and "Double authentification désactivée" in page
+    assert "Inviter un collègue" not in page
 
 
 def test_a_stranger_has_a_space_with_nothing_in_it(db: None) -> None:
     page = signed_in(accounts.stranger()).get("/account/").content.decode()
-    assert "Rien encore" in page and "Mon absence" not in page
+    assert "Aucune fiche" in page and "Mon absence" not in page
 
 
 def test_my_space_in_english(bron: Territory) -> None:

@@ -148,7 +148,7 @@ def test_an_authenticator_application_is_a_second_factor(db: None) -> None:
     assert client.post("/account/2fa/totp/activate/", {"code": "000000"}).status_code == 200
     assert client.post("/account/2fa/totp/activate/", {"code": now_code(secret)}).status_code == 302
     assert {row.type for row in Authenticator.objects.filter(user=user)} == {"totp", "recovery_codes"}
-    assert "Second facteur en place" in client.get("/account/").content.decode()
+    assert "Double authentification activée" in client.get("/account/").content.decode()
 
 
 @scenes.scene

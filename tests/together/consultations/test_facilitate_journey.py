@@ -73,7 +73,7 @@ def write(page: Page) -> None:
 def invite(page: Page) -> None:
     part(page, "Personnes")
     page.get_by_label("Nom", exact=False).first.fill("Anne inventée")
-    page.get_by_label("Adresse de courriel").fill("anne@exemple.fr")
+    page.get_by_label("Adresse électronique").fill("anne@exemple.fr")
     page.get_by_role("button", name="Inviter", exact=True).click()
     expect(page.get_by_role("status")).to_contain_text("Anne inventée")
     page.get_by_label("Collez la liste").fill("nom;courriel;groupe\nBob;bob@exemple.fr;Soins\nCléo;;Soins\n")
@@ -114,7 +114,7 @@ def answer_on_paper(page: Page, row: Consultation) -> None:
 
 def decide(page: Page, row: Consultation) -> None:
     page.get_by_role("link", name="Écrire la décision").click()
-    page.get_by_label("Ce qui est décidé").fill("La commune prévient chaque foyer.")
+    page.get_by_label("Décisions prises").fill("La commune prévient chaque foyer.")
     page.get_by_label("À revoir le").fill(str(clock.today() + timedelta(days=200)))
     page.get_by_role("group", name=FIRST).get_by_label("retenue", exact=True).check()
     page.get_by_label(f"Pourquoi : {FIRST}").fill("Le groupe est d’accord.")

@@ -114,7 +114,7 @@ def test_who_sees_the_territory_reads_the_page_and_who_decides_there_changes_it(
     source = sources.watch(crew.room.situation.territory, "https://example.org/flux")
     phone, outsider = enter(crew, "phone"), enter(crew, "outsider")
     page = phone.get(watch_url(crew, "sources"))
-    assert page.status_code == 200 and "Suivre autre chose" not in page.content.decode()
+    assert page.status_code == 200 and "Ajouter une autre source" not in page.content.decode()
     for name in ("look_at_source", "add_source"):
         found = {"name": "a", "address": "https://example.org/a", "variety": "feed"}
         assert phone.post(watch_url(crew, name), found).status_code == 403
