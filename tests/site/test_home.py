@@ -240,6 +240,4 @@ def test_the_entry_form_works_with_the_keyboard_and_without_scripts(page_without
     window.get_by_label("Votre commune ou votre code postal").fill("Oullins")
     window.keyboard.press("Enter")
     window.get_by_role("heading", level=3).get_by_role("link", name="Oullins").first.click()
-    assert (
-        window.get_by_role("heading", level=1).inner_text() == "Trouver ou proposer de l’aide près de chez vous"
-    )
+    assert window.get_by_role("heading", level=1).inner_text() == "Trouver ou proposer de l’aide près de chez vous"

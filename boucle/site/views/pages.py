@@ -21,6 +21,8 @@ GUIDES = {
     "resident": _("Guide for people who live here"),
     "referent": _("Guide for referents"),
     "coordinator": _("Guide for coordinators"),
+    "crisis": _("Guide for the crisis cell"),
+    "administrator": _("Guide for administrators"),
 }
 REASON_EXPLANATIONS = {
     Reason.OFF_TOPIC: _("It concerns another place, or has nothing to do with helping one another here."),

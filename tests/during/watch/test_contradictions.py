@@ -105,7 +105,10 @@ def test_an_alert_of_any_room_lists_the_denials_and_reopens_those_that_it_resemb
 
 
 def test_a_title_holds_no_email_address(crew):
-    assert receive(crew, "Au secours\nVotre adresse électronique: odile@").title == "Au secours · Votre adresse électronique: …"
+    assert (
+        receive(crew, "Au secours\nVotre adresse électronique: odile@").title
+        == "Au secours · Votre adresse électronique: …"
+    )
 
 
 def test_an_sms_reaches_the_denied_rumour_of_an_older_crisis(crew, gateway):
