@@ -18,6 +18,7 @@ class PlansConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.before.plans.activation.actions import injects
+        from boucle.before.plans.attachments.actions import purge_unconfirmed_uploads
         from boucle.before.plans.law.actions import reminders
         from boucle.foundation.lifecycle import registry
 
@@ -27,6 +28,7 @@ class PlansConfig(AppConfig):
             registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
         )
         registry.register_periodic(registry.PeriodicTask("injects", INJECT_INTERVAL_SECONDS, injects.play_due_injects))
+        registry.register_periodic(registry.PeriodicTask("unconfirmed plan imports", 3600, purge_unconfirmed_uploads))
 
 
 def _register_kinds() -> None:

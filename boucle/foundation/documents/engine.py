@@ -37,6 +37,7 @@ ALLOWED_TAGS = {
     "h6",
     "sup",
     "section",
+    *("table", "thead", "tbody", "tr", "th", "td"),
 }
 INLINE_TAGS = {"strong", "em", "s", "a", "code"}
 # Ids are safe to allow: raw HTML is escaped, so users cannot write one.
@@ -50,7 +51,7 @@ ALLOWED_ATTRIBUTES = {
 ALLOWED_SCHEMES = {"http", "https", "mailto", "tel"}
 NBSP = "\u00a0"
 SPACE_BEFORE_PUNCTUATION = re.compile(r" (?=[;:!?»](?:[\s<]|$))")
-BLOCK_END = re.compile(r"</(?:p|li|h[1-6]|blockquote|pre)>|<br>|<hr>")
+BLOCK_END = re.compile(r"</(?:p|li|h[1-6]|blockquote|pre|th|td)>|<br>|<hr>")
 FOOTNOTE_MARKER = re.compile(r"<sup>.*?</sup>|\u21a9\ufe0e")  # footnote reference and backlink
 HEADING = re.compile(r"<(/?)h([1-6])>")
 MARKDOWN_SPECIAL = re.compile(r"([\\`*_\[\]<>#|~])")
@@ -65,6 +66,10 @@ CONTAINER_NODES = {
     "em": "em",
     "s": "struck",
     "footnote": "item",
+    "table": "table",
+    "tr": "row",
+    "th": "cell",
+    "td": "cell",
 }
 EMPTY_NODES = {"softbreak": "break", "hardbreak": "break", "hr": "rule"}
 
@@ -79,7 +84,7 @@ class Image:
 @lru_cache(maxsize=1)
 def _get_parser() -> MarkdownIt:
     """Return the Markdown parser: it escapes raw HTML, and treats a single line feed as a line break."""
-    made = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable(["strikethrough"])
+    made = MarkdownIt("commonmark", {"html": False, "breaks": True}).enable(["strikethrough", "table"])
     return made.use(footnote_plugin)
 
 

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from odfdo import Document, Element, Frame, Header, Link, List, ListItem, Paragraph, Span, Style
+from odfdo import Document, Element, Frame, Header, Link, List, ListItem, Paragraph, Span, Style, Table
 
 from boucle.after.library.articles import images
 from boucle.after.library.engine.booklet import Booklet, Figure
@@ -73,6 +73,10 @@ class OdtRenderer:
             return [Header(node["level"], _get_node_text(node))]
         if kind in ("bullets", "numbers"):
             return [self.render_list(node)]
+        if kind == "table":
+            table = Table(f"table{id(node)}")
+            table.set_values([[_get_node_text(cell) for cell in row["children"]] for row in node["children"]])
+            return [table]
         if kind == "quote":
             return self.render_blocks(node["children"])
         if kind == "rule":

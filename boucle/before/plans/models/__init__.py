@@ -1,5 +1,6 @@
 """Models of the plans app."""
 
+from boucle.before.plans.models.attachment import Attachment
 from boucle.before.plans.models.change import EntryChange
 from boucle.before.plans.models.entries import (
     PUBLIC_MODELS,
@@ -16,6 +17,7 @@ from boucle.before.plans.models.entries import (
     Stake,
 )
 from boucle.before.plans.models.exercise import Exercise
+from boucle.before.plans.models.hazard_zone import HazardZone
 from boucle.before.plans.models.note import Note
 from boucle.before.plans.models.placement import Placement
 from boucle.before.plans.models.plan import Milestone, Plan, Regime, Reminder
@@ -27,11 +29,13 @@ from boucle.before.plans.models.trigger import Trigger
 __all__ = [
     "PUBLIC_MODELS",
     "Activation",
+    "Attachment",
     "Card",
     "Debrief",
     "Entry",
     "EntryChange",
     "Exercise",
+    "HazardZone",
     "Inject",
     "Means",
     "Measure",

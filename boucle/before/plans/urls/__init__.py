@@ -1,6 +1,6 @@
 """URL configuration of the plans app."""
 
-from boucle.before.plans.urls import activation, approaches, checklist, documents, entries, public, staff
+from boucle.before.plans.urls import activation, approaches, checklist, documents, entries, files, public, staff
 
 app_name = "plans"
 
@@ -10,6 +10,7 @@ urlpatterns = [
     *entries.patterns,
     *activation.patterns,
     *documents.patterns,
+    *files.patterns,
     *approaches.patterns,
     *public.patterns,
 ]

@@ -179,6 +179,8 @@ CREATE TABLE "plans_recipient_sms" ("id" integer NOT NULL PRIMARY KEY AUTOINCREM
 CREATE TABLE "plans_trigger" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "level" smallint unsigned NULL CHECK ("level" >= 0), "phenomenon" varchar(9) NOT NULL, "station" varchar(10) NOT NULL, "station_name" varchar(120) NOT NULL, "height_mm" integer NULL, "scenario_id" bigint NOT NULL REFERENCES "plans_scenario" ("id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "trigger_level_or_height" CHECK ((("height_mm" IS NULL AND "level" IS NOT NULL AND "station" = '') OR ("height_mm" IS NOT NULL AND "level" IS NULL AND NOT ("station" = '')))));
 CREATE TABLE "plans_activation" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "revisions" text NOT NULL CHECK ((JSON_VALID("revisions") OR "revisions" IS NULL)), "started_at" datetime NOT NULL, "ended_at" datetime NULL, "ended_by_id" bigint NULL REFERENCES "accounts_user" ("id") DEFERRABLE INITIALLY DEFERRED, "situation_id" bigint NOT NULL UNIQUE REFERENCES "situations_situation" ("id") DEFERRABLE INITIALLY DEFERRED, "started_by_id" bigint NULL REFERENCES "accounts_user" ("id") DEFERRABLE INITIALLY DEFERRED, "plays_alone" bool NOT NULL, "scenario_id" bigint NULL REFERENCES "plans_scenario" ("id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "activation_ends_after_start" CHECK (("ended_at" IS NULL OR "ended_at" >= ("started_at"))));
 CREATE TABLE "plans_personphonekey" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "key" varchar(6) NOT NULL, "person_id" bigint NOT NULL REFERENCES "plans_person" ("id") DEFERRABLE INITIALLY DEFERRED);
+CREATE TABLE "plans_attachment" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "name" varchar(120) NOT NULL, "content" BLOB NOT NULL, "created_at" datetime NOT NULL, "created_by_id" bigint NULL REFERENCES "accounts_user" ("id") DEFERRABLE INITIALLY DEFERRED, "plan_id" bigint NULL REFERENCES "plans_plan" ("id") DEFERRABLE INITIALLY DEFERRED);
+CREATE TABLE "plans_hazardzone" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "name" varchar(120) NOT NULL, "hazard" varchar(10) NOT NULL, "geometry" text NOT NULL CHECK ((JSON_VALID("geometry") OR "geometry" IS NULL)), "is_public" bool NOT NULL, "plan_id" bigint NOT NULL REFERENCES "plans_plan" ("id") DEFERRABLE INITIALLY DEFERRED);
 CREATE TABLE "running_heartbeat" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "name" varchar(60) NOT NULL UNIQUE, "at" datetime NOT NULL);
 CREATE TABLE "running_failure" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "day" date NOT NULL, "route" varchar(80) NOT NULL, "error" varchar(80) NOT NULL, "place" varchar(120) NOT NULL, "count" integer unsigned NOT NULL CHECK ("count" >= 0), CONSTRAINT "failure_once" UNIQUE ("day", "route", "error", "place"));
 CREATE TABLE "running_storedsetting" ("name" varchar(60) NOT NULL PRIMARY KEY, "value" text NOT NULL, "file" BLOB NULL);
@@ -678,6 +680,9 @@ CREATE INDEX "plans_activation_started_by_id_a8e27a4c" ON "plans_activation" ("s
 CREATE INDEX "plans_activation_scenario_id_44336354" ON "plans_activation" ("scenario_id");
 CREATE INDEX "plans_personphonekey_key_40d08244" ON "plans_personphonekey" ("key");
 CREATE INDEX "plans_personphonekey_person_id_d0289f54" ON "plans_personphonekey" ("person_id");
+CREATE INDEX "plans_attachment_created_by_id_8f1721bc" ON "plans_attachment" ("created_by_id");
+CREATE INDEX "plans_attachment_plan_id_386e5675" ON "plans_attachment" ("plan_id");
+CREATE INDEX "plans_hazardzone_plan_id_c91d4030" ON "plans_hazardzone" ("plan_id");
 CREATE INDEX "search_emptysearch_territory_id_53be297d" ON "search_emptysearch" ("territory_id");
 CREATE INDEX "search_shelf_contribution_id_a2501515" ON "search_shelf" ("contribution_id");
 CREATE INDEX "shelf_rank" ON "search_shelf" ("lane", "territory_id", "theme_id", "rank", "contribution_id", "tile");
@@ -940,6 +945,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('plans', '0010_trigge
 INSERT INTO django_migrations (app, name, applied) VALUES ('plans', '0011_activation_without_scenario', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('plans', '0012_phone_keys', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('plans', '0013_index_phones', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('plans', '0014_attachments_and_hazard_zones', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('running', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('running', '0002_failures', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('running', '0003_stored_settings', CURRENT_TIMESTAMP);

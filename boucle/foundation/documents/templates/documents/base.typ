@@ -48,6 +48,12 @@
   else if node.kind == "numbers" { enum(start: node.start, ..node.children.map(nested)) }
   else if node.kind == "quote" { block(inset: (left: 1em), stroke: (left: 2pt + luma(180)), nested(node)) }
   else if node.kind == "pre" { block(inset: 6pt, stroke: hair, width: 100%, raw(node.text)) }
+  else if node.kind == "table" {
+    let (head, ..rows) = node.children.map(row => row.children.map(cell => [#inline(cell.children)]))
+    set text(size: 0.9em, hyphenate: true)
+    set par(justify: false)
+    table(columns: head.len(), stroke: hair, table.header(..head.map(strong)), ..rows.flatten())
+  }
   else if node.kind == "rule" { line(length: 100%, stroke: hair) }
   else { inline((node,)) }
 }

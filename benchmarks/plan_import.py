@@ -1,0 +1,52 @@
+"""Benchmark the import of a 200-page Word plan, through its pages: upload, preview and confirmation.
+
+python -m benchmarks.plan_import
+"""
+
+import shutil
+import time
+
+from benchmarks import ground
+from tests.factories.documents import docx, paragraph, table
+
+PAGES, ROWS = 200, 25
+MAX_SECONDS = 30
+SENTENCE = "Le poste de commandement fait fermer les routes inondées et prévient les riverains. "
+
+
+def main() -> None:
+    shutil.rmtree(ground.DATA_DIR / "plan_import", ignore_errors=True)
+    ground.setup_database("plan_import")
+    from django.core.files.uploadedfile import SimpleUploadedFile
+    from django.test import Client
+
+    from benchmarks.room import create_room
+    from boucle.before.plans.models import Person, Section
+
+    situation, client = create_room().situation, Client()
+    client.force_login(situation.activated_by)
+    file = SimpleUploadedFile("plan.docx", docx(*map(_build_page, range(PAGES))))
+    started, cpu = time.perf_counter(), time.process_time()
+    url = client.post(f"/t/{situation.territory.slug}/plans/import/", {"file": file})["Location"]
+    client.get(url)
+    previewed = time.perf_counter()
+    if client.post(url, {"name": "Plan", **{f"table_{n}": "directory" for n in range(PAGES // 4)}}).status_code != 302:
+        raise SystemExit("The import failed.")
+    seconds = time.perf_counter() - started
+    print(f"{Section.objects.count()} sections, {Person.objects.count()} contacts: {seconds:.1f} s", end=" ")
+    print(f"(preview {previewed - started:.1f} s, CPU {time.process_time() - cpu:.1f} s)")
+    if seconds > MAX_SECONDS:
+        raise SystemExit(f"Over its limit of {MAX_SECONDS} s.")
+
+
+def _build_page(number: int) -> str:
+    heading = paragraph(f"Chapitre {number}", style="Heading1")
+    if number % 4 == 0:
+        rows = [[f"Agent {row}", f"Nom{number}x{row}", f"06 39 98 00 {row:02}"] for row in range(ROWS)]
+        return heading + table([["Fonction", "Nom", "Portable"], *rows])
+    text = paragraph(SENTENCE, extra=f"</w:r><w:r><w:t>{SENTENCE}</w:t>" * 4) * 4
+    return heading + text + paragraph("Consignes", style="Heading2") + text
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,1 @@
+"""Read docx, odt and PDF files into paragraphs and tables, and find their outline."""

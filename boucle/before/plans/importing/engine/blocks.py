@@ -1,0 +1,95 @@
+"""The paragraphs and tables of a document, whatever its format."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import groupby
+from typing import NamedTuple
+
+from boucle.foundation.documents.engine import escape_markdown
+
+IMAGE = "\ufffc"  # Unicode's object replacement character marks where an image stood
+MAX_COLUMNS = 64  # Word's own limit is 63
+
+
+class Run(NamedTuple):
+    text: str
+    is_bold: bool = False
+    size: float = 0  # in points; 0 if unknown
+
+
+@dataclass(frozen=True)
+class Paragraph:
+    runs: Sequence[Run]
+    level: int = 0  # of its heading style; 0 without one
+    list_depth: int = 0  # 0 outside lists
+    is_numbered: bool = False  # by the word processor, so the number is not in the text
+    is_aside: bool = False  # a note, page header or line of the table of contents: never a heading
+
+    @property
+    def text(self) -> str:
+        return " ".join("".join(run.text for run in self.runs).split())
+
+    @property
+    def is_bold(self) -> bool:
+        return all(run.is_bold for run in self.runs if any(map(str.isalpha, run.text)))
+
+    @property
+    def size(self) -> float:
+        return min((run.size for run in self.runs if run.text.strip()), default=0)
+
+    @property
+    def markdown(self) -> str:
+        groups = groupby(self.runs, lambda run: run.is_bold)
+        text = "".join(_emphasize("".join(run.text for run in runs), is_bold) for is_bold, runs in groups)
+        lines = [" ".join(line.split()) for line in text.splitlines() if line.strip()]
+        marker = "1. " if self.is_numbered else "- "
+        return ("    " * (self.list_depth > 1) + marker if self.list_depth else "") + "\n".join(lines)
+
+
+@dataclass(frozen=True)
+class Table:
+    rows: Sequence[Sequence[str]]
+
+    @property
+    def markdown(self) -> str:
+        width = max(map(len, self.rows))
+        rows = [[escape_markdown(" ; ".join(cell.splitlines())) for cell in row] for row in self.rows]
+        lines = ["| " + " | ".join([*row, *[""] * (width - len(row))]) + " |" for row in rows]
+        return "\n".join([lines[0], "|" + " --- |" * width, *lines[1:]])
+
+
+Block = Paragraph | Table
+
+
+@dataclass
+class Document:
+    blocks: list[Block]
+    margins: list[str] = field(default_factory=list)  # page headers and footers, comments
+    unread_pages: list[int] = field(default_factory=list)  # pages of a PDF that have no text
+
+
+def build_table(rows: Sequence[Sequence[Sequence[Block]]]) -> Iterator[Block]:
+    """Yield a table from its cells, or just their content if the table only serves as a frame."""
+    rows = [row for row in rows if any(row)]
+    is_nested = any(isinstance(block, Table) for row in rows for cell in row for block in cell)
+    if is_nested or len(rows) < 2 or max(map(len, rows)) < 2:
+        yield from (block for row in rows for cell in row for block in cell)
+        return
+    while len(rows) > 2 and sum(map(bool, rows[0])) == 1 < sum(map(bool, rows[1])) and rows[0][0]:
+        yield from rows[0][0]  # a title across the table
+        rows = rows[1:]
+    yield Table([["\n".join(list_texts(cell)) for cell in row] for row in rows])
+
+
+def list_texts(blocks: Iterable[Block]) -> Iterator[str]:
+    for block in blocks:
+        if isinstance(block, Table):
+            yield from (cell for row in block.rows for cell in row if cell)
+        else:
+            yield block.text
+
+
+def _emphasize(text: str, is_bold: bool) -> str:
+    escaped = escape_markdown(text)
+    bare = escaped.strip()
+    return escaped.replace(bare, f"**{bare}**") if is_bold and bare and "\n" not in bare else escaped

@@ -1,0 +1,62 @@
+"""Guess which of the plan's lists a table is, and what its columns hold."""
+
+import csv
+import io
+import re
+
+from boucle.before.plans.entries import engine as entries_engine
+from boucle.before.plans.importing.engine.blocks import Table
+from boucle.foundation.core.text import tokenize
+from boucle.foundation.files.engine.layout import normalize_header
+
+KEY_FIELDS = {"directory": "function", "means": "name", "refuges": "name", "stakes": "name"}
+# Words that announce a list, in a heading or in a table's header.
+TOPICS = {
+    "directory": re.compile(r"annuaire|contacts|fonction|astreinte|elus|directory"),
+    "means": re.compile(r"moyens|materiel|vehicule|equipement|quantite|engins|equipment"),
+    "refuges": re.compile(r"hebergement|accueil|refuge|\blits\b|couchage|abri|shelter"),
+    "stakes": re.compile(r"enjeu|sensible|vulnerable|\berp\b|etablissement|effectif|points? a risque|stakes"),
+}
+PHONE_HEADER = re.compile(r"\b(tel|telephones?|portable|gsm|phone)\b")
+NAME_HEADER = re.compile(r"\b(nom|prenom)s?\b")
+
+
+def guess_content(table: Table, heading: str) -> str:
+    """Return the list that the table most likely is, or "" to leave it in the text."""
+    header, title = " ".join(tokenize(" ".join(table.rows[0]))), " ".join(tokenize(heading))
+    scores = {}
+    for content, topic in TOPICS.items():
+        fields = set(entries_engine.guess_column_mapping(table.rows[0], content).values()) - {""}
+        hints = 2 * bool(topic.search(title)) + bool(topic.search(header))
+        is_usable = content != "directory" or (PHONE_HEADER.search(header) and fields & {"function", "organisation"})
+        if is_usable and (hints or content == "directory") and len(fields) + bool(hints) > 1 and fields:
+            scores[content] = len(fields) + 2 * hints
+    return max(scores, key=scores.__getitem__, default="")
+
+
+def map_columns(columns: list[str], content: str) -> dict[str, str]:
+    """Map columns to fields as a spreadsheet import does, then make sure that the list's required field has one."""
+    mapping = entries_engine.guess_column_mapping(columns, content)
+    for field, pattern in (("contact_phone", PHONE_HEADER), ("contact_name", NAME_HEADER)):
+        free = [column for column in columns if not mapping[column] and pattern.search(normalize_header(column))]
+        if free and field not in mapping.values() and (field == "contact_phone" or content == "directory"):
+            mapping[free[0]] = field
+    if KEY_FIELDS[content] not in mapping.values():
+        first = next((column for column in columns if mapping[column] in ("", "organisation", "place")), columns[0])
+        mapping[first] = KEY_FIELDS[content]
+    return mapping
+
+
+def list_name_words(table: Table) -> set[str]:
+    """Return the folded words of the people's names in a table."""
+    header = list(table.rows[0])
+    mapping = map_columns(header, guess_content(table, "") or "stakes")
+    columns = [index for index, column in enumerate(header) if mapping[column].endswith("_name")]
+    cells = [row[index] for row in table.rows[1:] for index in columns if index < len(row)]
+    return {word for cell in cells for word in tokenize(cell) if len(word) > 3}
+
+
+def to_csv(table: Table) -> io.BytesIO:
+    text = io.StringIO()
+    csv.writer(text, delimiter=";", quoting=csv.QUOTE_ALL).writerows(table.rows)
+    return io.BytesIO(text.getvalue().encode())

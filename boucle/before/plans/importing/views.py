@@ -1,0 +1,96 @@
+"""Import a document as a new plan: upload it, then preview and confirm."""
+
+from pathlib import PurePath
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans import views
+from boucle.before.plans.attachments import actions as attachments_actions
+from boucle.before.plans.importing import actions, forms, preview
+from boucle.before.plans.models import Attachment
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+MAX_TITLES_SHOWN = 10
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@current_user.require_sign_in
+def upload_document(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Upload a docx, odt or PDF document to import as a plan."""
+    place, user = _get_coordinated_territory(request, slug), current_user.get_member(request)
+    form = forms.UploadForm(form_actions.get_post_data(request), request.FILES or None)
+    saved: list[Attachment] = []
+
+    def save() -> None:
+        file = form.cleaned_data["file"]
+        content = file.read()
+        preview.build_preview(content)  # an unreadable file is not stored
+        saved.append(attachments_actions.add_attachment(plan=None, user=user, name=file.name, content=content))
+
+    if form_actions.run_form_action(form, save):
+        return redirect("plans:import_preview", place.slug, saved[0].pk)
+    page = views.FormPage(
+        title=_("Import an existing plan"),
+        lede=_("Headings become sections, and tables become lists. You check a preview first. Nothing is published."),
+        button=_("Show the preview"),
+        back=reverse("plans:new", args=[place.slug]),
+    )
+    return views.render_form(request, form, page, {"place": place})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@current_user.require_sign_in
+def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Preview an uploaded document, choose what each table is, and create the plan."""
+    place, user = _get_coordinated_territory(request, slug), current_user.get_member(request)
+    original = or_404(Attachment.objects.filter(pk=number, created_by=user).first())
+    if original.plan is not None:
+        return redirect("plans:plan", original.plan.slug)
+    found = preview.build_preview(bytes(original.content))
+    initial = {"name": PurePath(original.name).stem.replace("_", " ")}
+    form = forms.ConfirmForm(form_actions.get_post_data(request), preview=found, initial=initial)
+    results: list[actions.ImportResult] = []
+
+    def save() -> None:
+        options = {name: form.cleaned_data[name] for name in ("name", "prepares_public_text")}
+        options |= {"original": original, "preview": found, "contents": form.get_contents()}
+        results.append(actions.import_plan(territory=place, user=user, **options))
+
+    if form_actions.run_form_action(form, save):
+        _report(request, results[0])
+        return redirect("plans:plan", results[0].plan.slug)
+    page = views.FormPage(
+        title=_("Preview of the import"),
+        lede=_("The plan will be private, with the original document attached. Check what each table becomes."),
+        button=_("Import the plan"),
+        back=reverse("plans:import_document", args=[place.slug]),
+    )
+    return views.render_form(request, form, page, {"place": place, "preview": found}, "import_preview")
+
+
+def _get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
+    place = or_404(territories_queries.find_by_slug(slug))
+    accounts_rules.check_coordinate(request.user, place.pk)
+    layout.set_nearest_page_context(request, place)
+    return place
+
+
+def _report(request: HttpRequest, result: actions.ImportResult) -> None:
+    counts = {"sections": result.plan.sections.count(), "entries": result.entries}
+    message = _("The plan is imported, for the crisis staff only. Sections: %(sections)s. List entries: %(entries)s.")
+    messages.success(request, message % counts)
+    if titles := list(dict.fromkeys(result.incomplete)):
+        shown = ", ".join(titles[:MAX_TITLES_SHOWN]) + ("…" if titles[MAX_TITLES_SHOWN:] else "")
+        warning = _("Some tables did not fit entirely in their list, so they are also kept as text. Check: %(titles)s.")
+        messages.warning(request, warning % {"titles": shown})

@@ -1,0 +1,22 @@
+"""Files attached to a plan."""
+
+from django.conf import settings
+from django.db import models
+
+from boucle.before.plans.models.plan import Plan
+
+
+class Attachment(models.Model):
+    """A file for the crisis staff only. It has no plan while its import awaits confirmation."""
+
+    plan = models.ForeignKey(Plan, models.CASCADE, null=True, blank=True, related_name="attachments")
+    name = models.CharField(max_length=120)
+    content = models.BinaryField()
+    created_at = models.DateTimeField()
+    created_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, related_name="+")
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return self.name
