@@ -192,8 +192,8 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "") -> Tas
         return locked
     if not new_role and to is None:
         raise NotAllowedError(_("Say who does it: a person, or a role."))
-    locked.owner, locked.role = to, new_role
-    locked.save(update_fields=["owner", "role"])
+    locked.owner, locked.role, locked.is_refused = to, new_role, False
+    locked.save(update_fields=["owner", "role", "is_refused"])
     _append_step(locked, TaskStatus(locked.standing), by, "")
     _send_task_assigned(locked, by, locked.steps.count())
     return locked
@@ -246,8 +246,8 @@ def report_failure(*, task: Task, contact: Contact, note: str) -> Task:
     note = _clean_field("evidence", f"{_('The task could not be done.')} {note}")
     if locked.situation is not None:
         events.danger_noted.send(sender=None, task=locked, note=note)
-    is_repeated = locked.standing == TaskStatus.TO_DO and locked.steps.filter(note=note).exists()
-    return locked if is_repeated else _set_status(locked, TaskStatus.TO_DO, None, note)
+    is_repeated = locked.is_refused and locked.steps.filter(note=note).exists()
+    return locked if is_repeated else _set_status(locked, TaskStatus.TO_DO, None, note, is_refused=True)
 
 
 @transaction.atomic
@@ -269,10 +269,10 @@ def _lock_task(task: Task) -> Task:
     return tasks.select_for_update(of=("self",)).get(pk=task.pk)
 
 
-def _set_status(task: Task, target: TaskStatus, by: User | None, note: str = "") -> Task:
+def _set_status(task: Task, target: TaskStatus, by: User | None, note: str = "", *, is_refused: bool = False) -> Task:
     source = TaskStatus(task.standing)
-    task.standing = target
-    task.save(update_fields=["standing", "evidence", "reason", "ended_at", "ended_by"])
+    task.standing, task.is_refused = target, is_refused
+    task.save(update_fields=["standing", "is_refused", "evidence", "reason", "ended_at", "ended_by"])
     if not task.is_open:
         events.task_ended.send(sender=None, task=task, user=by)
     return _append_step(task, source, by, note)

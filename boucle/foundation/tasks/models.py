@@ -35,6 +35,7 @@ class Task(models.Model):
     lon = models.FloatField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)
     is_rescue = models.BooleanField(default=False)  # given for an emergency: listed before any deadline
+    is_refused = models.BooleanField(default=False)  # its assignee cannot do it, and nobody has taken over yet
     standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)
     evidence = models.CharField(max_length=1000, blank=True)  # text or URL; if open, a sign that it is done
     reason = models.CharField(max_length=500, blank=True)  # why it was dropped

@@ -16,8 +16,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import engine
-from boucle.foundation.tasks.enums import TaskStatus
-from boucle.foundation.tasks.models import Step, Task, TaskQuerySet
+from boucle.foundation.tasks.models import Task, TaskQuerySet
 
 SIGNER = tokens.TokenSigner("boucle.tasks.entrusted")
 IS_EXERCISE = Case(When(Q(situation=None) | Q(situation__nature__in=PUBLIC_NATURES), then=0), default=1)
@@ -96,10 +95,3 @@ def find_contact_by_token(token: str) -> Contact | None:
 def list_contact_tasks(contact: Contact) -> QuerySet[Task]:
     tasks = list_tasks().filter(entrusted__contact=contact)
     return tasks.order_by(F("ended_at").desc(nulls_first=True), *DEADLINE_ORDER)
-
-
-def list_failed_task_ids(contact: Contact) -> set[int]:
-    """Tasks that a contact reported as impossible, and that nobody has started since."""
-    tasks = list_contact_tasks(contact).filter(standing=TaskStatus.TO_DO).order_by()
-    steps = Step.objects.filter(task__in=tasks.values("pk"), target=TaskStatus.TO_DO, by=None).exclude(note="")
-    return set(steps.values_list("task", flat=True))

@@ -139,7 +139,6 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
         first = next(real, tasks[0])
         layout.set_page_context(request, first.territory, first.situation)
     context = {"contact": contact, "tasks": tasks, "open": sum(task.is_open for task in tasks), "now": clock.now()}
-    context["failed_ids"] = queries.list_failed_task_ids(contact)
     return page_cache.mark_private(layout.render_page(request, "tasks/entrusted.html", context))
 
 

@@ -92,7 +92,7 @@ def test_a_corrected_address_moves_its_point(lyon: Territory) -> None:
 
 def test_only_the_site_administrator_is_told_that_address_data_is_missing(client: Client) -> None:
     place = initiatives_factories.metropole()
-    output, page = "boucle addresses load", PROPOSE
+    output, page = "les adresses ne sont pas chargées", PROPOSE
     assert output not in client.get(page).content.decode()
     client.force_login(accounts.stranger())
     assert output not in client.get(page).content.decode()

@@ -11,13 +11,16 @@ from boucle.during.exchange.calls import actions as calls_actions
 from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import RegisterAccess, RegisteredPerson
 from boucle.during.watch.models import Household, Shelter, Signal, Zone
+from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import sections
 from boucle.during.watch.reports.actions import drafts
 from boucle.during.watch.signals.actions import ingest, triage
+from boucle.during.watch.workspace.actions import field_staff
 from boucle.during.watch.workspace.engine import Act, matches
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.queries import build_contact_path
 from tests import scenes
 from tests.during.watch.test_shelters import arrive, open_typed
 from tests.factories import plan_entries, plans, watch
@@ -148,3 +151,19 @@ def test_a_member_fills_an_entry_of_the_plan_s_directory(crew, mayor):
     url = reverse("plans:entry_add", args=[section.contribution.reference])
     mayor.post(url, {"function": "Maire", "member": crew.mayor.pk})
     assert Person.objects.get().contact.email == crew.mayor.email
+
+
+def test_a_team_reads_the_whole_message_and_its_refusal_leaves_the_emergency_unassigned(crew, client):
+    member = field_staff.join(room=crew.room, name="Luc", phone="0639980001", role="Équipe A", form_key=uuid4())
+    signal = receive(crew, f"{'Bonsoir, pardon de vous déranger. ' * 6}Il y a une fuite de gaz.", is_urgent=True)
+    assert signal.title.endswith("…")
+    triage.assign_task(signal=signal, user=crew.mayor, title=signal.title, to="Équipe A")
+    url, task = build_contact_path(member.contact), signal.tasks.get()
+    assert "fuite de gaz" in client.get(url).text
+    client.post(url, {"task": task.pk, "do": "fail", "evidence": "route coupée"})
+    assert crew.room.entries.filter(text__startswith="Action rendue", text__endswith="route coupée").exists()
+    triage.mark_signal_read(signal=signal, user=crew.mayor)
+    assert {item.owner for group in list_open_items(situation=crew.room.situation) for item in group.items} == {""}
+    client.post(url, {"task": task.pk, "do": "begin"})
+    assert not signal.tasks.get().is_refused
+    assert "fuite de gaz" not in client.post(url, {"task": task.pk, "do": "finish"}, follow=True).text

@@ -30,7 +30,7 @@ def list_item_sources() -> list[ItemSource]:
 
 def _build_signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
-    tasks = Task.objects.open().filter(signals=OuterRef("pk"))
+    tasks = Task.objects.open().filter(signals=OuterRef("pk"), is_refused=False)
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
         has_task=Exists(tasks),
         task_role=Subquery(tasks.values("role")[:1]),
@@ -105,7 +105,9 @@ def _build_task_item(task: Any) -> OpenItem:
     # After closing, the daily reminder replaces escalation, but only if the task has a deadline and an active owner.
     has_daily_reminder = task.due_at and task.owner and task.owner.is_active
     is_left_to_owner = task.situation.is_closed and has_daily_reminder and not task.has_signal
-    if task.evidence:
+    if task.is_refused:
+        status = _("could not be done, to be reassigned")
+    elif task.evidence:
         status = _("probably done, to be confirmed")
     elif late_since:
         status = pgettext("task", "overdue")
@@ -121,7 +123,7 @@ def _build_task_item(task: Any) -> OpenItem:
         since=task.created_at,
         due_at=due_at,
         is_urgent=task.is_urgent,
-        owner=str(task.owner or task.role),
+        owner="" if task.is_refused else str(task.owner or task.role),
         unattended_since=None if is_left_to_owner else late_since,
     )
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from django.db.models import Count, F, Window
 from django.db.models.functions import RowNumber
+from django.utils.text import Truncator
 
 from boucle.during.watch.enums import MessageCategory, Origin, VerificationLevel
 from boucle.during.watch.models import Message, Room, SimilarityKey
@@ -73,4 +74,4 @@ def build_title(text: str) -> str:
         core_text.clean_line(line)
         for line in tokenizer.MENTIONS_AND_LINKS.sub(" ", LINK_LINE.sub("", text)).splitlines()
     )
-    return (" · ".join(filter(None, lines)) or core_text.clean_line(text))[:160]
+    return Truncator(" · ".join(filter(None, lines)) or core_text.clean_line(text)).chars(160)

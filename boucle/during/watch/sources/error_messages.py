@@ -34,7 +34,7 @@ ERROR_MESSAGES = {
     "outdated": gettext_lazy("The service only sends data that is out of date."),
     "no position": gettext_lazy("The position of this territory is not known: load its border."),
     "no credentials": gettext_lazy(
-        "The site’s administrator must first set BOUCLE_ECOWATT_CLIENT_ID and BOUCLE_ECOWATT_CLIENT_SECRET,"
+        "The site’s administrator must first enter the access to Ecowatt in the site’s set-up,"
         " from a free account at data.rte-france.com."
     ),
     "credentials": gettext_lazy(

@@ -53,6 +53,11 @@ def field_contacts(contact: Contact) -> dict[str, Any]:
     }
 
 
+@register.inclusion_tag("watch/workspace/task_messages.html")
+def signal_messages(task: Task) -> dict[str, list[str]]:
+    return {"texts": queries.list_task_messages(task) if task.situation_id and task.is_open else []}
+
+
 @register.simple_tag
 def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, OutgoingSms | None]]:
     """Return a task's assignees who have no email, each with the latest SMS sent about the task. Logs the access."""

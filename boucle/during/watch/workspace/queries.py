@@ -6,15 +6,17 @@ from django.db.models import Q, QuerySet
 
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.models import Scenario
-from boucle.during.watch.models import FieldMember, Room
+from boucle.during.watch.models import FieldMember, Message, Room
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock, text
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 SAME_CRISIS_PERIOD = timedelta(minutes=30)
 MAX_SCENARIOS = 50
+MAX_TASK_MESSAGES = 20
 
 
 def list_scenarios(territory: Territory, user: accounts_queries.AnyUser) -> list[Scenario]:
@@ -50,6 +52,16 @@ def list_roles(room: Room) -> list[str]:
         *(person.function[:60] for person in (recipients.list_people(plan) if plan else ())),
     ]
     return sorted({text.fold(role): role for role in reversed(roles) if role}.values(), key=text.fold)
+
+
+def list_task_messages(task: Task) -> list[str]:
+    """Return the texts behind a signal's open task that staff have read, urgent ones first.
+
+    They are never copied into the task, so that erasing a report erases them.
+    """
+    messages = Message.objects.filter(signal__tasks=task, is_unread=False, copies=None).order_by("-is_urgent", "pk")
+    texts = messages.values_list("text", flat=True)[:MAX_TASK_MESSAGES] if task.is_open else ()
+    return [each for each in dict.fromkeys(texts) if text.clean_line(each) != task.title]
 
 
 def list_field_members(room: Room, role: str) -> list[FieldMember]:

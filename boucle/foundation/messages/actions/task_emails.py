@@ -1,5 +1,6 @@
 """Email the assignees of a task, with or without an account."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django.conf import settings
@@ -23,11 +24,13 @@ def notify_task_owner(*, task: Task, step: int, **kwargs: Any) -> OutgoingEmail:
     return _enqueue_task_email(task, f"given:{task.uid}:{step}", {"private_path": path}, user=task.owner)
 
 
-def notify_task_contact(*, task: Task, contact: Contact, update: str = "") -> OutgoingEmail | None:
+def notify_task_contact(
+    *, task: Task, contact: Contact, update: str = "", quotes: Sequence[str] = ()
+) -> OutgoingEmail | None:
     """Email an assignee who has no account, once per `update` key. Return None if they have no email address."""
     if not contact.email:
         return None
-    context = {"private_path": queries.build_contact_path(contact), "is_link": True}
+    context = {"private_path": queries.build_contact_path(contact), "is_link": True, "quotes": list(quotes)}
     return _enqueue_task_email(
         task, f"given:{task.uid}:to:{contact.pk}{update and f':{update}'}", context, contact=contact
     )

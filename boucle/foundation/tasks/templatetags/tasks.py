@@ -34,6 +34,8 @@ class Badge:
 @register.simple_tag
 def standing(task: Task, now: datetime | None = None) -> Badge:
     as_of = now or clock.now()
+    if task.is_refused:
+        return Badge("rejected", _("could not be done, to be reassigned"))
     if engine.is_late(task, as_of) and task.due_at is not None:
         return Badge("stale", _("late by"), as_of - task.due_at)
     labels = {
@@ -49,6 +51,8 @@ def standing(task: Task, now: datetime | None = None) -> Badge:
 
 @register.simple_tag
 def step_words(step: Step) -> str:
+    if step.target == TaskStatus.TO_DO and step.note and step.by_id is None:
+        return _("Returned by its team")
     if step.number == 1 or step.source == step.target:
         if step.number > 1 and step.target == TaskStatus.DONE:
             return _("Evidence added")

@@ -163,7 +163,7 @@ def test_vigicrues_alone_does_not_allow_saying_no_alert(bron: Territory, server:
 
 
 def test_ecowatt_needs_credentials(bron: Territory, server: Web, client: Client) -> None:
-    assert "BOUCLE_ECOWATT_CLIENT_ID" in get_page(client, SOURCES)
+    assert "saisir l’accès à Ecowatt" in get_page(client, SOURCES)
     switch_on(client, "ecowatt")
     assert not Source.objects.exists() and server.asked == []
 

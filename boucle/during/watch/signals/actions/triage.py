@@ -99,10 +99,10 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
     """
     locked = lock_signal(signal, user)
     title, to = core_text.clean_line(title), core_text.clean_line(to)
-    if locked.tasks.filter(title=title, role=to, ended_at=None).exists():
+    if locked.tasks.filter(title=title, role=to, ended_at=None, is_refused=False).exists():
         return
+    attention.mark_read(locked)  # first, because the team is sent only the messages that were read
     task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
-    attention.mark_read(locked)
     text = _("Task given: %(title)s") % {"title": task.title}
     entries.create_entry(
         room=locked.room, draft=EntryDraft(text, recipient=task.role, signal=locked), user=user, role=role

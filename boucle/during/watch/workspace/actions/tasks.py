@@ -48,7 +48,7 @@ def notify_role(*, room: Room, task: Task) -> None:
     """Assign the task to the people who hold its role in a plan's directory or in the field staff, and notify them."""
     for contact in find_role_contacts(task.role, room.situation.territory):
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
-        messages_actions.notify_task_contact(task=task, contact=contact)
+        messages_actions.notify_task_contact(task=task, contact=contact, quotes=queries.list_task_messages(task))
     for member in queries.list_field_members(room, task.role):
         tasks_actions.assign_to_contact(tasks=[task], contact=member.contact)
     template = _("URGENT task: %(title)s") if task.is_rescue else _("New task: %(title)s")
