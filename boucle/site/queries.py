@@ -1,4 +1,4 @@
-"""Find the open territories that contain a commune."""
+"""Queries for the home pages: the territories that this site serves, and their risks."""
 
 from collections import defaultdict
 from dataclasses import dataclass

@@ -1,4 +1,4 @@
-"""Export columns and field labels of initiatives. The columns follow the shared ones."""
+"""The export columns that only initiatives have, and their field labels."""
 
 from operator import attrgetter
 

@@ -17,7 +17,7 @@ def record_submission(*, network: str, scope: str = "sent") -> int:
 
 
 def allow_request(request: HttpRequest, *, scope: str, limit: int) -> bool:
-    """Count this request, and return whether its client is within the hourly `limit` for the action `scope`."""
+    """Count this request, and return whether its client is within the hourly rate limit for `scope`."""
     return record_submission(network=rules.hash_network(rules.get_client_ip(request)), scope=scope) <= limit
 
 

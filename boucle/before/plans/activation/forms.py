@@ -136,9 +136,6 @@ class DebriefForm(forms.Form):
         self.fields["expected"].error_messages["required"] = _("Say what was expected.")
         self.fields["happened"].error_messages["required"] = _("Say what happened.")
 
-    def get_debrief_fields(self) -> dict[str, Any]:
-        return {name: self.cleaned_data[name] for name in ("format", "held_on", "people", *DEBRIEF_TEXT_FIELDS)}
-
 
 class ScenarioForm(forms.Form):
     name = forms.CharField(

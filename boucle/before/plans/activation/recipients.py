@@ -112,7 +112,7 @@ def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
 
 
 def _iter_reserve_people(plan: Plan) -> Iterator[ListedPerson]:
-    """Yield the plan's reserve groups. A group fills any role whose name is the first words of the group's name."""
+    """Yield the plan's reserve groups. A group named "Réserve communale" also fills the role "Réserve"."""
     reserves = Reserve.objects.filter(section__plan=plan).exclude(section__contribution__state__in=INACTIVE_STATES)
     for reserve in reserves.select_related("contact"):
         words = fold(reserve.name).split(" ")

@@ -41,7 +41,7 @@ def _get_scale(item: Item) -> tuple[float, float] | None:
 
 
 def _does_rule_apply(item: Item, rule: Rule) -> bool:
-    """Return whether the rule applies to the item. It applies only if the item uses the rule's scale."""
+    """Return whether the item is a choice, or a rating on the rule's scale."""
     if item.type == ItemType.CHOICE:
         return True
     return item.type in (ItemType.SCALE, ItemType.ESTIMATE) and _get_scale(item) == rule.scale
@@ -116,7 +116,7 @@ class DelphiAnswers:
 
     @cached_property
     def judged(self) -> frozenset[int]:
-        """The numbers of the items that the rule applies to. Only these are exported as CSV."""
+        """The numbers of the items whose ratings all lie on the rule's scale. Only these are exported as CSV."""
         return frozenset(item.number for item in self.items if self.is_on_scale(item))
 
     def is_on_scale(self, item: Item) -> bool:

@@ -104,8 +104,8 @@ def find_matching_situation(territory: Territory, content: dict[str, Any]) -> Si
     return max(scores, key=scores.__getitem__, default=None)
 
 
-def has_only_foreign_room(territory: Territory, home: Territory) -> bool:
-    """Return whether a report would go to another commune's room although its own commune has members to notify."""
+def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
+    """Return whether the commune has members to notify, while the only open crisis is in another commune."""
     situation = find_receiving_situation(territory, home)
     if situation is None or territory == home or territories_queries.is_within(territory.pk, situation.territory_id):
         return False
@@ -163,7 +163,7 @@ def correct_observation(
 
 
 def sync_after_transition(transition_id: int) -> None:
-    """Remove a withdrawn report from the room, and put it back when it is restored."""
+    """Remove a withdrawn report from the room, unless it is an open emergency. Put a restored report back."""
     contribution = Transition.objects.select_related("contribution__situation").get(pk=transition_id).contribution
     if contribution.state != State.WITHDRAWN:
         Observation.objects.filter(pk=contribution.pk).update(awaits_erasure=False)
@@ -191,7 +191,7 @@ def defer_erasure(*, contribution: Contribution, by: rules.Principal) -> None:
 
 
 def finish_withdrawals() -> int:
-    """Remove from the room the withdrawn urgent reports that staff have since checked, and return how many."""
+    """Remove or erase, as their authors asked, the withdrawn emergencies that have ended. Return how many."""
     is_pending = Q(pk__in=Message.objects.values("contribution")) | Q(observation__awaits_erasure=True)
     withdrawn = Contribution.objects.filter(is_pending, kind="observation", state=State.WITHDRAWN)
     checked = [each for each in withdrawn if not is_open_emergency(each)]

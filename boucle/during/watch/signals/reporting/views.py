@@ -126,7 +126,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
 
     def write() -> ProposalResult | HttpResponse:
-        if actions.has_only_foreign_room(form.place, place):
+        if actions.is_crisis_only_elsewhere(form.place, place):
             return _submit_as_help_request(request, form, context)
         return actions.submit_observation(
             territory=form.place,

@@ -27,7 +27,7 @@ KEYWORDS = {  # for issuers without the parameter; French, English and Dutch
 
 
 def parse_level(value: str) -> int:
-    """Return the colour of `2; yellow; Moderate`, or 0."""
+    """Parse a value such as `2; yellow; Moderate` into a level from 1 (green) to 4 (red), or 0 if unknown."""
     parts = [part.strip().lower() for part in value.split(";")]
     named = next((COLOURS[part] for part in parts if part in COLOURS), 0)
     return named or (int(parts[0]) if parts[0] in ("1", "2", "3", "4") else 0)
