@@ -58,7 +58,7 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda sentenc
     scenario = scenarios.create_scenario(
         plan=plan,
         user=coordinator,
-        measures=Measure.objects.filter(section__plan=plan, title__in=content["measures"]),
+        measures=Measure.objects.filter(section__plan=plan, card=None, title__in=content["measures"]),
         template=None,
         **content["scenario"],
     )

@@ -39,7 +39,7 @@ def plan(place: Territory) -> Plan:
     keeper = Reader(accounts.coordinator(place))
     keeper.open(f"/t/{place.slug}/plans/work/").go(_("Begin a plan"))
     assert "Nom du plan" in keeper.text and "Nom de la clé" not in keeper.text
-    keeper.press(_("Begin the plan"), name="Plan de Bron")
+    keeper.press(_("Create a blank plan"), name="Plan de Bron")
     keeper.go(_("Open it to the public")).press(_("Open it to the public"))
     plan = Plan.objects.get()
     add_section(keeper, plan, "Annuaire", "directory")
@@ -113,7 +113,7 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
 
     # The next activation reads it, and reaches whoever has something to do: nobody is late in the first second.
     keeper.open(f"/plans/{plan.slug}/scenarios/").go(_("Write a scenario"))
-    keeper.press(_("Save the scenario"), name="Coupure", measures=[str(Measure.objects.get().pk)])
+    keeper.press(_("Save the scenario"), name="Coupure", measures=[str(Measure.objects.get(card=None).pk)])
     keeper.go(pgettext("scenario", "Activate"))
     assert "Une heure d’eau" in keeper.text
     keeper.press(_("Activate now"), nature="real")

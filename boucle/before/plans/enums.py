@@ -8,7 +8,7 @@ from boucle.foundation.situations.enums import Hazard as Hazard
 
 
 class Discipline(models.TextChoices):
-    """The five disciplines of Belgian emergency planning (royal decree of 22 May 2019), used for French roles too."""
+    """The five disciplines of Belgian emergency planning (royal decree of 22 May 2019)."""
 
     D1 = "d1", _("D1 rescue")
     D2 = "d2", _("D2 medical and psychosocial help")
@@ -50,6 +50,7 @@ class MilestoneType(models.TextChoices):
     DEBRIEFED = "debriefed", _("debrief carried into the plan")
     POSTED = "posted", _("public information posted")
     APPROVED = "approved", _("approved by the governor")
+    MET = "met", _("meeting of the safety unit")
 
 
 class Stage(models.TextChoices):
@@ -63,6 +64,7 @@ class Mark(models.TextChoices):
     SOON = "soon", _("to review soon")
     LATE = "late", _("late")
     DRAFT = "draft", _("draft")
+    MODEL = "model", _("model text")
     GONE = "gone", _("archived")
 
 

@@ -12,12 +12,15 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans import queries, rules
 from boucle.before.plans.models import Note, Plan, Section
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
 
 TABS = (
     ("plan", gettext_lazy("Sections of the plan")),
@@ -85,6 +88,13 @@ class FormPage:
     back: str
 
 
+def get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
+    place = or_404(territories_queries.find_by_slug(slug))
+    accounts_rules.check_coordinate(request.user, place.pk)
+    layout.set_nearest_page_context(request, place)
+    return place
+
+
 def get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
     plan = or_404(queries.find_plan(slug))
     rules.check_manage(plan, request.user)
@@ -116,9 +126,17 @@ def render_form(
     request: HttpRequest, form: Any, labels: FormPage, context: dict[str, Any], template: str = "form"
 ) -> HttpResponse:
     status = form_actions.get_form_status(form)
+    if "plan" in context:
+        drop_foreign_discipline(form, context["plan"])
     return render_plan_page(
         request, f"plans/work/{template}.html", {"form": form, "form_page": labels, **context}, status=status
     )
+
+
+def drop_foreign_discipline(form: Any, plan: Plan) -> None:
+    """Remove the choice of D1 to D5 from a form about to be shown outside Belgium, unless it has a value to clear."""
+    if plan.territory.country != "BE" and "discipline" in form.fields and not form["discipline"].value():
+        del form.fields["discipline"]
 
 
 def flash_saved(request: HttpRequest) -> None:

@@ -46,7 +46,7 @@ def _seed_scenario(cast: SeedContext, content: dict[str, Any]) -> None:
     scenario = scenarios.create_scenario(
         plan=cast.plan,
         user=user,
-        measures=Measure.objects.filter(section__plan=cast.plan),
+        measures=Measure.objects.filter(section__plan=cast.plan, card=None),
         template=Template.objects.filter(slug=TEMPLATE_SLUG).first(),
         **content["scenario"],
     )

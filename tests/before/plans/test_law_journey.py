@@ -41,7 +41,7 @@ def choose_a_list(page: Page, plan: Plan) -> None:
     page.get_by_label("Liste et version").select_option("pgui:2019-07-07")
     page.get_by_role("button", name="Prendre cette liste").click()
     expect(page.get_by_role("status")).to_contain_text("Le plan répond à la liste PGUI.")
-    expect(page.get_by_text("0 point sur 36 est couvert, 36 manquent")).to_be_visible()
+    expect(page.get_by_text("0 point sur 38 est couvert, 38 manquent")).to_be_visible()
 
 
 def tag_a_section(page: Page) -> None:
@@ -51,7 +51,7 @@ def tag_a_section(page: Page) -> None:
     page.get_by_label("Qui alerte qui, dans quel ordre").select_option("en partie")
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_role("status")).to_contain_text("la liste compte cette section")
-    expect(page.get_by_text("0 point sur 36 est couvert, 33 manquent")).to_be_visible()  # the directory is still empty
+    expect(page.get_by_text("0 point sur 38 est couvert, 35 manquent")).to_be_visible()  # the directory is still empty
 
 
 def write_a_date(page: Page) -> None:
@@ -66,12 +66,13 @@ def write_a_date(page: Page) -> None:
 def narrow(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
     points = page.get_by_role("navigation", name="Points affichés")
-    points.get_by_role("link", name="Manque (33)").click()
+    points.get_by_role("link", name="Manque (35)").click()
     expect(page.get_by_role("row", name="Contacts des services de terrain")).to_have_count(0)
     expect(page.get_by_role("row", name="Contacts des services spécialisés")).to_be_visible()
 
 
 def run_journey(page: Page, live_server: LiveServer, place: Territory) -> None:
+    Territory.objects.filter(pk=place.pk).update(country="BE")
     user = accounts.coordinator(place)
     plan = plans_factories.plan(place, user=user)
     plans_factories.section(plan, title="Annuaire inventé", content="directory")

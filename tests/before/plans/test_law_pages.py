@@ -71,11 +71,11 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     )
     late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     page = read(plan)
-    assert "1 point sur 36 est couvert, 33 manquent, 1 est à revoir" in page
+    assert "1 point sur 38 est couvert, 35 manquent, 1 est à revoir" in page
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
     assert "1 sur 9, 7 manquent" in page and "0 sur 4, 3 manquent, 1 est à revoir" in page
     english = read(plan, language="en")
-    assert "1 of 36 points is covered, 33 are missing, 1 is late" in english
+    assert "1 of 38 points is covered, 35 are missing, 1 is late" in english
     assert "Contacts of the services in the field" in english
 
 
@@ -109,7 +109,7 @@ def test_the_public_learns_that_a_draft_exists_and_not_its_title(plan: Plan) -> 
     plan_law_factories.tagged(plans_factories.draft(plan, title="Secret de brouillon"), "contacts-operational")
     page = read(plan)
     assert "Secret de brouillon" not in page and "une section en préparation" in page
-    assert "0 point sur 36 est couvert, 35 manquent" in page
+    assert "0 point sur 38 est couvert, 37 manquent" in page
     assert "Secret de brouillon" in read(plan, client_for(plans_factories.manager(plan)))
 
 
@@ -117,7 +117,7 @@ def test_an_archived_section_answers_nothing(plan: Plan) -> None:
     section = plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
     by = lifecycle_rules.Principal(user=plans_factories.manager(plan))
     lifecycle_actions.archive(contribution=section.contribution, by=by, reason=Reason.OUTDATED)
-    assert "0 point sur 36 est couvert, 36 manquent" in read(plan)
+    assert "0 point sur 38 est couvert, 38 manquent" in read(plan)
 
 
 def test_an_open_page_is_the_same_for_everybody_and_the_staff_has_its_own(plan: Plan) -> None:
@@ -133,7 +133,7 @@ def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -
     page = read(plan)
     assert insert_no_break_spaces("Aucune liste légale ne s’appelle ici « psc »") in page
     assert "La liste PCS n’a pas de version du 1 janvier 2020." in page
-    assert "0 point sur 36 est couvert" in page
+    assert "0 point sur 38 est couvert" in page
     assert "Vérifier les contacts" in page
 
 
@@ -142,7 +142,7 @@ def test_a_plan_stays_on_its_version_and_shows_that_another_is_in_force() -> Non
     page = read(plan)
     assert "Le plan répond à la version du 22 juin 2022. Une autre est en vigueur depuis le 10 décembre 2022." in page
     assert "2 points s’ajoutent" in page and "1 point est dit autrement" in page
-    assert "sont couverts" not in page and "0 point sur 32 est couvert" in page
+    assert "sont couverts" not in page and "0 point sur 35 est couvert" in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) not in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) in read(plan, client_for(plans_factories.manager(plan)))
     assert "Une autre est en vigueur" not in read(plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST))
@@ -187,6 +187,7 @@ def test_clocks_show_the_time_left_and_what_is_late(plan: Plan) -> None:
     assert [each.code for each in deadlines.list_legal_deadlines(Plan.objects.get())] == [
         "debrief",
         "contacts",
+        "meeting",
         "exercise",
     ]
     page = read(plan)
@@ -285,7 +286,7 @@ def test_a_list_is_dropped_and_found_again_with_its_answers(plan: Plan) -> None:
     assert not Regime.objects.exists() and Point.objects.count() == 1
     assert coverage.list_coverage(Plan.objects.get()) == []
     plan_law_factories.plan_with_checklist(Plan.objects.get())
-    assert "1 point sur 36 est couvert" in read(plan)
+    assert "1 point sur 38 est couvert" in read(plan)
 
 
 # dates
@@ -337,9 +338,9 @@ def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
         ("contacts-operational", False),
         ("risks-overview", True),
     ]
-    assert "0 point sur 36 est couvert, 34 manquent" in read(plan)  # its list is empty
+    assert "0 point sur 38 est couvert, 36 manquent" in read(plan)  # its list is empty
     plan_entries.entry(section)
-    assert "1 point sur 36 est couvert, 34 manquent" in read(plan)
+    assert "2 points sur 38 sont couverts, 35 manquent" in read(plan)  # one of them without a tag
     client.post(points_url(section), {"pgui-contacts-operational": ""})
     assert not section.points.exists()
 
@@ -348,13 +349,13 @@ def test_what_is_empty_or_was_never_dated_is_not_covered_whatever_was_ticked() -
     plan = plan_law_factories.plan_with_checklist()
     empty = plan_law_factories.tagged(plans_factories.section(plan, text=""), "discipline-d3")
     plan_law_factories.tagged(plans_factories.section(plan), "living-exercise", "discipline-d4")
-    assert "1 point sur 36 est couvert, 34 manquent" in read(plan)
+    assert "1 point sur 38 est couvert, 36 manquent" in read(plan)
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, clock.today())
-    assert "2 points sur 36 sont couverts, 34 manquent" in read(plan)
+    assert "2 points sur 38 sont couverts, 36 manquent" in read(plan)
     sections_actions.add_measure(
         section=empty, user=plans_factories.manager(plan), title="Tenir le carrefour", role="Police"
     )
-    assert "3 points sur 36 sont couverts, 33 manquent" in read(plan)
+    assert "3 points sur 38 sont couverts, 35 manquent" in read(plan)
 
 
 def test_points_of_another_version_are_not_lost() -> None:
@@ -439,7 +440,7 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     section = plan_law_factories.tagged(plans_factories.section(plan), "risks-overview", part=("alert-procedure",))
     with django_assert_num_queries(3):
         of_plan = render_to_string("plans/law/covered.html", {"plan": plan})
-    assert "1 point sur 36 est couvert, 34 manquent" in of_plan and "Ce qu’elle couvre dans la loi" not in of_plan
+    assert "1 point sur 38 est couvert, 36 manquent" in of_plan and "Ce qu’elle couvre dans la loi" not in of_plan
     with django_assert_num_queries(5):
         of_section = render_to_string("plans/law/covered.html", {"plan": plan, "section": section})
     assert "Qui alerte qui, dans quel ordre (en partie)" in of_section and points_url(section) not in of_section
@@ -454,5 +455,5 @@ def test_the_pages_of_a_plan_may_include_its_clocks(
     plan_law_factories.fact(plan, MilestoneType.CONTACTS, clock.today())
     with django_assert_num_queries(3):
         shown = render_to_string("plans/law/clocks.html", {"plan": plan})
-    assert shown.count("<li>") == 3 and "fait le" in shown and "Abonner mon agenda" in shown
+    assert shown.count("<li>") == 4 and "fait le" in shown and "Abonner mon agenda" in shown
     assert render_to_string("plans/law/clocks.html", {"plan": plans_factories.plan()}).strip() == ""

@@ -233,7 +233,7 @@ def test_a_plan_in_preparation_does_not_show_that_it_exists() -> None:
         assert client.get(f"/plans/{plan.slug}/").status_code == 404
         assert client.get(f"/plans/{plan.slug}/ways/").status_code == 404
         assert client.get(section_url(draft)).status_code == 404
-    assert "En préparation" in plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
+    assert "Non public" in plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
 
 
 def test_an_archived_section_shows_only_a_notice() -> None:

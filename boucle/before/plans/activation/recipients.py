@@ -36,6 +36,12 @@ class ListedPerson:
     def email(self) -> str:
         return self.contact.email.casefold() if self.contact else ""
 
+    @property
+    def identity(self) -> str:
+        """Return the email address or else the name and phone number, which recognise a person with several roles."""
+        contact = self.contact
+        return self.email or (f"{contact.name} {contact.phone}" if contact and contact.name and contact.phone else "")
+
     def is_on_call(self, at: datetime) -> bool:
         return on_call.is_on_call(self.on_call, timezone.localtime(at))
 
@@ -76,11 +82,11 @@ def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
 
 
 def list_people(plan: Plan) -> list[ListedPerson]:
-    """Return the plan's directory and reserve contacts in alert order, merging those with the same email address."""
+    """Return the plan's directory and reserve contacts in alert order, merging the entries of one person."""
     people: dict[str | int, ListedPerson] = {}
     for index, person in enumerate([*_iter_directory_people(plan), *_iter_reserve_people(plan)]):
-        first = people.get(person.email, person)
-        people[person.email or index] = replace(
+        first = people.get(person.identity, person)
+        people[person.identity or index] = replace(
             first,
             names=first.names | person.names,
             disciplines=first.disciplines | person.disciplines,

@@ -12,9 +12,10 @@ from django.db.models import Max
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
+from boucle.before.plans.cards import actions as cards_actions
 from boucle.before.plans.entries import access, queries, types
 from boucle.before.plans.enums import EntryVerb, MilestoneType, StakeType
-from boucle.before.plans.models import Entry, EntryChange, Milestone, Person, PersonPhoneKey, Plan, Section, Stake
+from boucle.before.plans.models import Card, Entry, EntryChange, Milestone, Person, PersonPhoneKey, Plan, Section, Stake
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -45,7 +46,10 @@ def _build_change_fields(
         "entry": entry.pk,
         "name": "" if sensitive else str(entry)[:160],
         "verb": verb,
-        "changed": {name: [] if sensitive else values for name, values in changed.items()},
+        "changed": {
+            name: [] if sensitive else [value[:MAX_LOGGED_VALUE_LENGTH] for value in values]
+            for name, values in changed.items()
+        },
         "at": clock.now(),
         "by": user,
     }
@@ -58,7 +62,7 @@ def _is_sensitive(entry: Entry) -> bool:
 
 def _snapshot_entry(entry: Entry) -> dict[str, str]:
     names = (*types.get_entry_type(entry).fields, *EXTRA_LOGGED_FIELDS)
-    return {name: queries.format_value(entry, name)[:MAX_LOGGED_VALUE_LENGTH] for name in names}
+    return {name: queries.format_value(entry, name) for name in names}
 
 
 def _diff_entry(entry: Entry, before: dict[str, str]) -> dict[str, list[str]]:
@@ -137,6 +141,7 @@ def add_entry(
         entry.contact = _save_unlinked_contact(contact, None)  # type: ignore[attr-defined]  # types with a contact have the column
     _save_entry(entry)
     _index_phones([entry])
+    cards_actions.create_measures([entry])
     _renumber_ranks(entry)
     _log_change(entry, user, EntryVerb.ADDED, {})
     actions.invalidate_pages(section.plan)
@@ -161,6 +166,7 @@ def add_entries(
             entry.contact = _save_unlinked_contact(draft.contact, None)  # type: ignore[attr-defined]  # its type has a contact
     model._default_manager.bulk_create(created)
     _index_phones(created)
+    cards_actions.create_measures(created)
     _log_changes(created, user, EntryVerb.ADDED)
     if created:
         _renumber_ranks(created[-1])
@@ -216,6 +222,8 @@ def update_entry(
     if isinstance(entry, Person) and {"contact", "public_phone"} & set(changed):
         entry.phone_keys.all().delete()
         _index_phones([entry])
+    if isinstance(entry, Card):
+        cards_actions.update_measures(entry)
     if "rank" in changed:
         _renumber_ranks(entry)
     _log_change(entry, user, EntryVerb.CHANGED, changed)

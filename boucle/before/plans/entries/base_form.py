@@ -116,7 +116,9 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         return data
 
     def entry_fields(self) -> list[forms.BoundField]:
-        return [self[name] for name in self.type.labels] + ([self["point"]] if "point" in self.fields else [])
+        return [self[name] for name in self.type.labels if name in self.fields] + (
+            [self["point"]] if "point" in self.fields else []
+        )
 
     def contact_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in ("member", *CONTACT_FIELDS) if name in self.fields]

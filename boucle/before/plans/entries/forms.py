@@ -192,7 +192,10 @@ class CardForm(EntryForm):
     help_texts = {"trigger": gettext_lazy("“As soon as the prefecture announces the cut.”")}
     steps = forms.CharField(
         widget=forms.Textarea(attrs={"rows": 10}),
-        help_text=gettext_lazy("Begin each line with a verb: “Open the hall”, “Call the care home”."),
+        help_text=gettext_lazy(
+            "Scenarios can use these steps as tasks. Begin with a verb,"
+            " and end with the deadline if there is one: “Open the hall (30 min)”."
+        ),
         error_messages={"required": gettext_lazy("Write at least one step.")},
     )
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
-from django.db.models import BooleanField, Case, Exists, OuterRef, Value, When
+from django.db.models import BooleanField, Case, Exists, F, OuterRef, Value, When
 from django.db.models.expressions import Combinable
 
 from boucle.before.plans import queries
@@ -15,7 +15,7 @@ from boucle.before.plans.enums import Content, MilestoneType
 from boucle.before.plans.law import charts, checklists, engine, regimes
 from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
 from boucle.before.plans.law.regimes import ChecklistDiff, Version
-from boucle.before.plans.models import Measure, Plan, Point, Regime, Section, StaffText
+from boucle.before.plans.models import Measure, Plan, Regime, Section, StaffText
 from boucle.foundation.core import clock
 from boucle.foundation.figures.engine.figure import Figure
 from boucle.foundation.lifecycle.enums import State
@@ -25,13 +25,15 @@ DRAFT_STATES = frozenset({State.PROPOSED, State.RETURNED})
 
 @dataclass(frozen=True)
 class CoveringSection:
-    """A section that covers a point. The public sees that a draft exists, but not its title."""
+    """A section that covers a point. The public sees that an unpublished one exists, but not its title."""
 
     reference: str
     title: str
     url: str
     is_whole: bool
+    is_published: bool
     is_draft: bool
+    is_model: bool
     is_late: bool
     is_empty: bool
 
@@ -96,59 +98,81 @@ def list_coverage(plan: Plan) -> list[ChecklistCoverage]:
     if not chosen:
         return []
     given: defaultdict[str, list[Answer]] = defaultdict(list)
-    for point in _list_points(plan):
-        given[point.regime].append(_build_answer(plan, point))
+    for (regime, code, _pk), (section, is_partial) in _list_claims(plan, chosen).items():
+        given[regime].append(_build_answer(code, section, is_partial=is_partial))
     facts = [DatedMilestone(milestone.type, milestone.on) for milestone in plan.milestones.all()]
     return [_compute_coverage(regime, given[regime.code], facts) for regime in chosen]
 
 
-def _list_points(plan: Plan) -> Iterable[Point]:
-    """Return the checklist points that the plan's published and draft sections claim to cover.
+def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, int], tuple[Any, bool]]:
+    """Map (regime, point, section id) to the section and whether it covers the point only in part.
 
-    Each row is annotated with `is_listing` (the section is a list of entries) and `is_filled` (it has content besides
-    its own text).
+    A section claims the points that it is tagged with, and those that its entries satisfy. A tag takes precedence.
     """
-    points = Point.objects.filter(section__plan=plan, section__contribution__state__in=[State.PUBLISHED, *DRAFT_STATES])
-    points = points.annotate(is_listing=_build_has_entries_expression(), is_filled=_build_has_content_expression())
-    return points.select_related("section__contribution").order_by("section__position", "section", "regime", "code")
+    listed = _list_listed_points(chosen)
+    sections = plan.sections.filter(contribution__state__in=[State.PUBLISHED, *DRAFT_STATES]).annotate(
+        is_listing=_build_has_entries_expression(),
+        is_filled=_build_has_content_expression(),
+        tag_regime=F("points__regime"),  # joined: one row per tag
+        tag_code=F("points__code"),
+        tag_is_partial=F("points__is_partial"),
+        **{f"lists_{index}": _build_listed_expression(point) for index, (_regime, point) in enumerate(listed)},
+    )
+    claims: dict[tuple[str, str, int], tuple[Any, bool]] = {}
+    for row in sections.select_related("contribution").order_by("position", "contribution"):
+        for index, (regime, point) in enumerate(listed):
+            if row.content == point.content and getattr(row, f"lists_{index}"):
+                claims.setdefault((regime, point.code, row.pk), (row, False))
+        if row.tag_code:
+            claims[row.tag_regime, row.tag_code, row.pk] = (row, row.tag_is_partial)
+    return claims
+
+
+def _list_listed_points(chosen: Iterable[Regime]) -> list[tuple[str, regimes.Point]]:
+    found = filter(None, (checklists.find_checklist(regime.code, regime.version) for regime in chosen))
+    return [(each.regime.code, point) for each in found for point in each.points if point.listed is not None]
+
+
+def _build_listed_expression(point: regimes.Point) -> Exists:
+    filters = {f"{name}__in": values for name, values in (point.listed or {}).items()}
+    return Exists(types.BY_CONTENT[point.content].model._default_manager.filter(section=OuterRef("pk"), **filters))
 
 
 def _build_has_entries_expression() -> Case:
     lists = (
-        When(
-            section__content=type_.content,
-            then=Exists(type_.model._default_manager.filter(section=OuterRef("section"))),
-        )
+        When(content=type_.content, then=Exists(type_.model._default_manager.filter(section=OuterRef("pk"))))
         for type_ in types.TYPES
     )
     return Case(*lists, default=Value(False), output_field=BooleanField())
 
 
 def _build_has_content_expression() -> Combinable:
-    measures = Measure.objects.filter(section=OuterRef("section"), is_retired=False)
-    texts = StaffText.objects.filter(section=OuterRef("section")).exclude(text="")
-    subsections = Section.objects.published().filter(parent=OuterRef("section"))
+    measures = Measure.objects.filter(section=OuterRef("pk"), is_retired=False)
+    texts = StaffText.objects.filter(section=OuterRef("pk")).exclude(text="")
+    subsections = Section.objects.published().filter(parent=OuterRef("pk"))
     return Exists(measures) | Exists(texts) | Exists(subsections.exclude(contribution__text=""))
 
 
-def _build_answer(plan: Plan, point: Any) -> Answer:
-    """Build an Answer from a row of `_list_points`. A list section without entries never covers a point fully."""
-    contribution = point.section.contribution
-    is_draft = contribution.state in DRAFT_STATES
-    is_text = point.section.content == Content.TEXT
-    is_empty = not (contribution.text.strip() or point.is_listing or point.is_filled)
-    is_whole = not point.is_partial and (is_text or point.is_listing)
+def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
+    """Build an Answer from a row of `_list_claims`.
+
+    Unreviewed model text covers nothing. A draft, an empty list or a text with blanks covers a point only in part.
+    """
+    contribution, due_on = section.contribution, section.review_due_on
+    is_empty = not (contribution.text.strip() or section.is_listing or section.is_filled)
+    is_whole = not is_partial and not section.has_blanks and (section.content == Content.TEXT or section.is_listing)
     cited = CoveringSection(
         reference=contribution.reference,
         title=contribution.title,
         url=queries.build_section_url(contribution.reference),
         is_whole=is_whole,
-        is_draft=is_draft,
+        is_published=contribution.state == State.PUBLISHED,
+        is_draft=not section.is_approved,
+        is_model=section.is_unreviewed_model,
         is_empty=is_empty,
-        is_late=not is_draft and contribution.review_on is not None and contribution.review_on < clock.today(),
+        is_late=due_on is not None and due_on < clock.today(),
     )
-    review_on = None if is_draft else contribution.review_on
-    return Answer(point.code, cited, is_whole and not is_draft, review_on, is_empty)
+    return Answer(code, cited, is_whole and section.is_approved, due_on, is_empty or section.is_unreviewed_model)
 
 
 def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable[DatedMilestone]) -> ChecklistCoverage:

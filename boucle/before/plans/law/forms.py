@@ -17,6 +17,7 @@ from boucle.foundation.core.fields import DateField
 
 ChecklistKey = tuple[str, date]
 WHOLE, PART, NO = "whole", "part", ""
+BELGIAN_MILESTONES = (MilestoneType.APPROVED, MilestoneType.MET)
 COVERAGE_CHOICES = (
     (NO, pgettext_lazy("point of the law", "no")),
     (PART, pgettext_lazy("point of the law", "in part")),
@@ -50,8 +51,8 @@ class ChecklistForm(forms.Form):
 
 
 def _list_version_choices(plan: Plan) -> Iterator[tuple[str, list[tuple[str, str]]]]:
-    ordered = sorted(checklists.load_regimes().values(), key=lambda regime: regime.country != plan.territory.country)
-    for regime in ordered:
+    known = checklists.load_regimes().values()
+    for regime in [each for each in known if each.country == plan.territory.country] or known:
         name = f"{regime.code.upper()} · {checklists.localize(regime.name)} ({regime.country})"
         versions = [
             (f"{regime.code}:{version.since}", f"{regime.code.upper()}, {checklists.format_date(version.since)}")
@@ -72,8 +73,10 @@ class MilestoneForm(forms.Form):
         required=False,
     )
 
-    def __init__(self, *args: Any, **options: Any) -> None:
+    def __init__(self, *args: Any, country: str, **options: Any) -> None:
         super().__init__(*args, **options)
+        widget = self.fields["type"].widget
+        widget.choices = [each for each in widget.choices if country == "BE" or each[0] not in BELGIAN_MILESTONES]
         self.fields["type"].error_messages["required"] = _("Say what happened.")
         self.fields["on"].error_messages.update(required=_("Write the day."), invalid=_("Write a day as 2027-01-21."))
 

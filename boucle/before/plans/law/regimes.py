@@ -52,6 +52,8 @@ class Point:
     discipline: str = ""  # where the law names one
     content: str = ""  # content type of the sections that usually cover it
     proved_by: Sequence[str] = ()  # milestone types, one of which is needed for full coverage
+    # If set, a list of type `content` covers the point once an entry has one of the given values in each field.
+    listed: Mapping[str, Sequence[str]] | None = None
 
     @property
     def is_numbered(self) -> bool:

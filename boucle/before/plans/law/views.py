@@ -158,7 +158,7 @@ def drop_checklist(request: HttpRequest, slug: str, code: str) -> HttpResponseBa
 def edit_milestones(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's milestones with the resulting deadlines, and record a new one."""
     plan, user = _get_managed_plan(request, slug)
-    form = MilestoneForm(form_actions.get_post_data(request))
+    form = MilestoneForm(form_actions.get_post_data(request), country=plan.territory.country)
     if form_actions.run_form_action(form, lambda: actions.add_milestone(plan=plan, user=user, **form.cleaned_data)):
         messages.success(request, _("The date is written: the clocks count from it."))
         return redirect("plans:law_dates", plan.slug)

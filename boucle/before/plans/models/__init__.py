@@ -18,6 +18,7 @@ from boucle.before.plans.models.entries import (
 )
 from boucle.before.plans.models.exercise import Exercise
 from boucle.before.plans.models.hazard_zone import HazardZone
+from boucle.before.plans.models.interview import Interview
 from boucle.before.plans.models.note import Note
 from boucle.before.plans.models.placement import Placement
 from boucle.before.plans.models.plan import Milestone, Plan, Regime, Reminder
@@ -37,6 +38,7 @@ __all__ = [
     "Exercise",
     "HazardZone",
     "Inject",
+    "Interview",
     "Means",
     "Measure",
     "Message",

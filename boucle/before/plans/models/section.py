@@ -1,5 +1,8 @@
 """Sections of a plan, with their legal points, staff-only text and measures."""
 
+from datetime import date
+
+from dateutil.relativedelta import relativedelta
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
@@ -7,10 +10,12 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import Content, Discipline, Hazard
 from boucle.before.plans.models.plan import Plan
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.enums import Phase
 
 USER = settings.AUTH_USER_MODEL
+BLANK_MARKER = "[à compléter"  # how model text marks what only the town can write
 
 
 class Section(models.Model):
@@ -29,6 +34,8 @@ class Section(models.Model):
     keeper = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     review_months = models.PositiveSmallIntegerField(default=12)  # review interval
     evidence = models.CharField(max_length=500, blank=True)  # sources: a visit, an exercise, a text
+    is_model = models.BooleanField(default=False)  # created from model text
+    reviewed_on = models.DateField(null=True, blank=True)  # when a coordinator approved it without publishing it
 
     objects = KindQuerySet.as_manager()
 
@@ -58,6 +65,25 @@ class Section(models.Model):
 
     def __str__(self) -> str:
         return self.contribution.title
+
+    @property
+    def is_approved(self) -> bool:
+        """Return whether a coordinator has published or reviewed the section."""
+        return self.contribution.state == State.PUBLISHED or self.reviewed_on is not None
+
+    @property
+    def is_unreviewed_model(self) -> bool:
+        return self.is_model and not self.is_approved
+
+    @property
+    def has_blanks(self) -> bool:
+        return BLANK_MARKER in self.contribution.text
+
+    @property
+    def review_due_on(self) -> date | None:
+        if self.contribution.state == State.PUBLISHED:
+            return self.contribution.review_on
+        return self.reviewed_on + relativedelta(months=self.review_months) if self.reviewed_on else None
 
 
 class Point(models.Model):
@@ -95,6 +121,8 @@ class Measure(models.Model):
     """An action that a role must take in a crisis. It becomes a task when its scenario is activated."""
 
     section = models.ForeignKey(Section, models.CASCADE, related_name="measures")
+    # Set if the measure is a step of this action card. It is then derived from the card, and edited only there.
+    card = models.ForeignKey("plans.Card", models.CASCADE, null=True, blank=True, related_name="measures")
     position = models.PositiveSmallIntegerField(default=1)
     title = models.CharField(max_length=160)
     detail = models.TextField(max_length=2000, blank=True)  # Markdown

@@ -34,7 +34,7 @@ class NumberedSection:
 
     @property
     def is_draft(self) -> bool:
-        return self.section.contribution.state != State.PUBLISHED
+        return not self.section.is_approved
 
     @property
     def contacts(self) -> list[Contact]:
@@ -137,7 +137,7 @@ def _get_readable_entries(plan: Plan, type_: types.EntryType, *, is_staff: bool)
 
 def _group_measures_by_section(sections: Sequence[Section]) -> defaultdict[int, list[Measure]]:
     measures: defaultdict[int, list[Measure]] = defaultdict(list)
-    rows = Measure.objects.filter(section__in=[section.pk for section in sections], is_retired=False)
+    rows = Measure.objects.filter(section__in=[section.pk for section in sections], is_retired=False, card=None)
     for measure in rows.order_by("position", "id"):
         measures[measure.section_id].append(measure)
     return measures
@@ -163,7 +163,7 @@ def list_roles(plan: Plan, section: Section | None = None, *, is_staff: bool) ->
     )
     if not is_staff and not plan.is_public:
         return []
-    measures = Measure.objects.filter(scope & shown, is_retired=False)
+    measures = Measure.objects.filter(scope & shown, is_retired=False, card=None)
     cards = Card.objects.filter(scope & shown if is_staff else scope & shown & Q(is_open=True))
     return _deduplicate_roles([*measures.values_list("role", flat=True), *cards.values_list("role", flat=True)])
 

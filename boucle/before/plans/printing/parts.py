@@ -32,6 +32,8 @@ def build_section_part(placed: NumberedSection) -> Part:
 
 def _list_tags(placed: NumberedSection) -> Iterator[str]:
     section = placed.section
+    if section.is_unreviewed_model:
+        yield _("Model text, not reviewed.").rstrip(".")
     shown = (section.get_hazard_display(), section.get_phase_display(), section.get_discipline_display())
     yield from (capfirst(each) for each in shown if each)
 

@@ -14,6 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -92,14 +93,21 @@ def revise_section(
     contribution = lifecycle_actions.revise(
         contribution=section.contribution, content=content, by=by, note=note, seen=seen
     )
-    if (
-        contribution.state == State.PUBLISHED
-        and contribution.has_waiting_revision
-        and rules.can_manage(section.plan, user)
-    ):
+    if not rules.can_manage(section.plan, user):
+        Section.objects.filter(pk=section.pk).update(reviewed_on=None)
+    elif contribution.state == State.PUBLISHED and contribution.has_waiting_revision:
         lifecycle_actions.publish(contribution=contribution, by=lifecycle_rules.Principal(user=user), note=note)
     actions.invalidate_pages(section.plan)
     return reload_section(section)
+
+
+@transaction.atomic
+def review_section(*, section: Section, user: User, seen: int | None = None) -> None:
+    """Approve a section without publishing it. Raises StaleError if it changed since version `seen`."""
+    rules.check_manage(section.plan, user)
+    record.lock(section.contribution, seen=seen)
+    Section.objects.filter(pk=section.pk).update(reviewed_on=clock.today())
+    actions.invalidate_pages(section.plan)
 
 
 @transaction.atomic
@@ -221,7 +229,7 @@ def save_staff_text(*, section: Section, user: User, text: str, seen: int | None
 def add_measure(*, section: Section, user: User, title: str, role: str, **fields: Any) -> Measure:
     """Append a measure. Raises without a title or a role."""
     rules.check_write(section, user)
-    last = section.measures.aggregate(last=Max("position"))["last"] or 0
+    last = section.measures.filter(card=None).aggregate(last=Max("position"))["last"] or 0
     return _save_measure(Measure(section=section, position=last + 1), {"title": title, "role": role, **fields})
 
 
@@ -260,7 +268,7 @@ def _save_measure(measure: Measure, fields: dict[str, Any]) -> Measure:
 
 
 def _move_measure(measure: Measure, position: int) -> None:
-    others = list(measure.section.measures.exclude(pk=measure.pk))
+    others = list(measure.section.measures.filter(card=None).exclude(pk=measure.pk))
     others.insert(max(0, position - 1), measure)
     for number, other in enumerate(others, start=1):
         other.position = number

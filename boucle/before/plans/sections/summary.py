@@ -74,6 +74,8 @@ def _format_status_count(mark: Mark, number: int) -> str:
         return ngettext("%(count)s is to be reviewed soon", "%(count)s are to be reviewed soon", number) % params
     if mark == Mark.LATE:
         return ngettext("%(count)s is late", "%(count)s are late", number) % params
+    if mark == Mark.MODEL:
+        return ngettext("%(count)s is model text to review", "%(count)s are model text to review", number) % params
     return ngettext("%(count)s is a draft", "%(count)s are drafts", number) % params
 
 

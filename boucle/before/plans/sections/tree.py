@@ -12,7 +12,7 @@ from boucle.before.plans.sections import engine
 from boucle.commons.moderation.queries.versions import Change, Version, build_change
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contribution, Transition
+from boucle.foundation.lifecycle.models import Transition
 
 REVIEW_NOTICE_PERIOD = timedelta(days=30)
 STYLES = {
@@ -20,6 +20,7 @@ STYLES = {
     Mark.SOON: "stale",
     Mark.LATE: "stuck",
     Mark.DRAFT: "proposed",
+    Mark.MODEL: "stale",
     Mark.GONE: "archived",
 }
 REMOVED_STATES = (State.REJECTED, State.WITHDRAWN, State.ARCHIVED)
@@ -45,6 +46,11 @@ class SectionNode:
     def label(self) -> str:
         return f"{self.number} {self.title}"
 
+    @property
+    def needs_review(self) -> bool:
+        """Return whether the section is unpublished, and either never approved or due for another review."""
+        return self.section.contribution.state != State.PUBLISHED and self.mark != Mark.CURRENT
+
 
 @dataclass(frozen=True)
 class PlanTree:
@@ -59,6 +65,16 @@ class PlanTree:
     def late(self) -> list[SectionNode]:
         return [node for node in self.nodes if node.mark == Mark.LATE]
 
+    @property
+    def to_review(self) -> list[SectionNode]:
+        return [node for node in self.nodes if node.needs_review]
+
+    def find_next_to_review(self, section: Section) -> SectionNode | None:
+        """Return the first section to review after this one, wrapping round to the start of the plan."""
+        node = self.find_node(section)
+        start = self.nodes.index(node) + 1 if node else 0
+        return next((each for each in self.nodes[start:] + self.nodes[:start] if each.needs_review), None)
+
     def find_node(self, section: Section) -> SectionNode | None:
         return next((node for node in self.nodes if node.section.pk == section.pk), None)
 
@@ -70,12 +86,13 @@ class PlanTree:
         return before, self.nodes[rank + 1] if rank + 1 < len(self.nodes) else None
 
 
-def get_review_status(contribution: Contribution, today: date | None = None) -> Mark:
-    if contribution.state == State.ARCHIVED:
-        return Mark.GONE
-    if contribution.state != State.PUBLISHED or contribution.review_on is None:
-        return Mark.DRAFT
-    remaining = contribution.review_on - (today or clock.today())
+def get_review_status(section: Section, today: date | None = None) -> Mark:
+    if section.contribution.state in REMOVED_STATES:
+        return Mark.GONE if section.contribution.state == State.ARCHIVED else Mark.DRAFT
+    due_on = section.review_due_on
+    if due_on is None:
+        return Mark.MODEL if section.is_unreviewed_model else Mark.DRAFT
+    remaining = due_on - (today or clock.today())
     if remaining < timedelta(0):
         return Mark.LATE
     return Mark.SOON if remaining <= REVIEW_NOTICE_PERIOD else Mark.CURRENT
@@ -97,7 +114,7 @@ def build_tree(plan: Plan, *, is_staff: bool) -> PlanTree:
         section = by_id[place.id]
         if not is_staff and not section.contribution.is_public:
             continue
-        node = SectionNode(section, place.number, place.depth, get_review_status(section.contribution, today))
+        node = SectionNode(section, place.number, place.depth, get_review_status(section, today))
         above = next((nodes[each] for each in reversed(tuple(place.ancestors)) if each in nodes), None)
         (above.children if above else roots).append(node)
         nodes[place.id] = node

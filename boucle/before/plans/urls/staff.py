@@ -2,12 +2,14 @@
 
 from django.urls import URLPattern, path
 
+from boucle.before.plans.interview import views as interview_views
 from boucle.before.plans.notes.views import staff
 from boucle.before.plans.sections.views import edit, plans
 
 patterns: list[URLPattern] = [
     path("t/<slug:slug>/plans/work/", plans.managed_plan_list, name="kept"),
     path("t/<slug:slug>/plans/new/", plans.create_plan, name="new"),
+    path("t/<slug:slug>/plans/interview/", interview_views.answer_interview, name="interview"),
     path("plans/<slug:slug>/change/", plans.edit_plan, name="change"),
     path("plans/<slug:slug>/open/", plans.open_plan, name="open"),
     path("plans/<slug:slug>/close/", plans.close_plan, name="close"),
@@ -17,6 +19,7 @@ patterns: list[URLPattern] = [
     path("s/<str:reference>/write/", edit.edit_section, name="write"),
     path("s/<str:reference>/arrange/", edit.move_section, name="arrange"),
     path("s/<str:reference>/publish/", edit.publish_section, name="publish"),
+    path("s/<str:reference>/review/", edit.review_section, name="review"),
     path("s/<str:reference>/verify/", edit.verify_section, name="verify"),
     path("s/<str:reference>/archive/", edit.archive_section, name="archive"),
     path("s/<str:reference>/restore/", edit.restore_section, name="restore"),

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST
 
+from boucle.before.plans import views
 from boucle.before.plans.entries import access, actions, queries
 from boucle.before.plans.entries.access import StaleEntryError
 from boucle.before.plans.entries.base_form import EntryForm, build_entry_form
@@ -106,6 +107,7 @@ def _render_entry_form(
         "theirs": _list_conflicting_values(form),
         "size": _measure_message_text(form),
     }
+    views.drop_foreign_discipline(form, section.plan)
     return detail.render_entries_page(request, section, "edit", context, status=form_actions.get_form_status(form))
 
 

@@ -166,6 +166,20 @@ def publish_section(request: HttpRequest, reference: str) -> HttpResponse:
 
 @require_POST
 @current_user.require_sign_in
+def review_section(request: HttpRequest, reference: str) -> HttpResponse:
+    """Approve a section without publishing it, and go to the next section to review."""
+    section, user = views.get_managed_section(request, reference)
+    message = _("“%(title)s” is approved.") % {"title": section.contribution.title}
+    if not form_actions.run_with_message(
+        request, message, lambda: actions.review_section(section=section, user=user, seen=get_seen(request))
+    ):
+        return views.redirect_to_section(section)
+    following = tree.build_tree(section.plan, is_staff=True).find_next_to_review(section)
+    return views.redirect_to_section(following.section) if following else redirect("plans:plan", section.plan.slug)
+
+
+@require_POST
+@current_user.require_sign_in
 def verify_section(request: HttpRequest, reference: str) -> HttpResponse:
     """Confirm that a section is still accurate."""
     section, user = views.get_writable_section(request, reference)
@@ -259,7 +273,7 @@ def edit_measures(request: HttpRequest, reference: str) -> HttpResponseBase:
         button=_("Add this measure"),
         back=reverse("plans:section", args=[section.contribution.reference]),
     )
-    context = {"plan": section.plan, "section": section, "measures": list(section.measures.all())}
+    context = {"plan": section.plan, "section": section, "measures": list(section.measures.filter(card=None))}
     return views.render_form(request, form, form_page, context, "measures")
 
 
@@ -268,7 +282,7 @@ def edit_measures(request: HttpRequest, reference: str) -> HttpResponseBase:
 def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit a measure."""
     section, user = views.get_writable_section(request, reference)
-    measure = get_object_or_404(section.measures, pk=number)
+    measure = get_object_or_404(section.measures, pk=number, card=None)
     form = EditMeasureForm(
         form_actions.get_post_data(request), instance=measure, initial={"position": measure.position}
     )
@@ -291,7 +305,7 @@ def edit_measure(request: HttpRequest, reference: str, number: int) -> HttpRespo
 def toggle_measure_retired(request: HttpRequest, reference: str, number: int) -> HttpResponse:
     """Retire a measure, or reinstate it."""
     section, user = views.get_writable_section(request, reference)
-    measure = get_object_or_404(section.measures, pk=number)
+    measure = get_object_or_404(section.measures, pk=number, card=None)
     actions.retire_measure(measure=measure, user=user, is_retired=request.POST.get("do") != "return")
     views.flash_saved(request)
     return redirect("plans:measures", reference)

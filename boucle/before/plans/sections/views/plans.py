@@ -11,29 +11,19 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.before.plans import actions, queries, views
 from boucle.before.plans.forms import PlanForm
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.interview import queries as interview_queries
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import summary, tree
-from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
-
-
-def _get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
-    place = or_404(territories_queries.find_by_slug(slug))
-    accounts_rules.check_coordinate(request.user, place.pk)
-    layout.set_nearest_page_context(request, place)
-    return place
 
 
 @require_safe
 @current_user.require_sign_in
 def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's plans with their pending work."""
-    place = _get_coordinated_territory(request, slug)
+    place = views.get_coordinated_territory(request, slug)
     pending = [summary.get_pending_work(plan) for plan in queries.list_territory_plans(place).filter(territory=place)]
     shared = queries.list_territory_plans(place).exclude(territory=place).filter(opened_at__isnull=False)
     return views.render_plan_page(
@@ -44,8 +34,8 @@ def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Create an empty plan, visible to its staff only."""
-    place = _get_coordinated_territory(request, slug)
+    """Offer the ways to start a plan, and create a blank one."""
+    place = views.get_coordinated_territory(request, slug)
     form = PlanForm(form_actions.get_post_data(request))
     user = current_user.get_member(request)
     created: list[Plan] = []
@@ -56,11 +46,16 @@ def create_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
         return redirect("plans:plan", created[0].slug)
     form_page = views.FormPage(
         title=_("Begin a plan"),
-        lede=_("It begins empty. Then you add its sections, and open it to the public when it can be read."),
-        button=_("Begin the plan"),
+        lede=_("Only the crisis staff sees a new plan. You can adopt, print and activate it without making it public."),
+        button=_("Create a blank plan"),
         back=reverse("plans:kept", args=[place.slug]),
     )
-    return views.render_form(request, form, form_page, {"place": place})
+    context = {
+        "place": place,
+        "has_model": place.country in model_text.COUNTRIES,
+        "is_started": bool(interview_queries.get_answers(place)),
+    }
+    return views.render_form(request, form, form_page, context, "new")
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -62,9 +62,7 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     if not rules.can_see(section, request.user):
         return _render_gone(request, section)
     context = _build_plan_context(request, section.plan)
-    node = context["tree"].find_node(section) or tree.SectionNode(
-        section, "", 1, tree.get_review_status(section.contribution)
-    )
+    node = context["tree"].find_node(section) or tree.SectionNode(section, "", 1, tree.get_review_status(section))
     previous, following = context["tree"].get_neighbours(section)
     context |= {"section": section, "node": node, "previous": previous, "following": following}
     context |= _build_section_context(request, section, is_staff=context["is_staff"])
@@ -83,7 +81,7 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "row": section.contribution,
         "versions": versions,
         "change": tree.find_last_change(versions),
-        "measures": list(section.measures.filter(is_retired=False)),
+        "measures": list(section.measures.filter(is_retired=False, card=None)),
         "notes": notes_queries.list_public_notes(section),
         "taken": notes_queries.list_notes_accepted_into(section),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
@@ -111,7 +109,7 @@ def _build_staff_context(request: HttpRequest, section: Section) -> dict[str, An
         "seen": lifecycle_queries.get_version(section.contribution),
         "is_draft": section.contribution.state in (State.PROPOSED, State.RETURNED),
         "is_out": section.contribution.state in tree.REMOVED_STATES,
-        "is_late": tree.get_review_status(section.contribution) in (Mark.LATE, Mark.SOON),
+        "is_late": tree.get_review_status(section) in (Mark.LATE, Mark.SOON),
         "ask_url": f"{consult_url}?about={section.contribution.reference}",
     }
 

@@ -1,0 +1,1 @@
+"""The steps of action cards, as tasks of scenarios."""

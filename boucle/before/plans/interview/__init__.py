@@ -1,0 +1,1 @@
+"""The interview that drafts a complete plan from model text."""

@@ -1,0 +1,147 @@
+"""Combine an interview's answers with the model text into the content of a plan."""
+
+from typing import Any
+
+from django.utils import translation
+
+from boucle.before.plans.enums import Channel, Content, Hazard
+from boucle.before.plans.interview import model_text, queries
+from boucle.foundation.core import sms
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory
+
+Row = dict[str, Any]  # an entry's fields; `contact` holds a name, a phone and an email
+MISSING = "[à compléter]"
+
+
+class Draft:
+    """The model text of the territory's country, filled in, and the entries of each list."""
+
+    def __init__(self, territory: Territory, answers: queries.Answers) -> None:
+        self.territory, self.answers = territory, answers
+        self.known_risks = queries.list_known_risks(territory)
+        terms = model_text.load(territory.country)["terms"]
+        chosen = [*answers["risks"]["hazards"], Hazard.OTHER.value]
+        self.hazards = model_text.fill({code: model_text.load("hazards")[code] for code in chosen}, terms)
+        terms = terms | self._build_terms(terms)
+        self.country = model_text.fill(model_text.load(territory.country), terms)
+        self.shared = model_text.fill(model_text.load("shared"), terms)
+
+    @property
+    def _named_hazards(self) -> dict[str, Any]:
+        return {code: hazard for code, hazard in self.hazards.items() if code != Hazard.OTHER}
+
+    def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
+        channels, hazards = self.answers["equipment"]["channels"], self._named_hazards.values()
+        rules = model_text.fill(model_text.load("shared")["channels"], terms)
+        with translation.override("fr"):
+            channel_names = ", ".join(str(Channel(code).label) for code in channels)
+        return {
+            "of_commune": model_text.prefix_with_de(self.territory.name),
+            "meeting_place": self.answers["places"]["meeting"],
+            "fallback_place": self.answers["places"]["fallback"] or MISSING,
+            "local_risks": self.answers["risks"]["local"],
+            "hazards": ", ".join(hazard["name"].lower() for hazard in hazards),
+            "advice": "\n\n".join(f"**{hazard['name']}.** {hazard['advice']}" for hazard in hazards),
+            "channels": "\n".join(f"- {rules[code]}" for code in channels),
+            "channel_names": channel_names,
+        }
+
+    @property
+    def has_risk_without_tasks(self) -> bool:
+        return any(risk.hazard not in self._named_hazards for risk in self.known_risks)
+
+    def get_role(self, key: str) -> Row:
+        role = self.country["roles"][key]
+        return {"role": role["name"], "discipline": role.get("discipline", "")}
+
+    def list_entries(self, content: str) -> list[Row]:
+        return {
+            Content.RISKS: self._list_risks,
+            Content.STAKES: self._list_sites,
+            Content.DIRECTORY: self._list_directory,
+            Content.MEANS: self._list_means,
+            Content.REFUGES: self._list_shelters,
+            Content.CARDS: self._list_cards,
+            Content.MESSAGES: self._list_alerts,
+            Content.RETURN: self._list_recovery_steps,
+        }[Content(content)]()
+
+    def _list_risks(self) -> list[Row]:
+        consequences = {code: hazard["consequence"] for code, hazard in self._named_hazards.items()}
+        source = self.country["terms"]["register"]
+        rows: list[Row] = [
+            {"hazard": code, "label": hazard["name"], "consequence": consequences[code]}
+            for code, hazard in self._named_hazards.items()
+        ]
+        by_label = {row["label"].casefold(): row for row in rows}
+        for risk in self.known_risks:
+            row = by_label.pop(risk.label.casefold(), None)
+            if row is None:
+                rows.append(row := {"hazard": risk.hazard or Hazard.OTHER, "label": risk.label[:160]})
+            row.update(code=risk.code, source=source)
+        return [row | {"territory": self.territory} for row in rows]
+
+    def _list_sites(self) -> list[Row]:
+        sites = queries.list_rows(self.answers["contacts"], "site").values()
+        return [
+            {name: site[name] for name in ("name", "variety", "address")}
+            | self._locate(site["address"])
+            | {"is_open": False, "contact": {"phone": site["phone"]}}
+            for site in sites
+        ]
+
+    def _list_directory(self) -> list[Row]:
+        team, holders = queries.list_team(self.territory, self.answers), self.answers["roles"]
+        rows: list[Row] = [
+            {
+                "function": role["name"],
+                "discipline": role.get("discipline", ""),
+                "rank": rank,
+                "contact": team[holders[key] or holders["coordinator"]],
+            }
+            for rank, (key, role) in enumerate(self.country["roles"].items(), start=1)
+        ]
+        if holders["deputy"]:
+            rows.append({"function": self.country["terms"]["deputy"], "contact": team[holders["deputy"]]})
+        services = [(name, self.answers["contacts"][key]) for key, name in self.country["services"].items()]
+        return rows + [{"function": name, "public_phone": phone} for name, phone in self.country["numbers"] + services]
+
+    def _list_means(self) -> list[Row]:
+        data = self.answers["equipment"]
+        own = [
+            {"name": name, "variety": variety, "quantity": quantity}
+            for index, (name, variety) in enumerate(self.shared["equipment"])
+            if (quantity := data.get(f"stock{index}"))
+        ]
+        return own + [row | {"quantity": None} for row in queries.list_rows(data, "means").values()]
+
+    def _list_shelters(self) -> list[Row]:
+        return [
+            row | self._locate(row["address"]) for row in queries.list_rows(self.answers["places"], "shelter").values()
+        ]
+
+    def _locate(self, address: str) -> Row:
+        """Return the address's coordinates, if the territory's address base has a single good match."""
+        can_locate = address and geocoder.has_addresses(self.territory)
+        match = geocoder.geocode(address, inside=self.territory).only if can_locate else None
+        return {"lat": match.lat, "lon": match.lon} if match else {}
+
+    def _list_cards(self) -> list[Row]:
+        return [
+            {"title": f"Fiche réflexe : {self.get_role(key)['role']}", "steps": steps, **self.get_role(key)}
+            for key, steps in self.shared["cards"].items()
+        ]
+
+    def _list_alerts(self) -> list[Row]:
+        alerts = [(code, hazard["name"], hazard["alert"]) for code, hazard in self._named_hazards.items()]
+        alerts += [("", title, text) for title, text in self.shared["alerts"]]
+        sender = sms.transliterate(self.territory.name)
+        return [
+            {"title": title, "hazard": code, "channel": Channel.SMS, "text": f"{sender} : {text}"}
+            for code, title, text in alerts
+        ]
+
+    def _list_recovery_steps(self) -> list[Row]:
+        steps = self.shared["recovery"]
+        return [{"title": title, "service": self.get_role(key)["role"], "delay": delay} for title, key, delay in steps]

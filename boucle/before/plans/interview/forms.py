@@ -1,0 +1,233 @@
+"""The forms of the interview, one per step."""
+
+from typing import Any, ClassVar
+
+from django import forms
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.before.plans.enums import Channel, Hazard, MeansType, Ownership, StakeType
+from boucle.before.plans.interview import model_text, queries
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, textarea
+from boucle.foundation.territories.models import Territory
+
+COMMON_HAZARDS = (Hazard.STORM, Hazard.HEAT, Hazard.SNOW, Hazard.SHEDDING, Hazard.DROUGHT, Hazard.HEALTH)
+MAX_QUANTITY = 100_000
+ROLE_HINTS = {
+    "director": gettext_lazy("Directs operations and signs orders."),
+    "coordinator": gettext_lazy("Leads the crisis team, and takes any role left vacant."),
+    "secretary": gettext_lazy("Answers the phone and keeps the log."),
+    "information": gettext_lazy("Alerts and informs residents."),
+    "logistics": gettext_lazy("Closes roads and provides equipment."),
+    "care": gettext_lazy("Opens shelters and calls vulnerable people."),
+    "deputy": gettext_lazy("Is called when the mayor does not answer."),
+}
+
+
+class StepForm(forms.Form):
+    """A step of the interview. `groups` holds (legend, fields, is open) for each set of fields."""
+
+    title: ClassVar[Any]
+    lede: ClassVar[Any]
+
+    def __init__(self, data: Any, *, territory: Territory, answers: queries.Answers, step: str) -> None:
+        super().__init__(data, initial=answers.get(step))
+        self.territory, self.answers, self.phone_country = territory, answers, territory.country
+        self.country = model_text.load(territory.country)
+        self._groups: list[tuple[str, list[str], bool]] = []
+        self._rows: list[str] = []
+
+    def add_group(self, legend: str, fields: dict[str, forms.Field], *, is_open: bool = True) -> None:
+        self.fields.update(fields)
+        self._groups.append((legend, list(fields), is_open))
+
+    def add_row(self, key: str, legend: str, columns: dict[str, forms.Field], *, is_open: bool) -> None:
+        """Add an optional row of a list. One of its columns is `name`."""
+        self._rows.append(key)
+        self.add_group(legend, {f"{key}_{name}": field for name, field in columns.items()}, is_open=is_open)
+
+    @property
+    def groups(self) -> list[tuple[str, list[forms.BoundField], bool]]:
+        return [
+            (legend, [self[name] for name in names], is_open or any(self._is_typed(name) for name in names))
+            for legend, names, is_open in self._groups
+        ]
+
+    def _is_typed(self, name: str) -> bool:
+        return not isinstance(self.fields[name], forms.ChoiceField) and bool(self[name].value())
+
+    def clean(self) -> None:
+        for key in self._rows:
+            is_started = any(self._is_typed(name) for name in self.fields if name.startswith(f"{key}_"))
+            if is_started and self.cleaned_data.get(f"{key}_name") == "":
+                self.add_error(f"{key}_name", _("Enter a name, or empty the other fields of this entry."))
+
+
+def _build_line(label: str, max_length: int = 160) -> LineField:
+    return LineField(label=label, max_length=max_length, required=False)
+
+
+def _build_number(label: str) -> forms.IntegerField:
+    return forms.IntegerField(label=label, min_value=1, max_value=MAX_QUANTITY, required=False)
+
+
+def _build_select(label: str, choices: list[tuple[str, Any]], initial: str) -> forms.ChoiceField:
+    return forms.ChoiceField(label=label, choices=[(key, capfirst(text)) for key, text in choices], initial=initial)
+
+
+class RisksForm(StepForm):
+    title = gettext_lazy("Local risks")
+    lede = gettext_lazy("Each risk that you tick gets its tasks, its alert message and an exercise.")
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        known = queries.list_known_risks(self.territory)
+        hint = _("The national register lists these, which the plan will include: %(risks)s.")
+        hazards = forms.MultipleChoiceField(
+            label=_("Risks to prepare for"),
+            help_text=hint % {"risks": ", ".join(risk.label for risk in known)} if known else "",
+            choices=[(code, capfirst(Hazard(code).label)) for code in model_text.load("hazards") if code != "other"],
+            initial=[*COMMON_HAZARDS, *(risk.hazard for risk in known)],
+            widget=forms.CheckboxSelectMultiple,
+            error_messages={"required": _("Tick at least one risk.")},
+        )
+        local = TextField(
+            label=_("Exposed areas and past events"),
+            help_text=_("For example, the streets that flood first."),
+            max_length=3000,
+            required=False,
+            widget=textarea(4),
+        )
+        self.add_group("", {"hazards": hazards, "local": local})
+
+
+class TeamForm(StepForm):
+    title = gettext_lazy("Crisis team")
+    lede = gettext_lazy("List the councillors and staff who will have a role. Their contact details are never public.")
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        phones: dict[str, forms.Field] = {
+            f"{queries.MEMBER_PREFIX}{user.pk}_phone": PhoneField(
+                label=_("Mobile phone of %(name)s") % {"name": user.name or user.email},
+                initial=user.phone,
+                required=False,
+            )
+            for user in queries.list_members(self.territory)
+        }
+        self.add_group(_("Members who have an account"), phones)
+        for number in range(1, 8):
+            columns = {
+                "name": _build_line(_("First name and surname"), 80),
+                "phone": PhoneField(label=_("Mobile phone"), required=False),
+                "email": EmailField(label=_("Email address"), max_length=254, required=False),
+            }
+            legend = _("Other person %(number)d") % {"number": number}
+            self.add_row(f"{queries.PERSON_PREFIX}{number}", legend, columns, is_open=number == 1)
+
+
+class RolesForm(StepForm):
+    title = gettext_lazy("Who does what")
+    lede = gettext_lazy("One person may hold several roles.")
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        team = queries.list_team(self.territory, self.answers)
+        labels = {key: role["name"] for key, role in self.country["roles"].items()}
+        fields: dict[str, forms.Field] = {
+            key: forms.ChoiceField(
+                label=label,
+                help_text=ROLE_HINTS[key],
+                choices=[("", ""), *((person, details["name"]) for person, details in team.items())],
+                required=key in ("director", "coordinator"),
+                error_messages={"required": _("Choose a person, or add them at the previous step.")},
+            )
+            for key, label in (labels | {"deputy": self.country["terms"]["deputy"]}).items()
+        }
+        self.add_group("", fields)
+
+    def clean(self) -> None:
+        if self.cleaned_data.get("deputy") and self.cleaned_data["deputy"] == self.cleaned_data.get("director"):
+            self.add_error("deputy", _("Nobody stands in for themselves."))
+
+
+class PlacesForm(StepForm):
+    title = gettext_lazy("Meeting place and shelters")
+    lede = gettext_lazy("Choose buildings outside the exposed areas.")
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        meeting = LineField(label=_("Where the crisis team meets"), help_text=_("Room and address."), max_length=200)
+        self.add_group("", {"meeting": meeting, "fallback": _build_line(_("Fallback location"), 200)})
+        for number in range(1, 5):
+            columns = {
+                "name": _build_line(_("Name of the building")),
+                "address": _build_line(_("Address"), 200),
+                "seats": _build_number(_("Seats")),
+                "beds": _build_number(_("Beds")),
+            }
+            self.add_row(f"shelter{number}", _("Shelter %(number)d") % {"number": number}, columns, is_open=number == 1)
+
+
+class EquipmentForm(StepForm):
+    title = gettext_lazy("Means of warning and equipment")
+    lede = gettext_lazy("Enter the essentials. You can complete the inventory or import a spreadsheet later.")
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        channels = forms.MultipleChoiceField(
+            label=_("How you alert residents"),
+            choices=[(code, capfirst(Channel(code).label)) for code in model_text.load("shared")["channels"]],
+            initial=[Channel.DOOR, Channel.WEB, Channel.POSTER],
+            widget=forms.CheckboxSelectMultiple,
+            error_messages={"required": _("Tick at least one means of warning.")},
+        )
+        self.add_group("", {"channels": channels})
+        stock = enumerate(model_text.load("shared")["equipment"])
+        self.add_group(
+            _("Municipal equipment: quantities"),
+            {f"stock{index}": _build_number(name) for index, (name, _type) in stock},
+        )
+        for number in range(1, 5):
+            columns = {
+                "name": _build_line(_("Equipment or service")),
+                "holder": _build_line(_("Company or organisation"), 120),
+                "variety": _build_select(_("Category"), MeansType.choices, MeansType.MACHINE),
+                "ownership": _build_select(_("Whose it is"), Ownership.choices, Ownership.PRIVATE),
+            }
+            legend = _("Other resource %(number)d: farmer, company, neighbouring town") % {"number": number}
+            self.add_row(f"means{number}", legend, columns, is_open=False)
+
+
+class ContactsForm(StepForm):
+    title = gettext_lazy("Useful numbers and sensitive sites")
+    lede = gettext_lazy("National emergency numbers are already in the plan.")
+
+    def __init__(self, data: Any, **options: Any) -> None:
+        super().__init__(data, **options)
+        services = self.country["services"].items()
+        self.add_group(
+            _("Useful numbers"),
+            {key: PhoneField(label=label, required=False, allows_short=True) for key, label in services},
+        )
+        types = [choice for choice in StakeType.choices if choice[0] != StakeType.VULNERABLE]
+        for number in range(1, 7):
+            columns = {
+                "name": _build_line(_("Name of the site")),
+                "variety": _build_select(_("Category"), types, StakeType.SCHOOL),
+                "address": _build_line(_("Address"), 200),
+                "phone": PhoneField(label=_("Telephone of the service"), required=False),
+            }
+            legend = _("Sensitive site %(number)d: school, care home, campsite") % {"number": number}
+            self.add_row(f"site{number}", legend, columns, is_open=number == 1)
+
+
+STEPS: dict[str, type[StepForm]] = {
+    "risks": RisksForm,
+    "team": TeamForm,
+    "roles": RolesForm,
+    "places": PlacesForm,
+    "equipment": EquipmentForm,
+    "contacts": ContactsForm,
+}

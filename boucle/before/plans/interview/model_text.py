@@ -1,0 +1,34 @@
+"""Load the model plans of `data/model_plan`, and fill in their placeholders."""
+
+import tomllib
+from functools import lru_cache
+from pathlib import Path
+from typing import Any
+
+from boucle.foundation.core.text import fold
+
+DATA_DIR = Path(__file__).resolve().parents[1] / "data" / "model_plan"
+COUNTRIES = ("FR", "BE")
+
+
+@lru_cache
+def load(name: str) -> dict[str, Any]:
+    """Return the content of `hazards`, `shared` or a country's file."""
+    return tomllib.loads((DATA_DIR / f"{name.lower()}.toml").read_text(encoding="utf-8"))
+
+
+def fill(value: Any, terms: dict[str, str]) -> Any:
+    """Return a copy of nested lists and tables, with every `{placeholder}` replaced."""
+    if isinstance(value, dict):
+        return {key: fill(each, terms) for key, each in value.items()}
+    if isinstance(value, list):
+        return [fill(each, terms) for each in value]
+    return value.format_map(terms).strip() if isinstance(value, str) else value
+
+
+def prefix_with_de(name: str) -> str:
+    """Return “de Bron”, “d’Albi”, “du Havre” or “des Lilas”."""
+    for article, contracted in (("Le ", "du "), ("Les ", "des ")):
+        if name.startswith(article):
+            return contracted + name.removeprefix(article)
+    return f"d’{name}" if fold(name).startswith(tuple("aeiou")) else f"de {name}"

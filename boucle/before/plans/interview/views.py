@@ -1,0 +1,66 @@
+"""The pages of the interview."""
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans import views
+from boucle.before.plans.interview import actions, model_text, queries
+from boucle.before.plans.interview.forms import STEPS
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.territories.models import Territory
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@current_user.require_sign_in
+def answer_interview(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Ask one step of the interview that drafts a plan: `?step=`, by default the first unanswered one."""
+    place = views.get_coordinated_territory(request, slug)
+    answers, names = queries.get_answers(place), list(STEPS)
+    step = request.GET.get("step") or _find_unanswered_step(place, answers) or names[-1]
+    if step not in STEPS or place.country not in model_text.COUNTRIES:
+        raise Http404
+    form = STEPS[step](form_actions.get_post_data(request), territory=place, answers=answers, step=step)
+    if form.is_valid():
+        actions.save_step(territory=place, user=current_user.get_member(request), step=step, data=form.cleaned_data)
+        if "pause" in request.POST:
+            messages.success(request, _("Your answers are saved. You can resume from this page."))
+            return redirect("plans:new", place.slug)
+        if step == names[-1]:
+            return _finish(request, place)
+        return redirect(f"{request.path}?step={names[names.index(step) + 1]}")
+    context = {
+        "place": place,
+        "form": form,
+        "step": step,
+        "number": names.index(step) + 1,
+        "steps": [(name, each.title, name in answers) for name, each in STEPS.items()],
+    }
+    return views.render_plan_page(
+        request, "plans/work/interview.html", context, status=form_actions.get_form_status(form)
+    )
+
+
+def _find_unanswered_step(place: Territory, answers: queries.Answers) -> str:
+    """Return the first step that is missing or no longer valid, for example because a role's holder has left."""
+    for step, form_class in STEPS.items():
+        if step not in answers or not form_class(answers[step], territory=place, answers=answers, step=step).is_valid():
+            return step
+    return ""
+
+
+def _finish(request: HttpRequest, place: Territory) -> HttpResponseBase:
+    if step := _find_unanswered_step(place, queries.get_answers(place)):
+        messages.error(request, _("Complete this step before creating the plan."))
+        return redirect(f"{request.path}?step={step}")
+    try:
+        plan = actions.create_plans(territory=place, user=current_user.get_member(request))
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+        return redirect("plans:kept", place.slug)
+    messages.success(request, _("Your draft plan is ready to activate and print. Only the crisis staff can see it."))
+    return redirect("plans:plan", plan.slug)

@@ -1,0 +1,166 @@
+"""The interview that drafts a plan, the review of its model text, and action cards as tasks."""
+
+from collections import Counter
+from datetime import timedelta
+from typing import Any
+
+import pytest
+from django.test import Client
+
+from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.cards import engine as cards_engine
+from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.interview import actions, model_text
+from boucle.before.plans.law import checklists, coverage
+from boucle.before.plans.models import Card, Interview, Message, Person, Plan, Risk, Section
+from boucle.before.plans.printing import content, parts
+from boucle.during.watch.workspace import engine as workspace_engine
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, sms
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.models import KnownRisk, Territory
+from tests import scenes
+from tests.factories import accounts, contributions, plan_pages
+
+pytestmark = pytest.mark.django_db
+SELECTS = {
+    **{
+        f"means{n}_{name}": value
+        for n in range(1, 5)
+        for name, value in (("variety", "machine"), ("ownership", "private"))
+    },
+    **{f"site{n}_variety": "school" for n in range(1, 7)},
+}
+
+
+def open_town(country: str) -> tuple[Territory, User]:
+    place = contributions.commune()
+    Territory.objects.filter(pk=place.pk).update(is_open=True, country=country)
+    place.refresh_from_db()
+    return place, accounts.coordinator(place)
+
+
+def answer(client: Client, place: Territory, step: str, **data: Any) -> Any:
+    return client.post(f"/t/{place.slug}/plans/interview/?step={step}", SELECTS | data)
+
+
+def draft_plan(country: str) -> Plan:
+    place, user = open_town(country)
+    client = plan_pages.client_for(user)
+    KnownRisk.objects.create(territory=place, code="13", label="Séisme", hazard="quake")
+    answer(client, place, "risks", hazards=list(model_text.load("hazards"))[:-1], local="Quai {bas}")
+    answer(client, place, "team", person1_name="Anne Roy", person1_phone="+33 6 39 98 00 01")
+    answer(
+        client,
+        place,
+        "roles",
+        director="person1",
+        care="person1",
+        coordinator=f"member{user.pk}",
+        deputy=f"member{user.pk}",
+    )
+    answer(client, place, "places", meeting="Salle du conseil", shelter1_name="Gymnase")
+    answer(client, place, "equipment", channels=["door"], stock1="20")
+    return Plan.objects.get(slug=answer(client, place, "contacts")["Location"].split("/")[2])
+
+
+@scenes.scene
+def pcs() -> Plan:
+    return draft_plan("FR")
+
+
+@scenes.scene
+def pgui() -> Plan:
+    return draft_plan("BE")
+
+
+def get_verdicts(plan: Plan) -> dict[str, str]:
+    return {line.code: line.verdict for chapter in coverage.list_coverage(plan)[0].chapters for line in chapter.lines}
+
+
+def review(plan: Plan, title: str, **data: Any) -> Any:
+    reference = plan.sections.get(contribution__title=title).contribution.reference
+    return plan_pages.client_for(plan.created_by).post(f"/s/{reference}/review/", data)
+
+
+def test_the_interview_ticks_known_risks_resumes_and_is_purged_when_abandoned() -> None:
+    place, user = open_town("FR")
+    client, url = plan_pages.client_for(user), f"/t/{place.slug}/plans/interview/"
+    KnownRisk.objects.create(territory=place, code="11", label="Inondation", hazard="flood")
+    assert "flood" in client.get(url).context["form"]["hazards"].value()
+    answer(client, place, "risks", hazards=["heat"], pause="")
+    assert answer(client, place, "team", person2_phone="06 39 98 00 01").status_code == 422
+    assert client.get(url).context["step"] == "team"
+    assert answer(client, place, "contacts")["Location"].endswith("?step=team") and not Plan.objects.exists()
+    assert plan_pages.client_for(accounts.stranger()).get(url).status_code == 403
+    assert actions.purge_abandoned() == 0
+    Interview.objects.update(updated_at=clock.now() - timedelta(days=91))
+    assert actions.purge_abandoned() == 1
+
+
+def test_a_french_draft_is_private_with_a_dicrim_and_no_belgian_role(pcs: Plan) -> None:
+    assert sorted(Plan.objects.filter(opened_at=None).values_list("regimes__code", flat=True)) == ["dicrim", "pcs"]
+    assert not Interview.objects.exists() and not Person.objects.exclude(discipline="").exists()
+    assert Risk.objects.filter(label="Séisme").count() == 2
+    assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
+    client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
+    assert "D4" not in client.get(f"/s/{reference}/write/").text
+    assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 12
+
+
+def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
+    def count_printed_marks() -> int:
+        sections = content.load_plan_content(pcs, is_staff=True).sections
+        return sum("non relu" in parts.build_section_part(placed).marks for placed in sections)
+
+    assert set(get_verdicts(pcs).values()) == {"missing"} and count_printed_marks() == pcs.sections.count()
+    review(pcs, "Moyens matériels", seen="99")
+    assert not pcs.sections.exclude(reviewed_on=None).exists()
+    following = pcs.sections.get(contribution__title="Réserve communale et bénévoles")
+    assert review(pcs, "Moyens matériels")["Location"] == f"/s/{following.contribution.reference}/"
+    review(pcs, "Documents de référence sur les risques")
+    verdicts = get_verdicts(pcs)
+    assert [verdicts[code] for code in ("means-own", "means-private", "risks-department")] == [
+        "covered",
+        "missing",
+        "partial",
+    ]
+    assert count_printed_marks() == pcs.sections.count() - 2
+
+
+def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan) -> None:
+    activation = activations.activate_scenario(
+        scenario=pcs.scenarios.get(hazard="flood"),
+        user=pcs.created_by,
+        nature=Nature.EXERCISE,
+        name="Crue",
+        end_review_on=clock.today(),
+    )
+    titles = Task.objects.filter(situation=activation.situation).values_list("title", flat=True)
+    acts = Counter(act for act in workspace_engine.Act for title in titles if workspace_engine.matches(act, title))
+    assert acts == dict.fromkeys(workspace_engine.Act, 1)
+    assert activation.recipients.get(contact__name="Anne Roy").roles == ["Maire", "Soutien à la population"]
+
+
+def test_editing_a_card_changes_the_tasks_of_its_scenarios(pcs: Plan) -> None:
+    card = Card.objects.get(role="Logistique")
+    entries_actions.update_entry(
+        entry=card, user=pcs.created_by, fields={"steps": ["Faire le plein (1 h 30)", card.steps[0]]}
+    )
+    steps = pcs.scenarios.get(hazard="heat").measures.filter(card=card)
+    assert [(step.title[:14], step.minutes) for step in steps] == [("Faire le plein", 90), ("Rappeler les a", 30)]
+    assert cards_engine.parse_step("Appeler (le 112)")["minutes"] is None
+
+
+def test_a_reviewed_belgian_draft_addresses_every_legal_point(pgui: Plan) -> None:
+    Section.objects.update(reviewed_on=clock.today())
+    assert Plan.objects.count() == 1 and "missing" not in get_verdicts(pgui).values()
+    assert not pgui.sections.filter(contribution__text__regex="préfet|mairie").exists()
+
+
+def test_model_plans_cite_only_points_of_their_checklist() -> None:
+    for model in (model_text.load("FR"), model_text.load("FR")["leaflet"], model_text.load("BE")):
+        regime = checklists.load_regimes()[model["regime"]]
+        cited = {code for section in model["sections"] for code in section.get("points", ())}
+        assert cited and cited <= regime.build_checklist(regime.versions[-1]).codes
