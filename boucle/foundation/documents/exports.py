@@ -5,7 +5,7 @@ import tempfile
 from collections.abc import Mapping
 from functools import lru_cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 import orjson
 import typst
@@ -17,15 +17,28 @@ def render_pdf(template: Path, content: Mapping[str, Any], files: Mapping[str, b
     """Render a Typst template. `content` reaches it as JSON, so users' text is never markup.
 
     The template can read only `base.typ`, the templates in its own folder, and `files` (images, by name)."""
+    return _compile(template, content, files, "pdf")
+
+
+def render_png(template: Path, content: Mapping[str, Any]) -> bytes:
+    """Render a Typst template of one page as an image."""
+    return _compile(template, content, None, "png")
+
+
+def _compile(
+    template: Path, content: Mapping[str, Any], files: Mapping[str, bytes] | None, output: Literal["pdf", "png"]
+) -> bytes:
     with tempfile.TemporaryDirectory(prefix="boucle-") as folder:
         for source in (BASE_TEMPLATE, *template.parent.glob("*.typ")):
             shutil.copy(source, folder)
         for name, data in (files or {}).items():
             Path(folder, name).write_bytes(data)
         inputs = {"content": orjson.dumps(content).decode()}
-        return bytes(
-            typst.compile(f"{folder}/{template.name}", root=folder, font_paths=_load_fonts(), sys_inputs=inputs)
+        result = typst.compile(
+            f"{folder}/{template.name}", root=folder, font_paths=_load_fonts(), sys_inputs=inputs, format=output
         )
+        assert isinstance(result, bytes)  # a list only for an image of several pages
+        return result
 
 
 @lru_cache(maxsize=1)

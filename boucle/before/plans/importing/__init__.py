@@ -1,1 +1,1 @@
-"""Start a plan from an existing document, or from a neighbour's plan."""
+"""Start a plan from an existing document."""

@@ -50,6 +50,7 @@ class ConfirmForm(forms.Form):
                 required=False,
                 initial=tables.guess_content(table, chapter.title),
             )
+            self.fields[f"table_{index}"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
 
     def list_tables(self) -> Iterator[dict[str, Any]]:
         for index, (chapter, table) in enumerate(self.preview.tables):

@@ -13,13 +13,9 @@ from boucle.before.plans import views
 from boucle.before.plans.attachments import actions as attachments_actions
 from boucle.before.plans.importing import actions, forms, preview
 from boucle.before.plans.models import Attachment
-from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
 
 MAX_TITLES_SHOWN = 10
 
@@ -28,7 +24,7 @@ MAX_TITLES_SHOWN = 10
 @current_user.require_sign_in
 def upload_document(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Upload a docx, odt or PDF document to import as a plan."""
-    place, user = _get_coordinated_territory(request, slug), current_user.get_member(request)
+    place, user = views.get_coordinated_territory(request, slug), current_user.get_member(request)
     form = forms.UploadForm(form_actions.get_post_data(request), request.FILES or None)
     saved: list[Attachment] = []
 
@@ -53,7 +49,7 @@ def upload_document(request: HttpRequest, slug: str) -> HttpResponseBase:
 @current_user.require_sign_in
 def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Preview an uploaded document, choose what each table is, and create the plan."""
-    place, user = _get_coordinated_territory(request, slug), current_user.get_member(request)
+    place, user = views.get_coordinated_territory(request, slug), current_user.get_member(request)
     original = or_404(Attachment.objects.filter(pk=number, created_by=user).first())
     if original.plan is not None:
         return redirect("plans:plan", original.plan.slug)
@@ -77,13 +73,6 @@ def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponse
         back=reverse("plans:import_document", args=[place.slug]),
     )
     return views.render_form(request, form, page, {"place": place, "preview": found}, "import_preview")
-
-
-def _get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
-    place = or_404(territories_queries.find_by_slug(slug))
-    accounts_rules.check_coordinate(request.user, place.pk)
-    layout.set_nearest_page_context(request, place)
-    return place
 
 
 def _report(request: HttpRequest, result: actions.ImportResult) -> None:

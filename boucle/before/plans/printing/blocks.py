@@ -3,6 +3,7 @@
 User input reaches Typst only as data (Markdown as a tree, lines as strings) and is never evaluated.
 """
 
+import base64
 from collections.abc import Sequence
 from dataclasses import dataclass, fields, is_dataclass
 from datetime import date, datetime
@@ -97,7 +98,17 @@ class Lines(BaseBlock):
     count: int
 
 
-Block = Prose | Table | Card | Message | Directory | Lines
+@dataclass(frozen=True)
+class Map(BaseBlock):
+    svg: str
+    description: str
+
+    @property
+    def data_url(self) -> str:
+        return f"data:image/svg+xml;base64,{base64.b64encode(self.svg.encode()).decode()}"
+
+
+Block = Prose | Table | Card | Message | Directory | Lines | Map
 
 
 @dataclass(frozen=True)
@@ -142,6 +153,10 @@ def render_pdf(document: Paper) -> bytes:
     return documents_exports.render_pdf(TYPST_TEMPLATE, build_typst_data(document))
 
 
+def render_map_png(drawn: Map) -> bytes:
+    return documents_exports.render_png(TYPST_TEMPLATE.with_name("map.typ"), {"svg": drawn.svg})
+
+
 def build_typst_data(document: Paper) -> dict[str, Any]:
     extras = {"audience": document.audience, "address": document.address}
     return {
@@ -153,6 +168,8 @@ def build_typst_data(document: Paper) -> dict[str, Any]:
 def _serialize_block(value: Any) -> Any:
     if isinstance(value, Markdown):
         return _add_french_spaces(documents_engine.parse_tree(value.source))
+    if isinstance(value, Map):
+        return {"kind": value.kind, "svg": value.svg, "description": value.description}
     if is_dataclass(value) and not isinstance(value, type):
         data = {field.name: _serialize_block(getattr(value, field.name)) for field in fields(value)}
         return {"kind": type(value).__name__.lower(), **data}

@@ -1,5 +1,6 @@
 """Load a plan's numbered sections with their entries, measures and staff text, for printing."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -8,6 +9,7 @@ from functools import cached_property
 
 from django.db.models import Q, QuerySet
 
+from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries import types
 from boucle.before.plans.entries.queries import EntryList
@@ -181,6 +183,8 @@ def strip_personal_data(whole_plan: PlanContent) -> PlanContent:
 
 
 def _strip_section_contacts(placed: NumberedSection) -> NumberedSection:
+    # Imported documents leave phone numbers in staff text.
+    placed = replace(placed, staff_text=re.sub(CONTACT, "…", placed.staff_text))
     if placed.entry_list is None:
         return placed
     if placed.entry_list.type.is_never_public:

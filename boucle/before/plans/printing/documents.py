@@ -1,6 +1,6 @@
 """Build printable documents: whole plan, role pack, action card, section, directory and blank debrief."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Any
 
 from django.urls import reverse
@@ -11,12 +11,13 @@ from boucle.before.plans import queries
 from boucle.before.plans.activation.board import ActivationStats
 from boucle.before.plans.enums import Content
 from boucle.before.plans.law import coverage
-from boucle.before.plans.models import Activation, Card, Plan
+from boucle.before.plans.models import Activation, Card, Entry, Plan
 from boucle.before.plans.printing import blocks
 from boucle.before.plans.printing import parts as printing_parts
 from boucle.before.plans.printing.blocks import Lines, Markdown, Paper, Part, Table
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.packs import PackTask, RolePack
+from boucle.before.plans.zones import drawing
 
 EMPTY_ROWS = 5
 
@@ -26,9 +27,19 @@ def build_plan_document(whole_plan: PlanContent) -> Paper:
     parts = (
         *([introduction] if whole_plan.plan.introduction else []),
         *(printing_parts.build_section_part(placed) for placed in whole_plan.sections),
+        *_list_map_parts(whole_plan, whole_plan.iter_entries()),
         *printing_parts.list_coverage_parts(coverage.list_coverage(whole_plan.plan)),
     )
     return Paper("plan", title=whole_plan.plan.name, parts=parts, **_get_plan_metadata(whole_plan))
+
+
+def _list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterator[Part]:
+    zones = drawing.list_zones(whole_plan.plan, is_staff=whole_plan.is_staff)
+    if drawn := drawing.build_map(whole_plan.plan, zones, entries):
+        image = blocks.Map(drawn.svg, _("Map of the zones and places listed in the legend"))
+        head = (pgettext("entry", "Name"), pgettext("entry", "Kind"))
+        legend = Table(_("Map legend"), head, [(f"{mark} · {name}", kind) for mark, name, kind in drawn.legend])
+        yield Part(_("Map and hazard zones"), blocks=(image, legend))
 
 
 def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]:
@@ -74,6 +85,8 @@ def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
     yield from _list_contact_parts(whole_plan, pack)
     if pack.lists:
         yield Part(_("What it works with"), blocks=tuple(printing_parts.list_all_entry_blocks(pack.lists)))
+    entries = [row.entry for placed in pack.lists if placed.entry_list for row in placed.entry_list.rows]
+    yield from _list_map_parts(whole_plan, entries)
     if pack.sections:
         yield Part(_("Where it stands in the plan"), blocks=(_build_sources_table(pack),))
 
@@ -85,6 +98,8 @@ def _list_contact_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Par
         yield Part(
             _("If nobody answers: the order of alert"), blocks=(printing_parts.build_call_chain_block(pack.chain),)
         )
+    if pack.other_people:
+        yield Part(_("Other useful numbers"), blocks=(printing_parts.build_people_block(pack.other_people),))
     if not whole_plan.is_staff:
         notice = _("Telephone numbers are not public: they stand in the same pack for the crisis staff.")
         yield Part(_("Whom to call"), blocks=(blocks.Prose(Markdown(notice)),))

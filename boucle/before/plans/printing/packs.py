@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.enums import Content, Discipline
-from boucle.before.plans.models import Card, Measure, Person
+from boucle.before.plans.models import Card, Entry, Means, Measure, Person
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
@@ -14,9 +14,10 @@ from boucle.foundation.lifecycle.models import Contact
 LONG_WORD_PATTERN = re.compile(r"\w{5,}")
 # The content types that each discipline needs, in whichever section they are.
 CONTENTS_BY_DISCIPLINE: dict[str, tuple[Content, ...]] = {
-    Discipline.D2: (Content.REFUGES,),
     Discipline.D4: (Content.MEANS, Content.RESERVE),
+    Discipline.COMMAND: (Content.MEANS, Content.RESERVE),
 }
+MAX_OTHER_PEOPLE = 40  # about three pages
 STANDALONE_CONTENTS = (Content.CARDS, Content.MESSAGES, Content.DIRECTORY)  # each has its own chapter
 
 
@@ -34,12 +35,13 @@ class RolePack:
     messages: Sequence[entries_queries.EntryRow]
     people: Sequence[entries_queries.EntryRow]  # the people named in the role's instructions, then the role's holders
     chain: Sequence[entries_queries.CallChainLink]  # the plan's call chain, in case nobody answers
+    other_people: Sequence[entries_queries.EntryRow]
     lists: Sequence[NumberedSection]  # means, refuges and volunteers that it uses
     sections: Sequence[NumberedSection]
 
     @property
     def contacts(self) -> list[Contact]:
-        rows = [*self.people, *(row for link in self.chain for row in (link.row, *link.deputies))]
+        rows = [*self.people, *self.other_people, *(row for link in self.chain for row in (link.row, *link.deputies))]
         contacts = [row.contact for row in rows if row.contact]
         contacts += [contact for placed in self.lists for contact in placed.contacts]
         return list({contact.pk: contact for contact in contacts}.values())
@@ -67,14 +69,18 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
     ]
     disciplines = {task.measure.discipline for task in tasks} | {card.discipline for card in cards}
     disciplines = (disciplines | {discipline}) - {""} or _infer_disciplines(name)
+    text = _build_instruction_text(tasks, cards)
+    people = _list_people_to_call(whole_plan, wanted, disciplines, text)
+    chain = [link for placed in whole_plan.sections if placed.entry_list for link in placed.entry_list.chain]
     return RolePack(
         role=name or str(Discipline(discipline).label),
         tasks=sorted(tasks, key=lambda task: (task.measure.minutes is None, task.measure.minutes or 0)),
         cards=cards,
         messages=_list_messages(whole_plan, sections, disciplines),
-        people=_list_people_to_call(whole_plan, wanted, disciplines, _build_instruction_text(tasks, cards)),
-        chain=[link for placed in whole_plan.sections if placed.entry_list for link in placed.entry_list.chain],
-        lists=_list_resource_sections(whole_plan, sections, disciplines),
+        people=people,
+        chain=chain,
+        other_people=_list_other_people(whole_plan, people, chain),
+        lists=_list_resource_sections(whole_plan, sections, disciplines, f"{wanted} {text}"),
         sections=sections,
     )
 
@@ -124,6 +130,17 @@ def _list_people_to_call(
     return list({row.entry.pk: row for row in (*named, *others)}.values())
 
 
+def _list_other_people(
+    whole_plan: PlanContent, people: Sequence[entries_queries.EntryRow], chain: Sequence[entries_queries.CallChainLink]
+) -> list[entries_queries.EntryRow]:
+    """Return the rest of a short directory. Of a long one, return the first services that have a number."""
+    listed = {row.entry.pk for row in (*people, *(row for link in chain for row in (link.row, *link.deputies)))}
+    others = [row for row in _list_rows(whole_plan.sections, "person") if row.entry.pk not in listed]
+    if len(others) > MAX_OTHER_PEOPLE:
+        others = [row for row in others if isinstance(row.entry, Person) and row.entry.public_phone]
+    return others[:MAX_OTHER_PEOPLE]
+
+
 def _is_person_named(entry: Person, text: str) -> bool:
     """True if the text mentions the person's organisation or job title, in full or by its first word.
 
@@ -141,9 +158,14 @@ def _is_first_word_in(name: str, text: str) -> bool:
 
 
 def _list_resource_sections(
-    whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str]
+    whole_plan: PlanContent, sections: Sequence[NumberedSection], disciplines: set[str], text: str
 ) -> list[NumberedSection]:
+    """Return the shelters, the lists of the role's sections and discipline, and the means that `text` mentions.
+
+    A role without a discipline gets all means, since nothing says which it needs.
+    """
     own = {content for discipline in disciplines for content in CONTENTS_BY_DISCIPLINE.get(discipline, ())}
+    own |= {Content.REFUGES} if disciplines else {Content.REFUGES, Content.MEANS}
     section_ids = {placed.section.pk for placed in sections}
     return [
         placed
@@ -151,8 +173,16 @@ def _list_resource_sections(
         if placed.entry_list
         and placed.entry_list.rows
         and placed.section.content not in STANDALONE_CONTENTS
-        and (placed.section.pk in section_ids or placed.section.content in own)
+        and (
+            placed.section.pk in section_ids
+            or placed.section.content in own
+            or any(_is_means_named(row.entry, text) for row in placed.entry_list.rows)
+        )
     ]
+
+
+def _is_means_named(entry: Entry, text: str) -> bool:
+    return isinstance(entry, Means) and any(_is_first_word_in(fold(name), text) for name in (entry.name, entry.holder))
 
 
 def _list_rows(sections: Sequence[NumberedSection], model: str) -> list[entries_queries.EntryRow]:

@@ -49,6 +49,12 @@ def all_documents(seen: PlanContent) -> list[DocumentLink]:
 def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
     plan, is_staff = whole_plan.plan, whole_plan.is_staff
     yield _build_plan_link(plan, is_staff=is_staff, note=_("cover, contents, every section, what the law asks"))
+    for extension, title in (
+        ("docx", _("Whole plan for Word (.docx)")),
+        ("odt", _("Whole plan for LibreOffice (.odt)")),
+    ):
+        url = reverse(f"plans:{'staff_' if is_staff else ''}plan_{extension}", args=[plan.slug])
+        yield DocumentLink(title, url, _("editable version"))
     for role in whole_plan.roles:
         note = _("what to do, in order; cards, messages")
         yield DocumentLink(_format_pack_title(role), _get_pack_url(plan, role, is_staff=is_staff), note)

@@ -28,3 +28,9 @@ patterns: list[URLPattern] = [
     path(f"{PLAN}offline/copy/", offline.offline_copy, name="offline_copy"),
     path(f"{PLAN}offline/lasting/", offline.offline_copy_without_contacts, name="offline_lasting"),
 ]
+for extension in ("docx", "odt"):
+    view, options = documents.download_plan, {"extension": extension}
+    patterns += [
+        path(f"{PLAN}plan.{extension}", view, options, name=f"plan_{extension}"),
+        path(f"{PLAN}staff/plan.{extension}", require_sign_in(view), options | STAFF, name=f"staff_plan_{extension}"),
+    ]

@@ -14,7 +14,7 @@ KEY_FIELDS = {"directory": "function", "means": "name", "refuges": "name", "stak
 TOPICS = {
     "directory": re.compile(r"annuaire|contacts|fonction|astreinte|elus|directory"),
     "means": re.compile(r"moyens|materiel|vehicule|equipement|quantite|engins|equipment"),
-    "refuges": re.compile(r"hebergement|accueil|refuge|\blits\b|couchage|abri|shelter"),
+    "refuges": re.compile(r"hebergement|accueil|refuge|\blits\b|\bplaces\b|repli|couchage|abri|shelter"),
     "stakes": re.compile(r"enjeu|sensible|vulnerable|\berp\b|etablissement|effectif|points? a risque|stakes"),
 }
 PHONE_HEADER = re.compile(r"\b(tel|telephones?|portable|gsm|phone)\b")

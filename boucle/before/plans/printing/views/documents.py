@@ -1,4 +1,4 @@
-"""PDF downloads: public versions for everyone, full versions for crisis staff with contact access logged."""
+"""Document downloads: public versions for everyone, full versions for crisis staff with contact access logged."""
 
 from collections.abc import Iterable
 
@@ -16,6 +16,7 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.printing import blocks, content, documents, packs
 from boucle.before.plans.printing.blocks import Paper
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
+from boucle.before.plans.printing.office import docx, odt
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads, page_cache
@@ -24,6 +25,11 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 
 MAX_ROLE_LENGTH = 60
+FORMATS = {
+    "pdf": (blocks.render_pdf, "application/pdf"),
+    "docx": (docx.render_docx, docx.CONTENT_TYPE),
+    "odt": (odt.render_odt, odt.CONTENT_TYPE),
+}
 
 
 @require_safe
@@ -44,10 +50,11 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 
 @require_safe
-def download_plan(request: HttpRequest, slug: str, is_staff: bool = False) -> HttpResponseBase:
-    """Download the whole plan as a PDF, in its public or its staff version."""
+def download_plan(request: HttpRequest, slug: str, is_staff: bool = False, extension: str = "pdf") -> HttpResponseBase:
+    """Download the whole plan as PDF, docx or ODT, in its public or its staff version."""
     whole_plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=is_staff)
-    return _send_document(request, whole_plan, documents.build_plan_document(whole_plan), "plan", whole_plan.contacts)
+    document = documents.build_plan_document(whole_plan)
+    return _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
 
 
 @require_safe
@@ -95,7 +102,7 @@ def download_blank_debrief(request: HttpRequest, number: int) -> HttpResponseBas
     activation_rules.check_follow(activation, request.user)
     plan = or_404(activation.plan)
     result = documents.build_blank_debrief(plan, activation, board.compute_stats(activation))
-    return page_cache.mark_private(_build_pdf_response(result, plan, f"debriefing-{number}"))
+    return page_cache.mark_private(_build_response(result, plan, f"debriefing-{number}"))
 
 
 @transaction.atomic
@@ -106,9 +113,10 @@ def log_exported_contacts(*, plan: Plan, contacts: Iterable[Contact], reader: Us
     lifecycle_actions.log_contact_access(contacts=unique.values(), reader=reader)
 
 
-def _build_pdf_response(document: Paper, plan: Plan, name: str) -> HttpResponse:
-    response = HttpResponse(blocks.render_pdf(document), content_type="application/pdf")
-    return downloads.as_file(response, f"{slugify(plan.slug)}-{slugify(name)}.pdf", inline=True)
+def _build_response(document: Paper, plan: Plan, name: str, extension: str = "pdf") -> HttpResponse:
+    render_document, content_type = FORMATS[extension]
+    response = HttpResponse(render_document(document), content_type=content_type)
+    return downloads.as_file(response, f"{slugify(plan.slug)}-{slugify(name)}.{extension}", inline=extension == "pdf")
 
 
 def load_readable_plan(request: HttpRequest, plan: Plan, *, is_staff: bool) -> PlanContent:
@@ -132,15 +140,20 @@ def _load_readable_section(
 
 
 def _send_document(
-    request: HttpRequest, whole_plan: PlanContent, document: Paper, name: str, contacts: Iterable[Contact]
+    request: HttpRequest,
+    whole_plan: PlanContent,
+    document: Paper,
+    name: str,
+    contacts: Iterable[Contact],
+    extension: str = "pdf",
 ) -> HttpResponse:
-    """Return the PDF as a response.
+    """Return the document as a response.
 
     A public document is cached. A staff document is not, and access to the contacts in it is logged.
     """
     plan = whole_plan.plan
     if not whole_plan.is_staff:
-        return page_cache.mark_public(_build_pdf_response(document, plan, name), plan.territory)
-    response = _build_pdf_response(document, plan, f"equipe-{name}")
+        return page_cache.mark_public(_build_response(document, plan, name, extension), plan.territory)
+    response = _build_response(document, plan, f"equipe-{name}", extension)
     log_exported_contacts(plan=plan, contacts=contacts, reader=current_user.get_member(request))
     return page_cache.mark_private(response)

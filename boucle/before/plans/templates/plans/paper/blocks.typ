@@ -103,7 +103,9 @@
 
 #let lines(shown, words) = for _ in range(shown.count) { block(above: 0.95cm, below: 0pt, line(length: 100%, stroke: hair)) }
 
+#let map(shown, words) = block(stroke: hair, image(bytes(shown.svg), format: "svg", width: 100%, alt: shown.description))
+
 #let any(shown, words) = {
-  let known = (prose: prose, table: grid, card: card, message: message, directory: directory, lines: lines)
+  let known = (prose: prose, table: grid, card: card, message: message, directory: directory, lines: lines, map: map)
   (known.at(shown.kind))(shown, words)
 }

@@ -1,0 +1,1 @@
+"""Start a plan from the public parts of a neighbour's."""

@@ -1,0 +1,1 @@
+"""Editable versions of a printed plan: docx and ODT."""

@@ -1,0 +1,1 @@
+"""A plan's hazard zones and its map."""
