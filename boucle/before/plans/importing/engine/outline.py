@@ -68,7 +68,12 @@ def _guess_rank(paragraph: Paragraph, body_size: float, is_in_list: bool) -> Ran
     is_bullet = paragraph.list_depth and not paragraph.is_numbered
     if paragraph.is_aside or is_bullet or not 3 < len(text) <= MAX_TITLE_LENGTH or text[-1] in ".,;!":
         return None
-    if not any(map(str.isalpha, text)) or CONTENTS_LINE.search(text) or personal_data.CONTACT.search(text):
+    if (
+        text[0].islower()
+        or sum(map(str.isalpha, text)) < 3
+        or CONTENTS_LINE.search(text)
+        or personal_data.CONTACT.search(text)
+    ):
         return None
     is_large = paragraph.size > body_size + 1
     is_typed_number = depth and not paragraph.is_numbered and not is_in_list and text[-1] != ":"

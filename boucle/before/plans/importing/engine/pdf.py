@@ -6,11 +6,13 @@ import re
 import time
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import accumulate
 from typing import Any
 
 import pypdf
 
 from boucle.before.plans.importing.engine.blocks import IMAGE, Block, Document, Paragraph, Run, Table
+from boucle.before.plans.importing.engine.outline import CONTENTS_LINE
 from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.core.errors import gettext_noop as _
 
@@ -22,7 +24,8 @@ MIN_WRAPPED_LENGTH = 55  # a shorter line ends its paragraph
 MARGIN_LINES = 2
 CELL = re.compile(r"\S+(?: {1,3}\S+)*")
 BULLET = re.compile(r"^\s*[•▪◦●■‣\uf0b7\uf0a7–-]\s+")
-LEADING_NUMBER = re.compile(r"^(\s*\d+[\d.]*[.)])\s+")
+LEADING_NUMBER = re.compile(r"^(\s*\d{1,2}(?:(?:\.\d{1,2})+\.?|[.)]))\s+")
+PUNCTUATION_GAP = re.compile(r"(?<=\S)\s+(?=[:;!?»])|(?<=«)\s+")
 TOO_LONG = _("This PDF is too long or too complex to import. Split it, or import the Word or ODT original.")
 SCANNED = _(
     "This PDF is a scan: its pages are images without text. Import the Word or ODT original, or run text recognition"
@@ -72,10 +75,20 @@ def _read_page(page: pypdf.PageObject, deadline: float) -> list[Run]:
     # Layout mode misses some embedded text; losing columns is better than losing words.
     text = spaced if len(_squeeze(spaced)) >= MIN_LAYOUT_SHARE * len(_squeeze(plain)) else plain
     fonts = {_squeeze(line.text): line for line in map(Paragraph, fragments.values())}
-    return [
-        Run(line, font.is_bold, font.size) if (font := fonts.get(_squeeze(line))) else Run(line)
-        for line in text.splitlines()
-    ]
+    return [_describe_line(line, fonts.get(_squeeze(line))) for line in text.splitlines()]
+
+
+def _describe_line(line: str, source: Paragraph | None) -> Run:
+    """Give a line its font, and mark with a tab each narrow gap between two separately positioned pieces of text."""
+    line = PUNCTUATION_GAP.sub(" ", line.replace("\t", " "))
+    if source is None:
+        return Run(line)
+    starts = set(accumulate(len(_squeeze(run.text)) for run in source.runs))
+
+    def mark(gap: re.Match[str]) -> str:
+        return "\t" + gap[0][1:] if len(_squeeze(line[: gap.start()])) in starts else gap[0]
+
+    return Run(re.sub(r"(?<=\S) {2,}", mark, line), source.is_bold, source.size)
 
 
 def _squeeze(text: str) -> str:
@@ -117,19 +130,26 @@ def _build_blocks(lines: Sequence[Run]) -> Iterator[Block]:
 
 def _read_table(lines: Sequence[Run], start: int) -> tuple[list[list[str]], int]:
     """Return the rows of the table that starts at this line, if any, and the index of the line after it."""
-    columns = [cell.start() for cell in _find_cells(lines[start])]
+    columns = _find_cells(lines[start])
     rows: list[list[str]] = []
     end = start
     for index in range(start, len(lines) if len(columns) > 1 else 0):
         cells = _find_cells(lines[index])
         if not cells:
             continue
+        is_heading = lines[index].size > lines[start].size + 1 > 1 or (
+            LEADING_NUMBER.match(lines[index].text) and len(cells) == 1 and lines[index].is_bold
+        )
+        if is_heading or CONTENTS_LINE.search(lines[index].text):
+            break
         row = [""] * len(columns)
-        for cell in cells:
-            at = min((abs(offset - cell.start()), at) for at, offset in enumerate(columns))[1]
+        for position, cell in enumerate(cells):
+            at = position if len(cells) == len(columns) else _find_column(cell, columns)
             row[at] = f"{row[at]} {' '.join(cell[0].split())}".strip()
-        is_continued = index == end and rows and (not row[0] or (len(cells) == 1 and cells[0].end() < columns[1]))
-        if is_continued and not lines[index].is_bold:
+        is_continued = (
+            index == end and rows and (not row[0] or (len(cells) == 1 and cells[0].end() < columns[1].start()))
+        )
+        if is_continued and (not lines[index].is_bold or not row[0]):
             rows[-1] = [f"{above} {below}".strip() for above, below in zip(rows[-1], row, strict=True)]
         elif len(cells) > 1:
             rows.append(row)
@@ -137,6 +157,12 @@ def _read_table(lines: Sequence[Run], start: int) -> tuple[list[list[str]], int]
             break
         end = index + 1
     return rows, end
+
+
+def _find_column(cell: re.Match[str], columns: Sequence[re.Match[str]]) -> int:
+    """Return the column that a cell lines up with, on the left or on the right."""
+    offsets = [min(abs(cell.start() - column.start()), abs(cell.end() - column.end())) for column in columns]
+    return offsets.index(min(offsets))
 
 
 def _find_cells(line: Run) -> list[re.Match[str]]:
