@@ -11,7 +11,7 @@ from django.urls import reverse
 
 from boucle.before.plans.enums import Content
 from boucle.before.plans.importing import preview
-from boucle.before.plans.models import Card, Plan, Refuge
+from boucle.before.plans.models import Card, Measure, Plan, Refuge
 from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.zones import engine
@@ -48,8 +48,10 @@ def test_a_copy_has_the_public_text_with_its_source_and_none_of_the_places(clien
     assert (copy.is_public, first.is_draft, first.staff_text, len(others)) == (False, True, "", 4)
     assert first.section.contribution.text == "Fermer la [à compléter]. Ouvrir la [à compléter]."
     assert (str(first.section), str(first.measures[0])) == ("Crue à [à compléter]", "Couvrir [à compléter]")
+    assert first.section.is_unreviewed_model
     assert plan.name in first.section.evidence
     assert [card.steps for card in Card.objects.filter(section__plan=copy)] == [["Aller [à compléter]"]]
+    assert Measure.objects.filter(section__plan=copy).count() == 2  # the section's, and the public card's step
     assert not Refuge.objects.filter(section__plan=copy).exists()
     assert client.get(reverse("plans:copy", args=[plan.territory.slug])).status_code == 403
 

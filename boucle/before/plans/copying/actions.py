@@ -40,6 +40,7 @@ def copy_plan(*, source: Plan, territory: Territory, user: User, name: str, form
     for placed in public.sections:
         above = above[: placed.depth - 1]
         above.append(copier.copy_section(placed, above[-1] if above else None))
+    plan.sections.update(is_model=True)  # marked, and left out of legal coverage, until reviewed
     introduction = copier.adapt(Plan, "introduction", source.introduction)
     return actions.update_plan(plan=plan, user=user, introduction=introduction)
 

@@ -98,7 +98,8 @@ def _format_styles() -> str:
     for name, (size, is_bold, indent) in flow.STYLES.items():
         outline = f'<w:outlineLvl w:val="{int(name[-1]) - 1}"/>' if name.startswith("Heading") else ""
         styles.append(
-            f'<w:style w:type="paragraph" w:styleId="{name}"><w:name w:val="{name.replace("Heading", "heading ")}"/>'
+            f'<w:style w:type="paragraph" w:default="{int(name == "Normal")}" w:styleId="{name}">'
+            f'<w:name w:val="{name.replace("Heading", "heading ")}"/>'
             f'<w:qFormat/><w:pPr>{"<w:keepNext/>" * is_bold}<w:spacing w:before="{280 * is_bold}" w:after="100"/>'
             f'<w:ind w:left="{indent * 20}"/>{outline}</w:pPr>'
             f'<w:rPr>{"<w:b/>" * is_bold}<w:sz w:val="{size * 2}"/></w:rPr></w:style>'
