@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
@@ -14,6 +15,8 @@ from boucle.foundation.territories.models import Territory, Within
 # Contributions of unpublished plans.
 CLOSED_SECTIONS = Q(section__plan__opened_at=None)
 CLOSED_NOTES = Q(note__section__plan__opened_at=None)
+UNPUBLISHED_SECTIONS = Q(contribution__state__in=[State.PROPOSED, State.RETURNED])
+APPROVED_SECTIONS = Q(contribution__state=State.PUBLISHED) | (UNPUBLISHED_SECTIONS & Q(reviewed_on__isnull=False))
 
 
 def _list_plans() -> QuerySet[Plan]:

@@ -11,9 +11,11 @@ from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.interview import actions, model_text
-from boucle.before.plans.law import checklists, coverage
+from boucle.before.plans.law import checklists, coverage, deadlines
+from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Card, Interview, Message, Person, Plan, Risk, Section
 from boucle.before.plans.printing import content, parts
+from boucle.before.plans.sections import summary
 from boucle.during.watch.workspace import engine as workspace_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms
@@ -127,6 +129,15 @@ def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
         "partial",
     ]
     assert count_printed_marks() == pcs.sections.count() - 2
+
+
+def test_an_approved_private_section_dates_the_print_and_falls_due_for_review(pcs: Plan) -> None:
+    assert content.load_plan_content(pcs, is_staff=True).revised_at is None
+    pcs.sections.filter(content="means").update(reviewed_on=clock.today() - timedelta(days=400))
+    assert content.load_plan_content(pcs, is_staff=True).revised_at is not None
+    assert get_verdicts(pcs)["means-own"] == "late" and summary.get_pending_work(pcs).late == 1
+    assert [b"Moyens" in deadlines.render_calendar(pcs, is_staff=each) for each in (True, False)] == [True, False]
+    assert reminders.send_reminders() == 1
 
 
 def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan) -> None:

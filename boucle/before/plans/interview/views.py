@@ -63,4 +63,6 @@ def _finish(request: HttpRequest, place: Territory) -> HttpResponseBase:
         messages.error(request, str(error))
         return redirect("plans:kept", place.slug)
     messages.success(request, _("Your draft plan is ready to activate and print. Only the crisis staff can see it."))
+    if "leaflet" in model_text.load(place.country):
+        messages.info(request, _("A draft DICRIM, to complete and publish, is also in your list of plans."))
     return redirect("plans:plan", plan.slug)

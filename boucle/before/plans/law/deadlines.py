@@ -15,7 +15,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import checklists, engine
 from boucle.before.plans.law.engine import ClockState, DatedMilestone, Status
 from boucle.before.plans.law.regimes import Clock
-from boucle.before.plans.models import Milestone, Plan, Regime, Section
+from boucle.before.plans.models import Milestone, Plan, Regime
 from boucle.foundation.core import clock
 
 STATUS_ORDER = (Status.LATE, Status.SOON, Status.AHEAD, Status.IDLE, Status.DONE)
@@ -123,7 +123,7 @@ def render_calendar(plan: Plan, *, is_staff: bool = False) -> bytes:
     component.add("x-published-ttl", timedelta(hours=12))
     for event in [
         *_list_deadline_events(plan),
-        *_list_review_events(plan),
+        *_list_review_events(plan, is_staff=is_staff),
         *_list_exercise_events(plan, is_staff=is_staff),
     ]:
         component.add_component(event)
@@ -143,13 +143,14 @@ def _list_deadline_events(plan: Plan) -> Iterator[Event]:
             )
 
 
-def _list_review_events(plan: Plan) -> Iterator[Event]:
-    for section in _list_published_sections(plan):
+def _list_review_events(plan: Plan, *, is_staff: bool) -> Iterator[Event]:
+    sections = plan.sections.filter(queries.APPROVED_SECTIONS) if is_staff else plan.sections.published()
+    for section in sections.select_related("contribution").order_by("contribution__review_on", "contribution"):
         contribution = section.contribution
-        if contribution.review_on is not None:
+        if (due_on := section.review_due_on) is not None:
             yield _build_event(
                 uid=f"section-{contribution.uid}",
-                on=contribution.review_on,
+                on=due_on,
                 title=_("Review: %(title)s") % {"title": contribution.title},
                 text="\n".join(part for part in (plan.name, section.holder) if part),
                 url=queries.build_section_url(contribution.reference),
@@ -170,11 +171,6 @@ def _list_exercise_events(plan: Plan, *, is_staff: bool) -> Iterator[Event]:
             url=queries.build_law_url(plan),
             stamp=exercise.written_at,
         )
-
-
-def _list_published_sections(plan: Plan) -> Iterable[Section]:
-    sections = plan.sections.published().select_related("contribution")
-    return sections.order_by("contribution__review_on", "contribution")
 
 
 def _get_dtstamp(plan: Plan, started_on: date | None) -> datetime:

@@ -4,10 +4,11 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import datetime
+from datetime import datetime, time
 from functools import cached_property
 
 from django.db.models import Q, QuerySet
+from django.utils import timezone
 
 from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import queries as entries_queries
@@ -54,6 +55,8 @@ class PlanContent:
     @property
     def revised_at(self) -> datetime | None:
         dates = [placed.section.contribution.verified_at for placed in self.sections]
+        approvals = filter(None, (placed.section.reviewed_on for placed in self.sections))
+        dates += [timezone.make_aware(datetime.combine(day, time(12))) for day in approvals]
         return max((date for date in dates if date), default=None)
 
     @property

@@ -160,11 +160,11 @@ class PendingWork:
 
 def get_pending_work(plan: Plan) -> PendingWork:
     sections = queries.list_sections().filter(plan=plan)
-    published = sections.published()
+    due_dates = [section.review_due_on for section in sections.filter(queries.APPROVED_SECTIONS)]
     return PendingWork(
         plan=plan,
         revisions=list(sections.filter(contribution__has_waiting_revision=True).order_by("contribution")),
-        drafts=sections.filter(contribution__state__in=[State.PROPOSED, State.RETURNED]).count(),
-        late=published.filter(contribution__review_on__lt=clock.today()).count(),
+        drafts=sections.filter(queries.UNPUBLISHED_SECTIONS, reviewed_on=None).count(),
+        late=sum(due_on < clock.today() for due_on in due_dates if due_on),
         notes=notes_queries.list_unanswered_notes(plan).count(),
     )

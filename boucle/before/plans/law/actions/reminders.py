@@ -70,15 +70,10 @@ def _list_due_clocks() -> Iterator[DueItem]:
 
 
 def _list_late_sections() -> Iterator[DueItem]:
-    sections = Section.objects.published().filter(contribution__review_on__lt=clock.today())
-    sections = sections.select_related("contribution", "plan", "keeper").order_by(
-        "contribution__review_on", "contribution"
-    )
-    for section in sections:
-        assert section.contribution.review_on is not None, "the filter says so"
-        yield DueItem(
-            section.plan, section.contribution.review_on, Stage.LATE, section.contribution.title, section=section
-        )
+    sections = Section.objects.filter(queries.APPROVED_SECTIONS).select_related("contribution", "plan", "keeper")
+    for section in sections.order_by("contribution__review_on", "contribution"):
+        if (due_on := section.review_due_on) and due_on < clock.today():
+            yield DueItem(section.plan, due_on, Stage.LATE, section.contribution.title, section=section)
 
 
 def _list_upcoming_exercises() -> Iterator[DueItem]:
