@@ -14,7 +14,7 @@ from boucle.before.plans.interview import actions, model_text
 from boucle.before.plans.law import checklists, coverage, deadlines
 from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Card, Interview, Message, Person, Plan, Risk, Section
-from boucle.before.plans.printing import content, parts
+from boucle.before.plans.printing import content, documents, packs, parts
 from boucle.before.plans.sections import summary
 from boucle.during.watch.workspace import engine as workspace_engine
 from boucle.foundation.accounts.models import User
@@ -117,6 +117,8 @@ def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
         return sum("non relu" in parts.build_section_part(placed).marks for placed in sections)
 
     assert set(get_verdicts(pcs).values()) == {"missing"} and count_printed_marks() == pcs.sections.count()
+    whole = content.load_plan_content(pcs, is_staff=True)
+    assert "non relu" in documents.build_pack_document(whole, packs.build_pack(whole, "Maire")).state
     review(pcs, "Moyens matériels", seen="99")
     assert not pcs.sections.exclude(reviewed_on=None).exists()
     following = pcs.sections.get(contribution__title="Réserve communale et bénévoles")
@@ -151,6 +153,7 @@ def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan)
     titles = Task.objects.filter(situation=activation.situation).values_list("title", flat=True)
     acts = Counter(act for act in workspace_engine.Act for title in titles if workspace_engine.matches(act, title))
     assert acts == dict.fromkeys(workspace_engine.Act, 1)
+    assert {trigger.phenomenon for trigger in activation.scenario.triggers.all()} == {"rain", "flood"}
     assert activation.recipients.get(contact__name="Anne Roy").roles == ["Maire", "Soutien à la population"]
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
 
-from django.db.models import Count, Max, Q, QuerySet
+from django.db.models import Count, F, Max, Q, QuerySet
 from django.urls import reverse
 
 from boucle.before.plans import registry
@@ -28,6 +28,8 @@ MAX_OFFERED_LESSONS = 60  # enough for five exercises
 
 MAX_RECENT_DEBRIEFS = 3
 INACTIVE_STATES = (State.ARCHIVED, State.WITHDRAWN, State.REJECTED)  # sections in these states are not binding
+# A section's own measures, then the steps of each of its action cards.
+MEASURE_ORDERING = ("section__position", "section", F("card__position").asc(nulls_first=True), "position", "id")
 ACTIVE_MEASURES = Q(is_retired=False) & ~Q(section__contribution__state__in=INACTIVE_STATES)
 
 
@@ -80,12 +82,12 @@ def find_activation_by_key(key: UUID | None) -> Activation | None:
 
 def list_active_measures(scenario: Scenario) -> QuerySet[Measure]:
     measures = scenario.measures.filter(ACTIVE_MEASURES).select_related("section__contribution")
-    return measures.order_by("section__position", "section", "position", "id")
+    return measures.order_by(*MEASURE_ORDERING)
 
 
 def list_measure_choices(plan: Plan) -> list[tuple[Section, list[Measure]]]:
     measures = Measure.objects.filter(ACTIVE_MEASURES, section__plan=plan).select_related("section__contribution")
-    return group_by_section(measures.order_by("section__position", "section", "position", "id"))
+    return group_by_section(measures.order_by(*MEASURE_ORDERING))
 
 
 def group_by_section(measures: Iterable[Measure]) -> list[tuple[Section, list[Measure]]]:

@@ -10,10 +10,10 @@ from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import scenarios
 from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import Content, Hazard
+from boucle.before.plans.enums import Content, Hazard, WarningLevel
 from boucle.before.plans.interview.draft import Draft
 from boucle.before.plans.law import checklists
-from boucle.before.plans.models import Inject, Interview, Measure, Person, Plan, Point, Section
+from boucle.before.plans.models import Inject, Interview, Measure, Person, Plan, Point, Scenario, Section, Trigger
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -99,7 +99,7 @@ def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
     card_steps = list(Measure.objects.filter(section__plan=plan, card__isnull=False))
     templates = {template.slug: template for template in Template.objects.all()}
     for code, hazard in draft.hazards.items():
-        fields = {"hazard": "" if code == Hazard.OTHER else code}
+        fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
         text = f"**Déclenchement.** {hazard['trigger']}"
         text += f"\n\n**Consignes à la population.** {hazard['advice']}" if "advice" in hazard else ""
         section = sections_actions.add_section(
@@ -118,7 +118,14 @@ def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
             template=templates.get(hazard.get("template")),
             **fields,
         )
-        Inject.objects.bulk_create(
-            Inject(scenario=scenario, minutes=minute, role=draft.get_role(role)["role"], title=title, expected=expected)
-            for minute, role, title, expected in hazard["injects"]
-        )
+        _add_injects_and_triggers(draft, scenario, hazard)
+
+
+def _add_injects_and_triggers(draft: Draft, scenario: Scenario, hazard: dict[str, Any]) -> None:
+    Inject.objects.bulk_create(
+        Inject(scenario=scenario, minutes=minute, role=draft.get_role(role)["role"], title=title, expected=expected)
+        for minute, role, title, expected in hazard["injects"]
+    )
+    Trigger.objects.bulk_create(
+        Trigger(scenario=scenario, level=WarningLevel.ORANGE, phenomenon=each) for each in hazard.get("warnings", ())
+    )

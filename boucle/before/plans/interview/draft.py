@@ -34,12 +34,15 @@ class Draft:
     def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
         channels, hazards = self.answers["equipment"]["channels"], self._named_hazards.values()
         rules = model_text.fill(model_text.load("shared")["channels"], terms)
+        services = model_text.load(self.territory.country)["services"]
+        missing = ", ".join(name for key, name in services.items() if not self.answers["contacts"][key])
         with translation.override("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
         return {
             "of_commune": model_text.prefix_with_de(self.territory.name),
             "meeting_place": self.answers["places"]["meeting"],
             "fallback_place": self.answers["places"]["fallback"] or MISSING,
+            "missing_numbers": f"[à compléter dans la liste, puis effacer cette ligne : {missing}]" if missing else "",
             "local_risks": self.answers["risks"]["local"],
             "hazards": ", ".join(hazard["name"].lower() for hazard in hazards),
             "advice": "\n\n".join(f"**{hazard['name']}.** {hazard['advice']}" for hazard in hazards),
@@ -79,7 +82,7 @@ class Draft:
             row = by_label.pop(risk.label.casefold(), None)
             if row is None:
                 rows.append(row := {"hazard": risk.hazard or Hazard.OTHER, "label": risk.label[:160]})
-            row.update(code=risk.code, source=source)
+            row |= {"code": risk.code, "source": source}
         return [row | {"territory": self.territory} for row in rows]
 
     def _list_sites(self) -> list[Row]:

@@ -118,7 +118,7 @@ class TeamForm(StepForm):
         }
         self.add_group(_("Members who have an account"), phones)
         for number in range(1, 8):
-            columns = {
+            columns: dict[str, forms.Field] = {
                 "name": _build_line(_("First name and surname"), 80),
                 "phone": PhoneField(label=_("Mobile phone"), required=False),
                 "email": EmailField(label=_("Email address"), max_length=254, required=False),

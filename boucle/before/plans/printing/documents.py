@@ -43,9 +43,12 @@ def _list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterat
 
 
 def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]:
-    return blocks.get_document_metadata(
+    metadata = blocks.get_document_metadata(
         whole_plan.plan, is_staff=whole_plan.is_staff, at=whole_plan.revised_at, url=url
     )
+    if any(placed.section.is_unreviewed_model for placed in whole_plan.sections):
+        metadata["state"] = _("Draft plan with unreviewed model text")
+    return metadata
 
 
 def build_section_document(whole_plan: PlanContent, placed: NumberedSection) -> Paper:
