@@ -37,6 +37,7 @@ class WatchConfig(AppConfig):
         danger_noted.connect(dispatch.ingest_task_note)
         unsolicited_received.connect(sms.ingest_sms)
         task_changed.connect(receivers.log_task_step)
+        task_changed.connect(workspace_tasks.cancel_unsent_if_refused)
         task_ended.connect(workspace_tasks.notify_cancellation)
         action_recorded.connect(receivers.log_action)
         _register_background_tasks()

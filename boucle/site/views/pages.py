@@ -21,6 +21,7 @@ GUIDES = {
     "resident": _("Guide for people who live here"),
     "referent": _("Guide for referents"),
     "coordinator": _("Guide for coordinators"),
+    "plans": _("Guide to emergency plans"),
     "crisis": _("Guide for the crisis cell"),
     "administrator": _("Guide for administrators"),
 }

@@ -10,6 +10,7 @@ from boucle.before.plans.models import Person
 from boucle.during.exchange.calls import actions as calls_actions
 from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import RegisterAccess, RegisteredPerson
+from boucle.during.watch.enums import Urgency
 from boucle.during.watch.models import Household, Shelter, Signal, Zone
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import sections
@@ -167,3 +168,11 @@ def test_a_team_reads_the_whole_message_and_its_refusal_leaves_the_emergency_una
     client.post(url, {"task": task.pk, "do": "begin"})
     assert not signal.tasks.get().is_refused
     assert "fuite de gaz" not in client.post(url, {"task": task.pk, "do": "finish"}, follow=True).text
+
+
+@pytest.mark.parametrize(
+    ("text", "count"), [("Un homme est tombé dans la rivière, il se noie", 1), ("Le préfet a appelé", 0)]
+)
+def test_a_log_note_that_suggests_danger_becomes_an_emergency(crew, mayor, text, count):
+    page = mayor.post(f"/room/{crew.room.pk}/log/?back=overview", {"uid": uuid4(), "text": text}, follow=True).text
+    assert Signal.objects.filter(urgency=Urgency.HIGH).count() == page.count("suivie comme une urgence") == count

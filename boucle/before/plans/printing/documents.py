@@ -119,7 +119,7 @@ def _build_task_row(pack_task: PackTask) -> tuple[str, str, str]:
     return (
         printing_parts.format_timing(pack_task.measure),
         printing_parts.format_measure(pack_task.measure),
-        pack_task.placed.number,
+        f"{pack_task.placed.number} {pack_task.placed.section.get_hazard_display()}".strip(),
     )
 
 

@@ -74,7 +74,7 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
     chain = [link for placed in whole_plan.sections if placed.entry_list for link in placed.entry_list.chain]
     return RolePack(
         role=name or str(Discipline(discipline).label),
-        tasks=sorted(tasks, key=lambda task: (task.measure.minutes is None, task.measure.minutes or 0)),
+        tasks=sorted(tasks, key=_get_task_order),
         cards=cards,
         messages=_list_messages(whole_plan, sections, disciplines),
         people=people,
@@ -83,6 +83,11 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
         lists=_list_resource_sections(whole_plan, sections, disciplines, f"{wanted} {text}"),
         sections=sections,
     )
+
+
+def _get_task_order(task: PackTask) -> tuple[str, bool, int]:
+    """Sort by hazard, starting with the tasks common to every crisis, then by deadline."""
+    return task.placed.section.hazard, task.measure.minutes is None, task.measure.minutes or 0
 
 
 def _is_for_role(row: Measure | Card, wanted: str) -> bool:

@@ -14,6 +14,7 @@ from boucle.during.watch.enums import CapMessageType, VerificationLevel
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.reports.figures import format_number
+from boucle.during.watch.reports.people import select_latest_callees
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.signals import queue
 from boucle.foundation.figures.engine.bars import BarChart, Series
@@ -115,11 +116,12 @@ def list_facts(situation: Situation) -> list[Fact]:
         return []
     page = reverse("watch:debrief", args=[room.pk])
     signals = room.signals.filter(merged_into=None)
+    denied = signals.filter(checks__target=VerificationLevel.DENIED).exclude(rung=VerificationLevel.CONFIRMED)
     alerts = PublicAlert.objects.filter(room=room, type=CapMessageType.ALERT).exclude(sent_at=None)
     facts = [
         Fact(_("Signals heard of in the crisis room"), signals.count(), "", page),
         Fact(_("Signals confirmed"), signals.filter(rung=VerificationLevel.CONFIRMED).count(), "", page),
-        Fact(_("Signals denied"), signals.filter(checks__target=VerificationLevel.DENIED).distinct().count(), "", page),
+        Fact(_("Signals denied"), denied.distinct().count(), "", page),
         Fact(_("Alerts published"), alerts.count(), "", reverse("watch:alerts", args=[room.pk])),
         Fact(_("Lines of the log"), room.last_line, "", page),
     ]
@@ -128,6 +130,9 @@ def list_facts(situation: Situation) -> list[Fact]:
         for delay in delays.measure_delays(room)
     ]
     facts += _list_shelter_facts(room)
+    if callees := list(select_latest_callees(room)):
+        facts.append(Fact(_("Vulnerable people to call"), len(callees), "", page))
+        facts.append(Fact(_("Of these, not known to be safe"), sum(not each.is_safe for each in callees), "", page))
     gap = delays.find_longest_gap(room.entries.values_list("happened_at", flat=True))
     if gap is not None:
         facts.append(Fact(_("Longest silence of the log"), gap.minutes, _("minutes"), page))

@@ -42,7 +42,9 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
     def write() -> None:
         draft = form.build_draft(core_attachments.clean_uploads(request.FILES.getlist("files")))
-        submit_entry(room=inside.room, draft=draft, user=inside.user, role=inside.role)
+        entry = submit_entry(room=inside.room, draft=draft, user=inside.user, role=inside.role)
+        if "back" in request.GET and inside.room.messages.filter(external_id=str(entry.uid)).exists():
+            messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
 
     if not form_actions.run_form_action(form, write):
         return _render_log(request, inside, form)

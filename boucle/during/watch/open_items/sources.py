@@ -107,10 +107,10 @@ def _build_task_item(task: Any) -> OpenItem:
     is_left_to_owner = task.situation.is_closed and has_daily_reminder and not task.has_signal
     if task.is_refused:
         status = _("could not be done, to be reassigned")
-    elif task.evidence:
-        status = _("probably done, to be confirmed")
     elif late_since:
         status = pgettext("task", "overdue")
+    elif task.evidence:
+        status = _("probably done, to be confirmed")
     else:
         status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
     return OpenItem(

@@ -229,7 +229,9 @@ def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[
     done = urlencode({"show": "done", "since": since.isoformat()})
     yield _build_figure("tasks.open", _("Tasks to do, or under way"), counts["open"], f"{page}?show=open")
     yield _build_figure("tasks.late", _("Late tasks"), counts["late"], f"{page}?show=late")
-    yield _build_figure("tasks.unowned", _("Tasks in nobody’s hands"), counts["unowned"], f"{page}?show=unowned")
+    yield _build_figure(
+        "tasks.unowned", _("Tasks not started, given only to a role"), counts["unowned"], f"{page}?show=unowned"
+    )
     yield _build_figure("tasks.done", _("Tasks newly done"), counts["done"], f"{page}?{done}")
 
 

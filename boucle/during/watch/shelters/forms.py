@@ -18,7 +18,9 @@ from boucle.foundation.territories.engine import points
 
 MAX_HOUSEHOLD_SIZE = 500  # a care home is checked in as one
 MAX_PAPER_LINES = 200
-PAPER_LINE = re.compile(r"(?P<name>[^;\t]+?)[\s,;]+(?P<size>[0-9]+) *(?:[;,\t](?P<rest>.*))?")
+PAPER_LINE = re.compile(
+    r"(?P<name>[^;\t]+?)[\s,;]+\(?(?P<size>[0-9]+) *(?:p(?:ers\w*)?\.?)?\)? *(?:[;,\t](?P<rest>.*))?"
+)
 PHONE_NUMBER = re.compile(r"\+?\d[\d ./]{7,}\d")
 ADDRESS = re.compile(rf"^(?:\d+\w*[\s,]+(?:bis |ter )?)?(?:{STREET_TYPES})\b")
 NO_AUTOCOMPLETE = {"autocomplete": "off"}  # the phone belongs to staff, and must not remember residents

@@ -35,8 +35,11 @@ class DecisionForm(forms.Form):
     )
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 
-    def __init__(self, *args: Any, said: list[MessageOption], has_reporters: bool, **options: Any) -> None:
+    def __init__(
+        self, *args: Any, said: list[MessageOption], has_reporters: bool, is_denial: bool, **options: Any
+    ) -> None:
         super().__init__(*args, **options)
+        self.fields["note"].is_conditional = is_denial  # type: ignore[attr-defined]  # read by site/field.html
         self.said = said
         messages = self.fields["messages"]
         assert isinstance(messages, forms.MultipleChoiceField)

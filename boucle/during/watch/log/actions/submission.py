@@ -1,4 +1,4 @@
-"""Submit a member's log entry. An urgent note also becomes a signal, so that somebody must follow it up."""
+"""Submit a member's log entry. A note that is urgent or suggests danger also becomes a signal, to be followed up."""
 
 from dataclasses import replace
 
@@ -9,6 +9,7 @@ from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import LogEntry, Room
 from boucle.during.watch.signals.actions import ingest
 from boucle.foundation.accounts.models import User
+from boucle.foundation.danger import detector
 
 
 @transaction.atomic
@@ -18,7 +19,9 @@ def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str
     entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
     # Other kinds stay open by themselves; a reply or an outgoing message needs no follow-up.
     is_news = entry.kind == EntryKind.NOTE and entry.direction != Direction.OUT and entry.settles_id is None
-    if (is_news or entry.room.situation.is_closed) and entry.priority == Priority.URGENT:
+    is_urgent = entry.priority == Priority.URGENT
+    is_alarming = is_news and not is_urgent and entry.signal_id is None and detector.may_be_in_danger(entry.text)
+    if is_alarming or (is_urgent and (is_news or entry.room.situation.is_closed)):
         message = ingest.MessageDraft(entry.text, Origin.LOG, entry.happened_at, str(entry.uid), is_urgent=True)
         ingest.ingest_messages(room=room, drafts=[message])
     return entry

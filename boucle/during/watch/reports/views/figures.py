@@ -23,7 +23,7 @@ MAX_ROWS = 300
 TASK_FILTERS = {
     "open": _("To do, or under way"),
     "late": pgettext_lazy("tasks", "Late"),
-    "unowned": _("In nobody’s hands"),
+    "unowned": _("Not started, given only to a role"),
     "done": pgettext_lazy("tasks", "Done"),
 }
 FICHE_FILTERS = {

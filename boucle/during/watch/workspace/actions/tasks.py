@@ -64,6 +64,13 @@ def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
         notify_by_sms(task=task, text=text, update=str(int(task.ended_at.timestamp())))
 
 
+def cancel_unsent_if_refused(*, task: Task, **kwargs: Any) -> None:
+    """Cancel the unsent assignment messages of a task that its team has returned."""
+    if task.is_refused:
+        enqueue.cancel_batch(batch=f"given:{task.uid}:")
+        messages_actions.cancel_unsent(prefix=f"given:{task.uid}:")
+
+
 def notify_by_sms(*, task: Task, text: str, update: str = "") -> None:
     """Send an SMS to the task's assignees who have no email, if an SMS gateway is configured.
 
