@@ -55,7 +55,7 @@ def test_a_search_leads_to_a_month_and_then_to_a_mail(page: Page, place: Territo
     page.get_by_role("button", name="Me prévenir").click()
     jobs.send_due()
     page.goto(link(str(mail.outbox[0].body)))
-    page.get_by_role("button", name="Oui, écrivez-moi").click()
+    page.get_by_role("button", name="Oui, je m’abonne").click()
     library.article(territory=place, title="La fontaine du marché")
     contributions.contribution(State.PUBLISHED, territory=place, title="Fontaine sans bibliothèque")
     search.work()

@@ -98,7 +98,7 @@ def read_lessons_in_exercise(page: Page, plan: Plan) -> None:
     """The exercise that is open shows what the last one taught, and what is still open."""
     activation = Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False)
     page.goto(f"/activations/{activation.pk}/board/")
-    expect(page.get_by_role("heading", name="Ce qu’on a appris, ce qui reste ouvert")).to_be_visible()
+    expect(page.get_by_role("heading", name="Enseignements et points en suspens")).to_be_visible()
     expect(page.get_by_role("link", name=TITLE)).to_be_visible()
     expect(page.get_by_text("encore ouvert").first).to_be_visible()
 
@@ -108,7 +108,7 @@ def plan_exercise(page: Page) -> None:
     row = Lesson.objects.select_related("contribution").get(contribution__title__startswith="Le dernier bus")
     page.goto(f"/l/{row.contribution.reference}/")
     page.get_by_role("link", name="Le mettre à l’épreuve dans un exercice").click()
-    page.get_by_role("button", name="Prévoir cet exercice").click()
+    page.get_by_role("button", name="Planifier cet exercice").click()
     expect(page.get_by_text("L’exercice est prévu le")).to_be_visible()
     page.goto(f"/l/{row.contribution.reference}/")
     expect(page.get_by_role("link", name="Un exercice le met à l’épreuve")).to_be_visible()

@@ -29,7 +29,7 @@ def read(page: Page, plan: Plan) -> None:
     """From the plan to a section, to what changed in it, to what falls with the water, to why."""
     page.goto(f"/t/{plan.shared_with.get().slug}/plans/")
     page.get_by_role("link", name=plan.name).click()
-    expect(page.get_by_text("Horloges légales")).to_be_visible()
+    expect(page.get_by_text("Échéances légales")).to_be_visible()
     page.locator(".whole").get_by_role("link", name=re.compile(f"4.3 {liege_basin.WATER_SECTION}")).click()
     expect(page.get_by_role("heading", name=f"4.3 {liege_basin.WATER_SECTION}")).to_be_visible()
     expect(page.locator(".changed del")).to_contain_text("trois heures de coupure")

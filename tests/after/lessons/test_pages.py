@@ -88,7 +88,7 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
 @pytest.mark.parametrize(
     ("at", "step", "form_data", "expected"),
     [
-        (Stage.OBSERVED, "analyse", {"title": "x", "happened": ""}, "Dites ce qui s’est passé"),
+        (Stage.OBSERVED, "analyse", {"title": "x", "happened": ""}, "Décrivez ce qui s’est passé"),
         (Stage.ANALYSED, "recommend", {"text": ""}, "Dites ce qui est recommandé"),
         (Stage.ANALYSED, "decide", {"verdict": "refused", "body": "Collège", "reason": ""}, "sans son motif"),
         (Stage.ANALYSED, "act", {"title": "x", "role": "y", "due": "2026-12-24"}, "Faites-le décider d’abord"),
@@ -258,7 +258,7 @@ def test_the_next_activation_shows_what_was_learnt_and_what_is_still_open(first:
     client = lesson_pages.client_for(coordinator)
     for address in (f"/activations/{second.pk}/board/", f"/plans/{plan.slug}/scenarios/{first.scenario_id}/"):
         page = lesson_pages.page(client, address)
-        assert "Ce qu’on a appris, ce qui reste ouvert" in page
+        assert "Enseignements et points en suspens" in page
         assert path(taught) in page
         assert path(hidden) not in page
         assert path(refused) not in page
@@ -309,7 +309,7 @@ def test_a_lesson_that_is_open_becomes_an_inject_of_the_next_exercise(first: Any
     page = lesson_pages.page(client, f"/plans/{plan.slug}/scenarios/{first.scenario_id}/")
     found = re.search(r'href="(/plans/[^"]*injects/[^"]*\?title=[^"]*)"', page)
     assert found is not None
-    assert "1 enseignement encore ouvert, à jouer" in page
+    assert "1 enseignement ouvert à tester" in page
     form = client.get(found[1].replace("&amp;", "&")).context["form"]
     assert form.initial["title"] == row.contribution.title
     assert form.initial["expected"] == row.next

@@ -58,7 +58,7 @@ def test_a_witness_is_emailed_when_a_lesson_closes_with_its_evidence(place: Terr
     row = create_lesson(place, Stage.VERIFIED, witness(place, may_quote=False), witness(place, email=""))
     (sent,) = list_sent_emails()
     assert sent.to == ["voisine@exemple.be"]
-    assert sent.subject == f"Ce que vous avez vu a changé quelque chose : « {row.contribution.title} »"
+    assert sent.subject == f"Votre témoignage a conduit à un changement : « {row.contribution.title} »"
     assert "Relevé du réservoir" in sent.body
     assert f"/l/{row.contribution.reference}/" in sent.body
     assert lessons.WORDS not in sent.body
@@ -74,7 +74,7 @@ def test_a_witness_is_emailed_when_a_lesson_closes_with_its_evidence(place: Terr
 def test_a_witness_is_emailed_why_a_lesson_was_rejected(place: Territory) -> None:
     create_lesson(place, Stage.REFUSED, witness(place))
     (sent,) = list_sent_emails()
-    assert sent.subject.startswith("Ce qu’est devenu votre témoignage")
+    assert sent.subject.startswith("Suite donnée à votre témoignage")
     assert "Deux groupes de plus coûtent 31 000 €." in sent.body
 
 

@@ -272,7 +272,7 @@ def test_activation_facts_are_provided_to_lessons() -> None:
         ("Faites à temps", 1),
         ("Faites en retard, ou en retard à la fin", 2),
         ("Abandonnées", 0),
-        ("De l’activation à la première case cochée", 12),
+        ("Délai entre l’activation et la première action terminée", 12),
         ("Événements joués", 1),
         ("Faites à temps\u00a0: Logistique", 1),
         ("Faites à temps\u00a0: Mairie", 0),

@@ -45,7 +45,7 @@ def test_an_activation_notifies_everybody_in_the_plan_at_once(mailoutbox: list[A
     scenario = plan_active_factories.scenario(plan)
     client.force_login(plans.manager(plan))
     asked = client.get(reverse("plans:activate", args=[plan.slug, scenario.pk])).content.decode()
-    assert "3 lettres partent aussitôt" in asked
+    assert "3 courriels sont envoyés aussitôt" in asked
     row = plan_active_factories.activation(scenario, nature=Nature.REAL, name="Coupure du 19 janvier")
     jobs.send_due()
     emails = {mail.to[0]: mail for mail in mailoutbox}
@@ -88,7 +88,7 @@ def test_a_pack_contains_the_contacts_and_resources_of_its_role() -> None:
         {part.title: repr(part.blocks) for part in documents.build_pack_document(whole, each).parts} for each in packed
     ]
     assert "Officier de garde" in printed[0]["Qui appeler"] and "garde@example.org" in printed[0]["Qui appeler"]
-    assert "Groupe n° 2" in printed[1]["Avec quoi travailler"]
+    assert "Groupe n° 2" in printed[1]["Moyens disponibles"]
 
 
 def test_an_access_is_logged_for_each_contact_printed_in_a_pack(client: Client) -> None:

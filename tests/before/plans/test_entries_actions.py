@@ -157,7 +157,7 @@ def test_an_entry_removed_meanwhile_cannot_be_edited(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, keeper = plan_entries.entry(section), plans.manager(section.plan)
     entries_actions.remove_entry(entry=type(entry)._default_manager.get(), user=keeper)
-    with pytest.raises(NotAllowedError, match="retiré cette ligne"):
+    with pytest.raises(NotAllowedError, match="retirée entre-temps"):
         entries_actions.update_entry(entry=entry, user=keeper, fields={"title": "Encore"})
 
 

@@ -138,4 +138,4 @@ def test_plans_of_one_basin_are_neighbours_and_others_are_not(plan: Plan) -> Non
 
 
 def test_an_empty_pool_explains_how_to_start(plan: Plan) -> None:
-    assert "Personne ne met rien en commun" in get("neighbours", plan).content.decode()
+    assert "Aucun moyen mutualisé" in get("neighbours", plan).content.decode()

@@ -121,9 +121,9 @@ def test_a_column_may_be_chosen(db: None) -> None:
 
 def test_an_unreadable_list_is_reported(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
-    with pytest.raises(NotAllowedError, match="Dites quelle colonne contient"):
+    with pytest.raises(NotAllowedError, match="Indiquez la colonne qui contient"):
         run_import(section, "Qui,Où\nPompiers,Liège\n")
-    with pytest.raises(NotAllowedError, match="rien en dessous"):
+    with pytest.raises(NotAllowedError, match="que la ligne d’en-tête"):
         run_import(section, "Fonction,Service\n")
     with pytest.raises(NotAllowedError, match="2000"):
         run_import(section, "Fonction,Service\n" + "Pompiers,Liège\n" * 2001)

@@ -32,14 +32,14 @@ def write(page: Page) -> None:
     page.get_by_role("link", name="Ajouter une ligne").click()
     axe.assert_accessible(page)
     page.get_by_role("button", name="Enregistrer", exact=True).click()
-    expect(page.get_by_role("alert")).to_contain_text("Dites de quelle fonction il s’agit")
+    expect(page.get_by_role("alert")).to_contain_text("Indiquez la fonction")
     for place, (function, rank, instead) in enumerate(LINES):
         page.locator("#id_function").fill(function)
         page.locator("#id_rank").fill(rank)
         if instead:
-            page.get_by_label("Remplace", exact=False).select_option(label=instead)
+            page.get_by_label("Suppléant de", exact=False).select_option(label=instead)
         page.get_by_label("Nom de la personne", exact=False).fill("Anne Inventée")
-        page.get_by_label("Son téléphone", exact=False).fill("06 00 00 00 01")
+        page.get_by_label("Téléphone de la personne", exact=False).fill("06 00 00 00 01")
         last = place == len(LINES) - 1
         page.get_by_role(
             "button", name="Enregistrer" if last else "Enregistrer et en ajouter une autre", exact=True
@@ -63,10 +63,10 @@ def look(page: Page) -> None:
 def dial(page: Page) -> None:
     page.get_by_role("button", name="Monter : Zone de secours").click()
     assert list(Person.objects.values_list("function", "rank"))[:2] == [("Zone de secours", 1), ("Bourgmestre", 2)]
-    page.get_by_role("button", name="Tout est encore vrai aujourd’hui").click()
-    page.get_by_role("button", name="Contacts vérifiés : l’écrire").click()
-    expect(page.get_by_role("status")).to_contain_text("ses contacts ont été vérifiés")
-    page.get_by_role("link", name="Qui a changé quoi").click()
+    page.get_by_role("button", name="Tout marquer comme vérifié").click()
+    page.get_by_role("button", name="Enregistrer la vérification des contacts").click()
+    expect(page.get_by_role("status")).to_contain_text("La vérification des contacts est enregistrée")
+    page.get_by_role("link", name="Historique des modifications").click()
     expect(page.get_by_role("main")).to_contain_text("ligne vérifiée")
     axe.assert_accessible(page)
     page.go_back()
@@ -82,7 +82,7 @@ def walk(page: Page, live_server: LiveServer, plan: Plan) -> None:
     address = f"/s/{section.contribution.reference}/entries/"
     sign_in(page, live_server, plans.manager(plan))
     page.goto(address)
-    expect(page.get_by_role("main")).to_contain_text("qui l’on appelle")
+    expect(page.get_by_role("main")).to_contain_text("personnes à appeler")
     write(page)
     look(page)
     dial(page)

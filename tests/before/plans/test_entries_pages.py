@@ -108,38 +108,38 @@ def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) 
 @pytest.mark.parametrize(
     ("content", "wrong", "sentence"),
     [
-        (Content.RISKS, {"label": ""}, "Dites quel est le risque."),
+        (Content.RISKS, {"label": ""}, "Indiquez le risque."),
         (Content.RISKS, {"territory": "999999"}, "Sélectionnez un choix valide."),
-        (Content.STAKES, {"name": ""}, "Donnez-lui un nom."),
+        (Content.STAKES, {"name": ""}, "Indiquez un nom."),
         (Content.STAKES, {"variety": ""}, "Choisissez un type."),
         (
             Content.STAKES,
             {"variety": "vulnerable", "is_open": "on"},
-            "n’est jamais montré au public : la loi le ferme.",
+            "n’est jamais public : la loi l’interdit.",
         ),
-        (Content.STAKES, {"variety": "priority", "is_open": "on"}, "n’est jamais montré au public : la loi le ferme."),
-        (Content.STAKES, {"point": "là-bas"}, "Ce n’est pas un point"),
+        (Content.STAKES, {"variety": "priority", "is_open": "on"}, "n’est jamais public : la loi l’interdit."),
+        (Content.STAKES, {"point": "là-bas"}, "Position non valide"),
         (Content.STAKES, {"contact_email": "anne"}, "adresse"),
-        (Content.DIRECTORY, {"function": ""}, "Dites de quelle fonction il s’agit"),
+        (Content.DIRECTORY, {"function": ""}, "Indiquez la fonction"),
         (Content.DIRECTORY, {"rank": "0"}, "L’ordre d’alerte commence à 1."),
         (Content.MEANS, {"name": ""}, "Dites ce que c’est"),
-        (Content.MEANS, {"quantity": "0"}, "Il y en a au moins un, ou il n’y a pas de ligne."),
-        (Content.MEANS, {"quantity": "0"}, "Il y en a au moins un, ou il n’y a pas de ligne."),
+        (Content.MEANS, {"quantity": "0"}, "La quantité doit être d’au moins 1."),
+        (Content.MEANS, {"quantity": "0"}, "La quantité doit être d’au moins 1."),
         (
             Content.MEANS,
             {"ownership": "private", "is_open": "on"},
             "Les moyens privés ne sont jamais montrés au public",
         ),
-        (Content.REFUGES, {"name": ""}, "Donnez un nom au lieu."),
+        (Content.REFUGES, {"name": ""}, "Indiquez le nom du lieu."),
         (Content.REFUGES, {"hours_without_power": "2000"}, "Les heures vont de 0 à 1440"),
-        (Content.CARDS, {"steps": ""}, "Écrivez au moins une étape."),
-        (Content.CARDS, {"role": ""}, "Dites de qui est cette fiche."),
+        (Content.CARDS, {"steps": ""}, "Saisissez au moins une étape."),
+        (Content.CARDS, {"role": ""}, "Indiquez le rôle concerné par cette fiche."),
         (Content.CARDS, {"steps": "Ouvrir\n" * 41}, "40 étapes au plus : faites deux fiches."),
         (Content.CARDS, {"steps": "a" * 301}, "est trop long : 300 signes au plus."),
-        (Content.MESSAGES, {"title": ""}, "Donnez un titre au message."),
-        (Content.MESSAGES, {"text": ""}, "Écrivez le message, ou remplissez ses cinq parties."),
+        (Content.MESSAGES, {"title": ""}, "Indiquez le titre du message."),
+        (Content.MESSAGES, {"text": ""}, "Saisissez le message, ou remplissez ses cinq parties."),
         (Content.RESERVE, {"name": ""}, "Donnez un nom au groupe."),
-        (Content.RETURN, {"title": ""}, "Dites ce qui est fait."),
+        (Content.RETURN, {"title": ""}, "Indiquez l’action à mener."),
     ],
 )
 def test_errors_are_displayed_beside_their_field(
@@ -203,7 +203,7 @@ def test_an_entry_of_another_section_returns_404(db: None) -> None:
 
 def test_a_text_section_lists_nothing(db: None) -> None:
     section = plans.section()
-    assert "Cette section n’est que du texte" in page_text(manager_client(section).get(section_url(section)))
+    assert "Cette section ne contient que du texte" in page_text(manager_client(section).get(section_url(section)))
     assert manager_client(section).get(section_url(section, "entry_add")).status_code == 404
 
 
@@ -279,12 +279,12 @@ def test_a_dialled_directory_is_recorded_as_verified(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     plan_entries.entry(section)
     client = manager_client(section)
-    assert "Contacts vérifiés : l’écrire" not in page_text(client.get(section_url(section)))
+    assert "Enregistrer la vérification des contacts" not in page_text(client.get(section_url(section)))
     client.post(section_url(section, "entries_check"))
-    assert "Contacts vérifiés : l’écrire" in page_text(client.get(section_url(section)))
+    assert "Enregistrer la vérification des contacts" in page_text(client.get(section_url(section)))
     client.post(section_url(section, "contacts_verified"))
     assert [milestone.type for milestone in Milestone.objects.all()] == ["contacts"]
-    assert "Contacts vérifiés : l’écrire" not in page_text(client.get(section_url(section)))
+    assert "Enregistrer la vérification des contacts" not in page_text(client.get(section_url(section)))
 
 
 def test_save_and_add_another_returns_an_empty_form(db: None) -> None:

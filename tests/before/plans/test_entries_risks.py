@@ -73,8 +73,8 @@ def test_each_skipped_row_has_a_reason(section: Section) -> None:
     assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.SKIPPED] == [
         "Cette commune est hors des territoires du plan.",
         "« 999 » n’est pas un code de la liste des risques.",
-        "« 99999 » n’est pas une commune que Boucle connaît.",
-        "Aucune commune n’est nommée.",
+        "Commune « 99999 » inconnue.",
+        "Aucune commune n’est indiquée.",
     ]
 
 
@@ -145,7 +145,7 @@ def test_belgium_is_reported_as_having_no_national_list(section: Section) -> Non
         run_import(section)
     Territory.objects.filter(pk=section.plan.territory_id).update(country="CH")
     section.plan.territory.refresh_from_db()
-    with pytest.raises(NotAllowedError, match="ne connaît pas de liste nationale"):
+    with pytest.raises(NotAllowedError, match="Aucune liste nationale"):
         run_import(section)
 
 

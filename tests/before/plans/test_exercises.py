@@ -80,7 +80,7 @@ def test_an_exercise_is_planned_by_a_form_beside_the_deadline_that_requires_it(p
     row = Exercise.objects.get()
     assert (row.title, row.on, row.scenario, row.is_open) == ("Un soir de froid", SPRING, scenario, True)
     text = page("scenarios", plan, client)
-    assert ("18 mars 2027" in text, scenario.name in text, "dans le calendrier de tous" in text) == (True, True, True)
+    assert ("18 mars 2027" in text, scenario.name in text, "dans le calendrier public" in text) == (True, True, True)
 
 
 def test_an_invalid_form_shows_errors_and_preserves_the_input(plan: Plan) -> None:
@@ -202,6 +202,6 @@ def test_a_past_exercise_awaits_its_recorded_date_then_disappears(plan: Plan) ->
     row = planned(plan)
     with clock.freeze(datetime(2027, 3, 20, 11, tzinfo=UTC)):
         assert activation_queries.list_overdue_exercises(plan) == [row]
-        assert "son jour est passé" in page("scenarios", plan, manager_client(plan))
+        assert "date dépassée" in page("scenarios", plan, manager_client(plan))
         plan_law_factories.fact(plan, MilestoneType.EXERCISED, SPRING)
         assert activation_queries.list_overdue_exercises(plan) == []

@@ -53,9 +53,9 @@ def test_the_exercise_leader_turns_automatic_playback_on_and_off(client: Client)
     activation = plan_active_factories.activation(scenario)
     client.force_login(plans.manager(scenario.plan))
     address = f"/activations/{activation.pk}/injects/"
-    assert "Laisser chacun arriver à sa minute" in client.get(address).content.decode()
+    assert "Jouer automatiquement" in client.get(address).content.decode()
     page = client.post(f"{address}alone/", {"alone": "1"}, follow=True).content.decode()
-    assert "Les jouer moi-même" in page and injects.play_due_injects() == 1
+    assert "Jouer manuellement" in page and injects.play_due_injects() == 1
     client.force_login(accounts.stranger())
     assert client.post(f"{address}alone/", {"alone": "0"}).status_code in {403, 404}
 
@@ -102,7 +102,7 @@ def test_a_chronology_becomes_injects_once(client: Client) -> None:
     assert (first.minutes, first.title, last.minutes) == (0, "L’eau monte", 60)
     assert first.text.endswith("RTBF")
     assert "Il faut deux colonnes" in send("Nom;Rue\nA;B\n")
-    assert "Aucune ligne n’a de jour lisible" in send("Date;Fait\nun jour;Il pleut\n")
+    assert "Aucune ligne n’a de date valide" in send("Date;Fait\nun jour;Il pleut\n")
 
 
 @pytest.mark.shared

@@ -36,10 +36,10 @@ def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
 def choose_a_list(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
     page.get_by_role("link", name="Choisir une liste").click()
-    page.get_by_role("button", name="Prendre cette liste").click()
+    page.get_by_role("button", name="Utiliser cette liste").click()
     expect(page.get_by_role("alert")).to_contain_text("Choisissez une liste.")
     page.get_by_label("Liste et version").select_option("pgui:2019-07-07")
-    page.get_by_role("button", name="Prendre cette liste").click()
+    page.get_by_role("button", name="Utiliser cette liste").click()
     expect(page.get_by_role("status")).to_contain_text("Le plan répond à la liste PGUI.")
     expect(page.get_by_text("0 point sur 38 est couvert, 38 manquent")).to_be_visible()
 
@@ -55,10 +55,10 @@ def tag_a_section(page: Page) -> None:
 
 
 def write_a_date(page: Page) -> None:
-    page.get_by_role("link", name="Noter une date").click()
+    page.get_by_role("link", name="Enregistrer une date").click()
     page.get_by_label("Ce qui s’est passé").select_option("contacts")
     page.get_by_label("Quand").fill(str(clock.today() - timedelta(days=170)))
-    page.get_by_role("button", name="Noter cette date").click()
+    page.get_by_role("button", name="Enregistrer cette date").click()
     expect(page.get_by_role("complementary")).to_contain_text("Vérifier les contacts, deux fois par an")
     expect(page.get_by_role("complementary")).to_contain_text("dans ")
 

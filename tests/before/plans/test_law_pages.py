@@ -81,7 +81,7 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
 
 def test_a_plan_without_a_checklist_shows_a_notice() -> None:
     page = read(plans_factories.plan())
-    assert "Ce plan n’a pas encore dit à quelle liste légale il répond." in page
+    assert "Aucune liste légale n’est encore associée à ce plan." in page
     assert "csrfmiddlewaretoken" not in page
 
 
@@ -141,7 +141,7 @@ def test_a_plan_stays_on_its_version_and_shows_that_another_is_in_force() -> Non
     plan = plan_law_factories.plan_with_checklist(code="pcs", version=plan_law_factories.PCS[1])
     page = read(plan)
     assert "Le plan répond à la version du 22 juin 2022. Une autre est en vigueur depuis le 10 décembre 2022." in page
-    assert "2 points s’ajoutent" in page and "1 point est dit autrement" in page
+    assert "2 points s’ajoutent" in page and "1 point est reformulé" in page
     assert "sont couverts" not in page and "0 point sur 35 est couvert" in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) not in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) in read(plan, client_for(plans_factories.manager(plan)))
@@ -198,7 +198,7 @@ def test_clocks_show_the_time_left_and_what_is_late(plan: Plan) -> None:
 
 def test_a_clock_without_its_date_shows_which_one_it_needs() -> None:
     page = read(plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST))
-    assert "Elle part d’une date qui n’est pas encore notée" in page
+    assert "Elle dépend d’une date non renseignée" in page
 
 
 def test_in_belgium_the_yearly_exercise_is_mandatory_and_the_debrief_date_advised(plan: Plan) -> None:
@@ -226,7 +226,7 @@ def test_a_manager_chooses_a_checklist(bare_plan: Plan) -> None:
     ("chosen", "sentence"),
     [
         ("", "Choisissez une liste."),
-        ("pcs", "Choisissez une liste avec le jour de sa version."),
+        ("pcs", "Choisissez une liste et la date de sa version."),
         ("psc:2022-12-10", "Aucune liste légale ne s’appelle ici « psc ». Celles que l’on connaît : DICRIM, PCS"),
         ("pcs:2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020. Ses versions : 16 septembre 2005"),
     ],
@@ -272,7 +272,10 @@ def test_a_version_that_this_installation_lost_can_be_left(bare_plan: Plan) -> N
     plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
     client = client_for(plans_factories.manager(plan))
     page = client.get(plan_url(plan, "law_version", "pcs", NEWEST)).content.decode()
-    assert insert_no_break_spaces("La version du plan n’est plus connue ici : il n’y a rien à comparer.") in page
+    assert (
+        insert_no_break_spaces("La version suivie par le plan n’est plus disponible : la comparaison est impossible.")
+        in page
+    )
     assert (
         "La liste PCS n’a pas de version du 1 janvier 2020." in client.get(plan_url(plan, "law_lists")).content.decode()
     )
@@ -298,7 +301,7 @@ def test_a_manager_records_a_date_and_removes_it() -> None:
     sent = {"type": "adopted", "on": "2024-03-01", "note": "arrêté inventé"}
     answer = client.post(plan_url(plan, "law_dates"), sent, follow=True)
     page = answer.content.decode()
-    assert "La date est notée" in page and "arrêté inventé" in page
+    assert "La date est enregistrée" in page and "arrêté inventé" in page
     (fact,) = plan.milestones.all()
     client.post(plan_url(plan, "law_date_remove", fact.pk))
     client.post(plan_url(plan, "law_date_remove", fact.pk))
@@ -440,7 +443,7 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     section = plan_law_factories.tagged(plans_factories.section(plan), "risks-overview", part=("alert-procedure",))
     with django_assert_num_queries(3):
         of_plan = render_to_string("plans/law/covered.html", {"plan": plan})
-    assert "1 point sur 38 est couvert, 36 manquent" in of_plan and "Ce qu’elle couvre dans la loi" not in of_plan
+    assert "1 point sur 38 est couvert, 36 manquent" in of_plan and "Obligations légales couvertes" not in of_plan
     with django_assert_num_queries(5):
         of_section = render_to_string("plans/law/covered.html", {"plan": plan, "section": section})
     assert "Qui alerte qui, dans quel ordre (en partie)" in of_section and points_url(section) not in of_section

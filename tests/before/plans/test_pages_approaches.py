@@ -47,7 +47,7 @@ def test_the_four_approaches_are_displayed_side_by_side_on_one_grid(client: Clie
         "Par le laboratoire vivant",
     ]
     rows = re.findall(r'<tr><th scope="row">([^<]+)</th><td>', html)[:6]
-    assert rows == ["Les enjeux", "Qui participe", "Comment ça marche", "Comment ça change", "Les plus", "Les moins"]
+    assert rows == ["Enjeux", "Qui participe", "Comment ça marche", "Évolution", "Avantages", "Inconvénients"]
     english = client.get(approaches_url(plan), headers={"accept-language": "en"}).content.decode()
     assert "By the living lab" in english
 
@@ -84,11 +84,11 @@ def test_a_forged_cookie_is_another_person(plan: Plan) -> None:
 def test_four_people_are_not_shown_and_five_are(plan: Plan) -> None:
     people(plan, 4)
     html = plan_pages.page(plan_pages.client_for(), approaches_url(plan))
-    assert "Rien n’est montré tant que 5 personnes" in html
+    assert "ne s’affiche qu’à partir de 5 réponses" in html
     assert '<svg class="chart' not in html
     people(plan, 5)
     html = plan_pages.page(plan_pages.client_for(), approaches_url(plan))
-    assert "Ce plan se fait plutôt du bas vers le haut et avance plutôt en boucle : c’est l’avis médian de 5" in html
+    assert "Ce plan se fait plutôt ascendante et avance plutôt en boucle : c’est l’avis médian de 5" in html
     table = re.findall(r'<tr><th scope="row">Par la norme</th>(.*?)</tr>', html)[-1]
     assert re.findall(r">([^<]+)</td>", table) == ["5", "-60", "-70 à -50", "-50", "-50 à -50"]
     hidden = re.findall(r'<tr><th scope="row">Par le laboratoire vivant</th>(.*?)</tr>', html)[-1]
@@ -123,7 +123,7 @@ def test_a_plan_follows_one_approach_whose_steps_become_one_draft(plan: Plan) ->
         plan_pages.client_for(), approaches_url(plan)
     )
     answer = client.post(f"{approaches_url(plan)}choose/", {"way": "rien"}, follow=True)
-    assert "Choisissez l’une des quatre façons de planifier." in answer.content.decode()
+    assert "Choisissez l’une des quatre méthodes de planification." in answer.content.decode()
 
 
 def test_nobody_else_chooses_for_a_plan(plan: Plan) -> None:

@@ -62,7 +62,7 @@ def test_a_plan_is_changed_and_opened(plan: Plan) -> None:
     page = plan_pages.page(client, f"/plans/{closed.slug}/change/")
     assert closed.name in page
     client.post(f"/plans/{closed.slug}/change/", {"name": "Un autre nom", "introduction": "", "shared_with": ""})
-    assert "L’ouvrir au public" in plan_pages.page(client, f"/plans/{closed.slug}/open/")
+    assert "Rendre public" in plan_pages.page(client, f"/plans/{closed.slug}/open/")
     closed.refresh_from_db()
     assert not closed.is_public, "a question opens nothing"
     client.post(f"/plans/{closed.slug}/open/")
@@ -174,7 +174,7 @@ def test_a_section_is_added_below_another_once(plan: Plan) -> None:
 @pytest.mark.parametrize(
     ("changes", "sentence"),
     [
-        ({"title": ""}, "Donnez un titre à la section."),
+        ({"title": ""}, "Indiquez le titre de la section."),
         ({"keeper": "personne@bron.example"}, "Personne n’a de compte avec l’adresse « personne@bron.example »"),
         ({"review_months": 61}, "60"),
         ({"parent": "999999"}, "999999"),
@@ -234,7 +234,7 @@ def test_a_section_owner_proposes_a_version_and_the_coordinators_decide(plan: Pl
         plan_pages.client_for(), f"/s/{section.contribution.reference}/"
     )
     seen = plan_pages.page(coordinator(plan), f"/s/{section.contribution.reference}/")
-    assert "Une version attend la coordination" in seen
+    assert "Une version est en attente de validation" in seen
     desk = plan_pages.page(coordinator(plan), f"/moderation/{section.contribution.reference}/")
     assert ">70 minutes." in desk
     last = section.contribution.transitions.order_by("-number").first()
@@ -278,7 +278,7 @@ def test_a_button_pressed_on_an_old_page_does_nothing(plan: Plan) -> None:
 def test_no_route_publishes_a_section_of_a_private_plan(plan: Plan) -> None:
     closed = plans.plan(plan.territory, user=plans.manager(plan), is_open=False)
     draft = plans.draft(closed)
-    with pytest.raises(NotAllowedError, match="Ouvrez d’abord le plan au public"):
+    with pytest.raises(NotAllowedError, match="Rendez d’abord le plan public"):
         sections_actions.publish_section(section=draft, user=plans.manager(plan))
     coordinator(plan).post(f"/moderation/{draft.contribution.reference}/decide/", {"verb": "publish", "seen": 1})
     draft.contribution.refresh_from_db()
@@ -328,7 +328,7 @@ def test_each_staff_text_version_is_stored_and_a_stale_edit_is_rejected(plan: Pl
     answer = client.post(section_url(section, "staff-text"), {"text": "Clé perdue.", "seen": 1})
     html = answer.content.decode().replace("\xa0", " ")
     assert answer.status_code == 422
-    assert "Quelqu’un a écrit une autre version entre-temps" in html
+    assert "Une autre version a été enregistrée entre-temps" in html
     assert "Clé perdue.</textarea>" in html
     assert '<del><span class="unseen">retiré : </span>Clé au dépôt.</del>' in html
 
@@ -352,7 +352,7 @@ def test_measures_are_added_changed_put_in_order_and_retired(plan: Plan) -> None
     client.post(f"{path}retire/", {"do": "return"})
     assert not Measure.objects.get(pk=last.pk).is_retired
     answer = client.post(section_url(section, "measures"), {"title": "", "role": "", "detail": "Comment faire"})
-    assert (answer.status_code, "Dites quel rôle le fait." in answer.content.decode()) == (422, True)
+    assert (answer.status_code, "Indiquez le rôle responsable." in answer.content.decode()) == (422, True)
 
 
 def test_a_measure_of_another_section_is_not_found(plan: Plan) -> None:

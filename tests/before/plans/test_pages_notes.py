@@ -84,13 +84,13 @@ def test_a_proposed_rewrite_is_prefilled_with_the_section_text(section: Section)
 @pytest.mark.parametrize(
     ("part", "changes", "sentence"),
     [
-        ("annotate", {"text": " "}, "Dites en quelques mots ce qu’il faut savoir, ou changer."),
+        ("annotate", {"text": " "}, "Indiquez brièvement votre remarque ou la modification souhaitée."),
         ("annotate", {"consent": ""}, "Cochez cette case"),
         ("annotate", {"email": "pas une adresse"}, "adresse"),
         ("annotate", {"website": "http://spam.example"}, "Un champ que les gens ne voient pas a été rempli."),
         ("annotate", {"speaker": "robot"}, "robot"),
-        ("propose", {"proposed": plan_pages.TEXT}, "Le texte est resté le même"),
-        ("propose", {"proposed": ""}, "Écrivez le texte comme il devrait être."),
+        ("propose", {"proposed": plan_pages.TEXT}, "Le texte est inchangé"),
+        ("propose", {"proposed": ""}, "Saisissez le texte que vous proposez."),
     ],
 )
 def test_an_invalid_note_shows_errors_and_preserves_the_input(
@@ -141,7 +141,7 @@ def test_a_referent_reads_the_section_the_passage_and_the_difference(section: Se
     queue = plan_pages.page(desk, "/moderation/")
     assert made.contribution.title in queue
     html = plan_pages.page(desk, f"/moderation/{made.contribution.reference}/")
-    assert "La section dont elle parle" in html
+    assert "Section concernée" in html
     assert '<ins><span class="unseen">ajouté : </span>70 minutes.' in html
     assert f"Eau potable ({section.contribution.reference})" in html
     last = {"verb": "publish", "seen": 1}
@@ -253,7 +253,7 @@ def test_an_adopted_change_becomes_the_next_section_version_with_a_link(section:
     link = Link.objects.get()
     assert (link.source, link.target, link.type) == (note.contribution, section.contribution, LinkType.CHANGES)
     html = plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
-    assert ["Reprise" in html, "La section le dit maintenant" in html, "Merci." in html] == [True, True, True]
+    assert ["Reprise" in html, "Nouveau texte de la section" in html, "Merci." in html] == [True, True, True]
     beside = plan_pages.page(plan_pages.client_for(), f"/s/{section.contribution.reference}/")
     assert "D’après une note : « Mesuré mardi. »" in beside
     assert client.get(path).status_code == 302
@@ -272,7 +272,7 @@ def test_a_note_is_adopted_into_another_section_and_both_pages_show_it(section: 
     page = client.get(f"{path}?into={other.contribution.reference}")
     form = page.context["form"]
     assert (form["title"].value(), form["text"].value()) == ("Ravitaillement", "La citerne attend au dépôt.")
-    assert "Le texte qui était proposé" in page.content.decode()
+    assert "Texte proposé à l’origine" in page.content.decode()
     text = "La citerne part une heure avant la coupure."
     sent = plan_pages.build_section_data(other, text=text, why=form["why"].value(), answer="Merci.")
     answer = client.post(f"{path}?into={other.contribution.reference}", sent)
@@ -288,7 +288,10 @@ def test_a_note_is_adopted_into_another_section_and_both_pages_show_it(section: 
     there = plan_pages.page(stranger, f"/s/{other.contribution.reference}/").replace("\xa0", " ")
     output = plan_pages.page(stranger, f"/n/{note.contribution.reference}/").replace("\xa0", " ")
     assert "reprise dans « Ravitaillement »" in own
-    assert ("Repris d’ailleurs" in there, f"Écrite à propos de « {section.contribution.title} »" in there) == (
+    assert (
+        "Notes reprises d’autres sections" in there,
+        f"Écrite à propos de « {section.contribution.title} »" in there,
+    ) == (
         True,
         True,
     )
@@ -324,7 +327,10 @@ def test_an_adopted_note_does_not_name_a_source_section_that_is_now_private(sect
     sections_actions.archive_section(section=section, user=plans.manager(section.plan))
     assert title not in plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
     there = plan_pages.page(plan_pages.client_for(), f"/s/{other.contribution.reference}/")
-    assert ("Repris d’ailleurs" in there, f"Écrite à propos de « {title} »" in there.replace("\xa0", " ")) == (
+    assert (
+        "Notes reprises d’autres sections" in there,
+        f"Écrite à propos de « {title} »" in there.replace("\xa0", " "),
+    ) == (
         True,
         False,
     )
@@ -341,7 +347,7 @@ def test_a_note_adopted_by_a_section_owner_awaits_the_coordinators(section: Sect
         True,
     )
     html = plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
-    assert "Ses mots sont dans une version qui attend la coordination." in html
+    assert "Son texte figure dans une version en attente de validation." in html
 
 
 def test_a_stale_adoption_changes_nothing(section: Section) -> None:
@@ -376,7 +382,7 @@ def test_notes_are_exported_with_their_outcome(section: Section) -> None:
 def test_notes_that_wait_for_an_answer_are_listed_the_oldest_first(section: Section) -> None:
     client = plan_pages.client_for(plans.manager(section.plan))
     path = f"/plans/{section.plan.slug}/notes/"
-    assert "Chaque note a sa réponse" in plan_pages.page(client, path)
+    assert "Toutes les notes ont reçu une réponse" in plan_pages.page(client, path)
     first, second = plan_pages.note(section, text="La première."), plan_pages.note(section, text="La seconde.")
     html = plan_pages.page(client, path)
     assert html.index(first.contribution.title) < html.index(second.contribution.title)

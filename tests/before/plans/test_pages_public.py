@@ -39,7 +39,7 @@ def page_text(html: str) -> str:
 def test_a_territory_without_a_plan_shows_an_empty_state(client: Client) -> None:
     place = open_place()
     html = plan_pages.page(client, f"/t/{place.slug}/plans/")
-    assert "Aucun plan n’est encore ouvert au public ici" in html
+    assert "Aucun plan n’est encore public ici" in html
     assert plan_pages.page(client, "/t/nulle-part/plans/", 404)
 
 

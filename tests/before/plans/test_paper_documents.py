@@ -226,7 +226,7 @@ def test_document_labels_are_in_the_language_of_the_reader(plan: Plan) -> None:
 
 def test_the_full_plan_includes_its_legal_coverage(plan: Plan) -> None:
     last = documents.build_plan_document(printing_content.load_plan_content(plan, is_staff=False)).parts[-1]
-    assert last.title == "Ce que demande la loi"
+    assert last.title == "Obligations légales"
     assert [block.kind for block in last.blocks] == ["prose", "table"]
 
 

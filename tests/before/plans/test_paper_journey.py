@@ -26,8 +26,8 @@ def save_offline_copy(page: Page, live_server: LiveServer, plan: Plan) -> None:
     sign_in(page, live_server, plans.manager(plan))
     page.goto(f"/plans/{plan.slug}/offline/")
     expect(page.get_by_role("status")).to_contain_text("Aucune copie de ce plan")
-    page.get_by_role("button", name="Garder une copie sur cet appareil").click()
-    expect(page.get_by_role("status")).to_contain_text("Elle garde les coordonnées jusqu’au")
+    page.get_by_role("button", name="Enregistrer une copie sur cet appareil").click()
+    expect(page.get_by_role("status")).to_contain_text("Les coordonnées y sont conservées jusqu’au")
 
 
 def becomes_true(page: Page, expression: str) -> bool:
@@ -80,8 +80,8 @@ def test_after_seven_days_people_are_deleted_and_the_plan_stays(
         patch.setattr(clock, "now", lambda: past)
         sign_in(page, live_server, plans.manager(plan))
         page.goto(f"/plans/{plan.slug}/offline/")
-        page.get_by_role("button", name="Garder une copie sur cet appareil").click()
-        expect(page.get_by_role("status")).to_contain_text("Les coordonnées n’y sont plus")
+        page.get_by_role("button", name="Enregistrer une copie sur cet appareil").click()
+        expect(page.get_by_role("status")).to_contain_text("Les coordonnées ont expiré")
     go_offline(page)
     page.goto(f"/plans/{plan.slug}/offline/copy/")
     main = page.get_by_role("main")
@@ -120,9 +120,9 @@ def test_without_javascript_the_page_explains_how_to_save_it_by_hand(
     page = page_without_scripts
     sign_in(page, live_server, plans.manager(plan))
     page.goto(f"/plans/{plan.slug}/offline/")
-    expect(page.get_by_role("status")).to_contain_text("enregistrez la page à la main")
-    expect(page.get_by_role("button", name="Garder une copie sur cet appareil")).to_be_hidden()
-    page.get_by_role("link", name="Le plan entier sur une page, à enregistrer").click()
+    expect(page.get_by_role("status")).to_contain_text("enregistrez la page manuellement")
+    expect(page.get_by_role("button", name="Enregistrer une copie sur cet appareil")).to_be_hidden()
+    page.get_by_role("link", name="Plan complet sur une page, à enregistrer").click()
     expect(page.get_by_role("main")).to_contain_text("Foyers sous appareil")
 
 

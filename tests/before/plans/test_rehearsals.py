@@ -52,7 +52,7 @@ def path(plan: Plan) -> str:
 
 def rehearsed(plan: Plan, **fields: Any) -> Exercise:
     known = {
-        "title": "À l’épreuve",
+        "title": "À tester",
         "on": DAY,
         "lessons": activation_queries.list_offered_lessons(plan),
         **fields,
@@ -72,7 +72,7 @@ def test_one_click_on_the_defaults_creates_the_scenario_injects_and_date(plan: P
     answer = client.post(path(plan), sent)
     row = Exercise.objects.get()
     assert answer.headers["Location"] == f"/plans/{plan.slug}/scenarios/{row.scenario_id}/#injects"
-    assert (row.on, row.title) == (DAY, "À l’épreuve : Ce que nous avons appris")
+    assert (row.on, row.title) == (DAY, "À tester : Ce que nous avons appris")
     assert set(row.lessons.all()) == {first.contribution, second.contribution}
     assert row.scenario is not None
     result = list(row.scenario.injects.values_list("minutes", "text", "expected"))
@@ -87,7 +87,7 @@ def test_only_the_lesson_given_in_the_url_is_preselected(plan: Plan, place: Terr
     client = lesson_pages.client_for(plans_factories.manager(plan))
     found = client.get(f"{path(plan)}?lesson={row.contribution.reference}").context["form"].initial
     assert found["lessons"] == [str(row.pk)]
-    assert found["title"] == insert_no_break_spaces("À l’épreuve :") + f" {row.contribution.title}"
+    assert found["title"] == insert_no_break_spaces("À tester :") + f" {row.contribution.title}"
 
 
 def test_lessons_of_the_place_of_sections_and_of_earlier_uses_are_offered_while_open(place: Territory) -> None:
@@ -173,7 +173,7 @@ def test_an_invalid_exercise_is_rejected_and_rolled_back(plan: Plan, place: Terr
     refused: tuple[dict[str, Any], ...] = (
         {"lessons": []},
         {"lessons": offered * 13},
-        {"title": "À l’épreuve"},
+        {"title": "À tester"},
         {"title": "Hier", "on": NOON.date() - timedelta(days=1)},
         {"title": " "},
     )
@@ -190,7 +190,7 @@ def test_an_invalid_exercise_is_rejected_and_rolled_back(plan: Plan, place: Terr
 
 def test_an_exercise_that_is_planned_already_keeps_its_scenario_and_its_lessons(plan: Plan, place: Territory) -> None:
     row, user = lessons.lesson(territory=place), plans_factories.manager(plan)
-    title = "À l’épreuve " * 12  # longer than the stored length
+    title = "À tester " * 16  # longer than the stored length
     there = exercises.schedule_exercise(plan=plan, user=user, title=title, on=DAY)
     with pytest.raises(NotAllowedError, match="déjà prévu"):
         rehearsed(plan, title=f" {title}")
@@ -221,7 +221,7 @@ def test_only_a_plan_manager_can_create_an_exercise_from_lessons(plan: Plan, pla
 
 def test_without_an_open_lesson_the_page_shows_an_empty_state(plan: Plan) -> None:
     page = lesson_pages.page(lesson_pages.client_for(plans_factories.manager(plan)), path(plan))
-    assert "il n’y a rien à mettre à l’épreuve" in page
+    assert "il n’y a rien à tester" in page
 
 
 def test_the_link_from_a_lesson_leads_to_the_only_plan_or_asks_which(plan: Plan, place: Territory) -> None:
@@ -235,16 +235,16 @@ def test_the_link_from_a_lesson_leads_to_the_only_plan_or_asks_which(plan: Plan,
     for each in (plan, other):
         assert f"{path(each)}?lesson={row.contribution.reference}" in page
     stranger = lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins")))
-    assert "vous n’en tenez aucun ici" in lesson_pages.page(stranger, door)
+    assert "vous n’en gérez aucun ici" in lesson_pages.page(stranger, door)
     assert client.get("/t/nulle-part/plans/rehearse/").status_code == 404
 
 
 def test_a_title_that_is_taken_gets_a_number(plan: Plan, place: Territory) -> None:
     lessons.lesson(territory=place)
     rehearsed(plan)
-    assert activation_queries.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (2)"
-    rehearsed(plan, title="À l’épreuve (2)")
-    assert activation_queries.build_unique_title(plan, "À l’épreuve") == "À l’épreuve (3)"
+    assert activation_queries.build_unique_title(plan, "À tester") == "À tester (2)"
+    rehearsed(plan, title="À tester (2)")
+    assert activation_queries.build_unique_title(plan, "À tester") == "À tester (3)"
     assert activation_queries.build_unique_title(plan, "Autre") == "Autre"
 
 

@@ -38,7 +38,7 @@ def test_a_call_is_answered_compared_and_decided(place: Territory, client: Clien
             "organisation": name,
             "email": f"{name}@exemple.fr",
         }
-        assert "votre réponse est arrivée" in fill(Client(), page, **answers)
+        assert "nous avons bien reçu votre réponse" in fill(Client(), page, **answers)
     first, second = Application.objects.all()
     grid = f"{page}grid/"
     marked = {f"mark_{first.pk}_0": 3, f"mark_{first.pk}_1": 9, f"reason_{first.pk}": "Proche du tram"}

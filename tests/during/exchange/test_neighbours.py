@@ -101,7 +101,7 @@ def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
     [
         ({"phone": ""}, "Laissez un numéro de téléphone ou un courriel"),
         ({"due_on": "2020-01-01"}, "Ce jour est passé"),
-        ({"text": ""}, "Dites en quelques mots ce qu’il vous faut"),
+        ({"text": ""}, "Décrivez votre besoin en quelques mots"),
     ],
 )
 def test_an_invalid_request_shows_why(place: Territory, client: Client, typed: dict[str, str], sentence: str) -> None:
@@ -164,7 +164,7 @@ def test_a_report_stops_the_match_and_blocks_the_pair(place: Territory) -> None:
     with pytest.raises(NotAllowedError):
         notes.send_note(match=match, is_helper=True, text="Bonjour")
     reports.decide_report(match=match, keeps_apart=True)
-    with pytest.raises(NotAllowedError, match="plus mises en contact"):
+    with pytest.raises(NotAllowedError, match="plus en relation"):
         workflow.propose_match(need=need, offer=helper, user=None)
 
 
@@ -254,7 +254,7 @@ def test_a_helper_offers_pauses_and_resumes(place: Territory, client: Client) ->
         receipt = read(client, address, **typed)
     own = "/neighbours/offer/" + receipt.partition("/neighbours/offer/")[2].partition("/")[0] + "/"
     assert "Personne ne vous sollicite avant" in read(client, f"{own}rest/", do="rest")
-    assert "On vous demande quand un voisin" in read(client, f"{own}rest/", do="again")
+    assert "Nous vous sollicitons quand un voisin a besoin de ce type" in read(client, f"{own}rest/", do="again")
     assert client.get(f"/t/{place.slug}/neighbours/slip.pdf").content.startswith(b"%PDF")
 
 

@@ -136,7 +136,7 @@ def test_the_publication_email_carries_a_new_link_in_case_the_receipt_is_lost(
     translations.compile_all()
     actions.send_receipt(contribution=fiche.contribution, path=f"/follow/{fiche.secret}/")
     jobs.send_due()
-    assert "Si vous perdez ce mail, un prochain vous en apportera un autre." in str(mail.outbox[0].body)
+    assert "Si vous perdez ce courriel, le prochain contiendra un nouveau lien." in str(mail.outbox[0].body)
     lifecycle_actions.publish(contribution=fiche.contribution, by=decider(fiche.contribution))
     assert list_queued_templates()[-1] == "published"
     path = private_path()

@@ -127,20 +127,24 @@ def test_a_damaged_backup_is_rejected_and_nothing_changes(tmp_path: Path) -> Non
     whole = path.read_bytes()
     add_places("B")
     path.write_bytes(whole[: len(whole) // 2])
-    with pytest.raises(BackupError, match="pas une copie entière"):
+    with pytest.raises(BackupError, match="pas une sauvegarde complète"):
         restore.restore_backup(source=path)
     path.write_bytes(whole)
     with edit_backup(path) as folder:
         content = next(file for file in folder.iterdir() if file.suffix in {".sqlite3", ".copy"})
         content.write_bytes(content.read_bytes() + b"x")
-    with pytest.raises(BackupError, match="abîmée"):
+    with pytest.raises(BackupError, match="corrompue"):
         restore.restore_backup(source=path)
     assert Territory.objects.count() == 2
 
 
 @pytest.mark.parametrize(
     ("fact", "value", "output"),
-    [("engine", "another", "vient de another"), ("format", 9, "version plus récente"), ("rows", 3, "copie entière")],
+    [
+        ("engine", "another", "vient de another"),
+        ("format", 9, "version plus récente"),
+        ("rows", 3, "sauvegarde complète"),
+    ],
 )
 def test_a_backup_that_this_version_cannot_read_gives_the_reason(
     tmp_path: Path, fact: str, value: object, output: str
@@ -171,7 +175,7 @@ def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -
     call_command("backup", tmp_path / "copy.tar.gz", stdout=output)
     whole, private = output.getvalue().splitlines()
     assert re.fullmatch(rf"La copie .* entière\s: {tmp_path}/copy.tar.gz \(\d+,\d Mo, \d+ lignes\)", whole)
-    assert private.endswith("gardez-la là où personne d’autre ne peut la lire.")
+    assert private.endswith("conservez-la en lieu sûr.")
     with pytest.raises(CommandError, match="--yes"):
         call_command("restore", tmp_path / "copy.tar.gz")
     call_command("restore", tmp_path / "copy.tar.gz", "--yes", stdout=output)
@@ -179,7 +183,7 @@ def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -
     with pytest.raises(CommandError, match=r"nothing\.tar\.gz n’existe pas"):
         call_command("restore", tmp_path / "nothing.tar.gz", "--yes")
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "kept")}
-    with pytest.raises(CommandError, match="Aucune copie n’est gardée"):
+    with pytest.raises(CommandError, match="Aucune sauvegarde dans"):
         call_command("restore")
     call_command("backup", stdout=output)
     call_command("restore", stdout=output)

@@ -124,7 +124,7 @@ def test_a_rejection_prints_the_server_message_and_what_to_do(
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
     with pytest.raises(
         CommandError,
-        match=rf"127.0.0.1:{closed_port} ne répond pas \(rien n’écoute à cet endroit\)\. .*BOUCLE_SMTP_PORT",
+        match=rf"127.0.0.1:{closed_port} ne répond pas \(connexion refusée\)\. .*BOUCLE_SMTP_PORT",
     ):
         send_test_email()
     with pytest.raises(CommandError, match="adresse"):

@@ -42,7 +42,7 @@ def test_it_opens_the_territory_and_prints_a_link_that_signs_its_coordinator_in(
 @pytest.mark.parametrize(
     ("options", "sentence"),
     [
-        ([], "donnez --territory et --email"),
+        ([], "indiquez --territory et --email"),
         (["--territory", "bron", "--email", "not an address"], "adresse"),
         (["--territory", "Atlantide-sur-Mer", "--email", "moi@bron.example"], "Aucun territoire"),
         (["--territory", "Brom", "--email", "moi@bron.example"], r"(?s)s’appelle «\sBrom\s»\. .*donnez son code.*Bron"),
