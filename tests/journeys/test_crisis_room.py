@@ -191,7 +191,7 @@ def deny_rumour(evening: Evening) -> None:
     for box in checker.locator("[name=messages]").all():
         box.check()
     press(checker, "C’est vrai")
-    expect(checker.locator("main")).to_contain_text("Il manque une voix")
+    expect(checker.locator("main")).to_contain_text("Il manque une deuxième source")
     evening.look(checker)
     follow(checker, "Retour", "C’est faux")
     press(checker, "C’est faux", note="Le gestionnaire du barrage, par téléphone")

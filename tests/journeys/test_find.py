@@ -73,7 +73,7 @@ def test_on_a_telephone_what_was_found_is_on_the_first_screen(page_without_scrip
     page.goto(f"{LIST}?q=recharger")
     found = page.get_by_role("link", name=row.title).first.bounding_box()
     assert found is not None and found["y"] < 667
-    page.get_by_label("Changer la recherche").check()
+    page.get_by_label("Modifier la recherche").check()
     page.get_by_label("Thème").select_option(label="Recharger un appareil")
     page.get_by_role("button", name="Filtrer").click()
     expect(page).to_have_url(re.compile("theme=recharge"))
@@ -132,7 +132,7 @@ def test_the_map_shows_streets_and_says_how_far_things_are(
     page.context.set_geolocation({"latitude": 45.7344, "longitude": 4.9117})
     page.goto(f"{LIST}?vue=carte")
     with page.expect_response(re.compile(r"/streets/\w+/16/\d+/\d+\.svg")) as answer:
-        page.get_by_role("button", name="Où je suis").click()
+        page.get_by_role("button", name="Ma position").click()
     assert answer.value.ok
     expect(page.get_by_text("© OpenStreetMap contributors")).to_be_visible()
     expect(page.locator(".leaflet-tile-loaded").first).to_be_visible()
@@ -161,7 +161,7 @@ def test_an_empty_list_offers_suggestions(page_without_scripts: Page, lyon: Terr
     page.get_by_role("link", name="Chercher jusqu’à 5").click()
     expect(page.get_by_role("heading", name=row.title)).to_be_visible()
     page.goto(f"{LIST}?q=licorne")
-    page.get_by_role("link", name="Dire ce qui manque").click()
+    page.get_by_role("link", name="Signaler un manque").click()
     expect(page.get_by_label("Un titre court")).to_have_value("licorne")
 
 
@@ -206,7 +206,7 @@ def test_a_visitor_reports_and_writes(page_without_scripts: Page, lyon: Territor
     page = page_without_scripts
     page.goto(f"/f/{row.reference}/")
     page.get_by_role("link", name="Signaler un problème").click()
-    page.get_by_label("Ce qui ne va pas").fill("La porte est close le lundi.")
+    page.get_by_label("Problème constaté").fill("La porte est close le lundi.")
     page.wait_for_timeout(3200)  # for once, as long as people need: faster is refused
     page.get_by_role("button", name="Envoyer aux référents").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Votre message est enregistré")

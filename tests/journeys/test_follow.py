@@ -48,7 +48,7 @@ def test_a_search_leads_to_a_month_and_then_to_a_mail(page: Page, place: Territo
     page.keyboard.press("Enter")
     expect(page).to_have_url(re.compile(r"q=fontaine&quoi=sheet&du=.*&vue=dates"))
     axe.assert_accessible(page)
-    page.get_by_role("link", name="Être prévenu de ce qui viendra").click()
+    page.get_by_role("link", name="Être prévenu des nouveaux résultats").click()
     axe.assert_accessible(page)
     page.get_by_label("Votre adresse électronique").fill("awa@bron.example")
     page.get_by_label("tout de suite").check()

@@ -134,12 +134,12 @@ def test_the_installed_package_does_the_main_job_in_french(link: str, mail: Mail
     time.sleep(3)  # nobody fills a form in faster
     sent = {**hidden(given.text), **typed, "email": "moi@soupe.example", "consent": "on"}
     thanks = resident.post(given.url, data=sent, headers={"Referer": given.url}).text
-    assert "Merci, votre fiche est bien arrivée" in thanks
+    assert "Merci, nous avons bien reçu votre fiche" in thanks
     wait_for(lambda: "moi" in mail.arrived, tmp_path / "log")
 
     queue = coordinator.get(f"{origin}/moderation/").text
     reference = re.search(r"/moderation/([0-9A-Z]{7})/", queue)
-    assert reference is not None and "À décider" in queue
+    assert reference is not None and "À traiter" in queue
     item = coordinator.get(f"{origin}/moderation/{reference[1]}/")
     decided = hidden(item.text) | {"verb": "publish"}
     address = f"{origin}/moderation/{reference[1]}/decide/"

@@ -51,15 +51,15 @@ def read_the_loop(page: Page, place: str) -> None:
 def submit_testimony(page: Page, place: str) -> None:
     """Without an account; a name is pointed out and masked."""
     page.goto(f"/t/{place}/lessons/")
-    page.get_by_role("link", name="Dire ce que vous avez vu").click()
+    page.get_by_role("link", name="Déposer un témoignage").click()
     page.get_by_label("Ce que vous avez vu").fill(f"{SEEN} Demandez à Mme Lambert.")
-    page.get_by_label("Mes mots peuvent être montrés à tout le monde.").check()
-    page.get_by_label("J’accepte que ce que j’ai vu").check()
+    page.get_by_label("Mon témoignage peut être publié.").check()
+    page.get_by_label("J’accepte que mon témoignage").check()
     backdate_form(page)
-    page.get_by_role("button", name="Envoyer ce que j’ai vu").click()
-    page.get_by_label("Les masquer").check()
-    page.get_by_role("button", name="Envoyer ce que j’ai vu").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, ce que vous avez vu est bien arrivé")
+    page.get_by_role("button", name="Envoyer mon témoignage").click()
+    page.get_by_label("Les remplacer").check()
+    page.get_by_role("button", name="Envoyer mon témoignage").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre témoignage")
     page.get_by_role("link", name="Suivre mon témoignage").click()
     expect(page.get_by_text("Demandez à […].")).to_be_visible()
     page.get_by_role("link", name="Corriger").click()
@@ -71,7 +71,7 @@ def submit_testimony(page: Page, place: str) -> None:
 def read_the_section(page: Page, plan: Plan) -> None:
     water = liege_basin.get_section(plan, liege_basin.WATER_SECTION).contribution.reference
     page.goto(f"/s/{water}/")
-    expect(page.get_by_role("heading", name="Ce qu’on en a appris")).to_be_visible()
+    expect(page.get_by_role("heading", name="Enseignements tirés")).to_be_visible()
     page.get_by_role("link", name=TITLE).click()
     expect(page.get_by_text("Et la suite")).to_be_visible()
 
@@ -83,14 +83,14 @@ def decide_lesson(page: Page, place: str) -> None:
     page.fill("input[name=password]", seed.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
     page.get_by_role("link", name="Le dernier bus passe avant l’ouverture de la salle").click()
-    page.get_by_role("link", name="Le faire décider").click()
+    page.get_by_role("link", name="Soumettre à décision").click()
     page.get_by_label("acceptée", exact=True).check()
-    page.get_by_label("Qui décide").fill("Collège communal de Trooz")
+    page.get_by_label("Décideur").fill("Collège communal de Trooz")
     page.get_by_role("button", name="Écrire la décision").click()
-    expect(page.get_by_text("une décision sans son motif n’est pas publiée").first).to_be_visible()
+    expect(page.get_by_text("une décision non motivée n’est pas publiée").first).to_be_visible()
     page.get_by_label("Pourquoi").fill("Le bus ne changera pas d’horaire cet hiver.")
     page.get_by_role("button", name="Écrire la décision").click()
-    expect(page.get_by_role("link", name="Donner une action")).to_be_visible()
+    expect(page.get_by_role("link", name="Attribuer une action")).to_be_visible()
     assert Lesson.objects.get(contribution__title__startswith="Le dernier bus").stage == "decided"
 
 
@@ -107,11 +107,11 @@ def plan_exercise(page: Page) -> None:
     """Plan an exercise in one click from an open lesson, which then shows it."""
     row = Lesson.objects.select_related("contribution").get(contribution__title__startswith="Le dernier bus")
     page.goto(f"/l/{row.contribution.reference}/")
-    page.get_by_role("link", name="Le mettre à l’épreuve dans un exercice").click()
+    page.get_by_role("link", name="Le tester dans un exercice").click()
     page.get_by_role("button", name="Planifier cet exercice").click()
     expect(page.get_by_text("L’exercice est prévu le")).to_be_visible()
     page.goto(f"/l/{row.contribution.reference}/")
-    expect(page.get_by_role("link", name="Un exercice le met à l’épreuve")).to_be_visible()
+    expect(page.get_by_role("link", name="Testé lors d’un exercice")).to_be_visible()
 
 
 def test_lessons_are_read_and_advanced_with_scripts(page: Page, plan: Plan) -> None:

@@ -60,7 +60,7 @@ def test_the_map_has_streets_at_every_zoom_by_day_and_by_night(
 def capture_zooms(page: Page, territory: Territory, scheme: str) -> list[Image.Image]:
     page.emulate_media(color_scheme="dark" if scheme == "dark" else "light")
     page.goto(f"/t/{territory.slug}/list/?vue=carte")
-    page.get_by_role("button", name="Où je suis").click()
+    page.get_by_role("button", name="Ma position").click()
     page.locator(".spot.here").wait_for()
     pictures = []
     for presses in FARTHER:

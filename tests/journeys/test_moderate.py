@@ -63,18 +63,18 @@ def decide_them_all(page: Page, scene: Scene) -> None:
     page.locator(".queue").get_by_role("link", name=soup.title).click()
     page.get_by_role("button", name="Prendre").click()
     expect(page.locator(".decide .mark.held")).to_contain_text("Prise par vous, encore")
-    page.get_by_role("button", name="Les voir").click()
+    page.get_by_role("button", name="Afficher les coordonnées").click()
     expect(page.get_by_text("voisine@bron.example")).to_be_visible()
     assert ContactReading.objects.filter(reader=scene.one).count() == 1
     page.locator("summary", has_text="Renvoyer avec une question").click()
     page.get_by_label("Votre question à l’auteur").fill("Peut-on venir en fauteuil ?")
     page.get_by_role("button", name="Envoyer la question").click()
-    expect(page.get_by_role("status")).to_contain_text("Votre question part")
+    expect(page.get_by_role("status")).to_contain_text("Votre question est transmise")
     assert state(soup) == State.RETURNED
     expect(page.locator("#titre")).to_have_text(double.title)
     page.get_by_role("link", name="Suivante").click()
     page.locator("summary", has_text="Refuser avec un motif").click()
-    page.get_by_label("Motif, montré à l’auteur").select_option("advertising")
+    page.get_by_label("Motif, communiqué à l’auteur").select_option("advertising")
     page.get_by_role("button", name="Refuser", exact=True).click()
     assert state(lamps) == State.REJECTED
     page.locator(".queue").get_by_role("link", name=double.title).click()
@@ -128,14 +128,14 @@ def test_everything_is_done_by_keyboard_alone(browser: Browser, live_server: Liv
         page.keyboard.type("Jusqu’à quelle heure, p j x t ?")
         page.keyboard.press("Tab")
         page.keyboard.press("Enter")
-        expect(page.get_by_role("status")).to_contain_text("Votre question part")
+        expect(page.get_by_role("status")).to_contain_text("Votre question est transmise")
         line = soup.transitions.order_by("-number")[0]
         assert (state(soup), line.note) == (State.RETURNED, "Jusqu’à quelle heure, p j x t ?")
         expect(title).to_have_text(double.title)
         press(page, "p", lambda: expect(page.get_by_role("status")).to_contain_text("Publiée"))
         assert state(double) == State.PUBLISHED
         page.keyboard.press("x")
-        expect(page.get_by_label("Motif, montré à l’auteur")).to_be_focused()
+        expect(page.get_by_label("Motif, communiqué à l’auteur")).to_be_focused()
 
 
 def press(page: Page, key: str, then: Callable[[], None]) -> None:
@@ -146,10 +146,10 @@ def press(page: Page, key: str, then: Callable[[], None]) -> None:
 def test_the_shortcuts_can_be_switched_off_for_good(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
-        page.get_by_role("button", name="Couper ces raccourcis").click()
+        page.get_by_role("button", name="Désactiver les raccourcis").click()
         page.reload()
         page.keyboard.press("p")
-        expect(page.get_by_role("button", name="Remettre ces raccourcis")).to_be_visible()
+        expect(page.get_by_role("button", name="Activer les raccourcis")).to_be_visible()
         assert state(scene.rows[0]) == State.PROPOSED
         expect(page.locator(".decide kbd").first).to_be_hidden()
 
@@ -196,7 +196,7 @@ def test_a_stale_decision_preserves_the_question_and_can_be_resubmitted(
         expect(page.get_by_label("Votre question à l’auteur")).to_have_value("Est-ce chauffé ?")
         axe.assert_accessible(page)
         page.get_by_role("button", name="Envoyer la question").click()
-        expect(page.get_by_role("status")).to_contain_text("Votre question part")
+        expect(page.get_by_role("status")).to_contain_text("Votre question est transmise")
         assert state(made.contribution) == State.RETURNED
 
 
@@ -214,13 +214,13 @@ def test_a_revision_is_compared_and_published(browser: Browser, live_server: Liv
     with open_page(browser, live_server, viewport=WIDE) as page:
         sign_in(page, scene.one)
         page.goto(f"/moderation/{row.reference}/")
-        expect(page.get_by_role("heading", name="Ce qui change : 2 champs")).to_be_visible()
+        expect(page.get_by_role("heading", name="Modifications : 2 champs")).to_be_visible()
         expect(page.locator("ins").first).to_contain_text("fruits.")
         page.keyboard.press("d")
         expect(page.get_by_role("columnheader", name="Aujourd’hui")).to_be_visible()
         axe.assert_accessible(page)
-        page.get_by_role("link", name="Lire la fiche entière").click()
-        expect(page.get_by_role("heading", name="La fiche entière")).to_be_visible()
+        page.get_by_role("link", name="Afficher la fiche complète").click()
+        expect(page.get_by_role("heading", name="Fiche complète")).to_be_visible()
         page.get_by_role("button", name="Publier la révision").click()
         expect(page.get_by_role("status")).to_contain_text("Publiée")
     row.refresh_from_db()
@@ -233,7 +233,7 @@ def test_two_duplicates_are_merged(browser: Browser, live_server: LiveServer, sc
         sign_in(page, scene.one)
         page.goto(f"/moderation/{soup.reference}/")
         page.get_by_role("link", name=f"Fusionner : {double.title}").click()
-        expect(page.get_by_role("heading", level=1)).to_have_text("Laquelle des deux reste ?")
+        expect(page.get_by_role("heading", level=1)).to_have_text("Quelle fiche conserver ?")
         axe.assert_accessible(page)
         page.get_by_label(soup.title).check()
         page.get_by_role("button", name="Fusionner").click()
@@ -245,12 +245,12 @@ def test_two_duplicates_are_merged(browser: Browser, live_server: LiveServer, sc
 def test_several_are_decided_at_once(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     with open_page(browser, live_server, viewport=WIDE, java_script_enabled=False) as page:
         sign_in(page, scene.one)
-        page.get_by_role("link", name="Décider de plusieurs à la fois").click()
+        page.get_by_role("link", name="Traitement par lot").click()
         for row in scene.rows[1:]:
             page.get_by_label(f"Choisir « {row.title} »").check()
         page.get_by_role("button", name="Publier").click()
-        expect(page.get_by_role("heading", level=1)).to_have_text("Ce qu’elles sont devenues")
-        expect(page.locator(".lede")).to_contain_text("2 fiches faites")
+        expect(page.get_by_role("heading", level=1)).to_have_text("Résultat du traitement")
+        expect(page.locator(".lede")).to_contain_text("2 fiches traitées")
     assert [state(row) for row in scene.rows] == [State.PROPOSED, State.PUBLISHED, State.PUBLISHED]
 
 

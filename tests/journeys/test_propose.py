@@ -35,7 +35,7 @@ def fill(page: Page) -> None:
     page.goto(PROPOSE)
     page.get_by_label("Un titre court").fill("Recharge de téléphones au garage")
     page.locator("select[name=theme]").select_option(label="Recharger un appareil")
-    page.get_by_label("Ce que les gens trouveront").fill("Quatre prises sur batterie solaire, café offert.")
+    page.get_by_label("Description de l’aide").fill("Quatre prises sur batterie solaire, café offert.")
     page.get_by_label("Adresse").fill("4 impasse des Lampistes")
     page.get_by_label("Commune").fill("Bron")
     page.locator("summary").get_by_text("Horaires", exact=True).click()
@@ -49,7 +49,7 @@ def fill(page: Page) -> None:
 def propose_and_follow(page: Page) -> Contribution:
     fill(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
     row = Contribution.objects.get(title="Recharge de téléphones au garage")
     expect(page.get_by_text(row.reference)).to_be_visible()
     page.get_by_role("link", name="Suivre ma fiche").click()
@@ -86,14 +86,14 @@ def test_an_error_links_to_its_field_and_preserves_the_input(page_without_script
     expect(page.get_by_label("Un titre court")).to_have_value("Recharge de téléphones au garage")
     page.get_by_label("À", exact=True).fill("14:00")
     page.get_by_role("button", name="Envoyer ma fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
 
 
 def test_similar_fiches_appear_while_somebody_types(page: Page, lyon: Territory) -> None:
     other = initiatives_factories.published(lyon, title="Recharge de téléphones, garage des Lampistes")
     page.goto(PROPOSE)
     page.get_by_label("Un titre court").fill("Recharge de téléphones au garage")
-    page.get_by_label("Ce que les gens trouveront").click()
+    page.get_by_label("Description de l’aide").click()
     expect(page.locator("#proches").get_by_role("link", name=other.title)).to_be_visible()
 
 
@@ -107,7 +107,7 @@ def test_without_scripts_similar_fiches_are_shown_once_before_sending(
     expect(page.get_by_role("alert")).to_contain_text("Une fiche ressemble à la vôtre")
     expect(page.get_by_label("Un titre court")).to_have_value("Recharge de téléphones au garage")
     page.get_by_role("button", name="Envoyer quand même").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
 
 
 def test_a_draft_is_stored_on_the_device_only_on_request_and_cleared_once_sent(page: Page) -> None:
@@ -115,13 +115,13 @@ def test_a_draft_is_stored_on_the_device_only_on_request_and_cleared_once_sent(p
     page.reload()
     expect(page.get_by_label("Un titre court")).to_have_value("")
     fill(page)
-    page.get_by_role("button", name="Garder pour plus tard").click()
+    page.get_by_role("button", name="Enregistrer le brouillon").click()
     page.goto(PROPOSE)
     expect(page.get_by_label("Un titre court")).to_have_value("Recharge de téléphones au garage")
     expect(page.locator("select[name=theme] option:checked")).to_have_text("Recharger un appareil")
     backdate_form(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
     page.goto(PROPOSE)
     expect(page.get_by_label("Un titre court")).to_have_value("")
 
@@ -132,9 +132,9 @@ def test_a_photo_is_sent_with_its_description(page: Page, tmp_path: Path) -> Non
     fill(page)
     page.get_by_text("Pour qui, et une photo").click()
     page.get_by_label("Une photo").set_input_files(file)
-    page.get_by_label("Ce que montre la photo").fill("Une porte verte")
+    page.get_by_label("Description de la photo").fill("Une porte verte")
     page.get_by_role("button", name="Envoyer ma fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
     assert Contribution.objects.get().initiative.photo_key
 
 
@@ -148,7 +148,7 @@ def test_on_a_busy_network_the_browser_solves_a_proof_of_work_even_over_http(pag
         actions.record_submission(network=rules.hash_network("127.0.0.1"))
     fill(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée", timeout=60_000)
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche", timeout=60_000)
 
 
 def test_on_a_busy_network_without_scripts_an_email_link_confirms(page_without_scripts: Page) -> None:
@@ -157,10 +157,10 @@ def test_on_a_busy_network_without_scripts_an_email_link_confirms(page_without_s
     page = page_without_scripts
     fill(page)
     page.get_by_role("button", name="Envoyer ma fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Encore un pas : ouvrez votre courriel")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Dernière étape : ouvrez votre courriel")
     page.goto(OutgoingEmail.objects.get().once["private_path"])
     page.get_by_role("button", name="Envoyer ma fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est bien arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
 
 
 def test_a_referents_question_is_answered(page_without_scripts: Page, lyon: Territory) -> None:
@@ -181,7 +181,7 @@ def test_one_click_confirms_that_a_fiche_is_still_true(page_without_scripts: Pag
     initiatives_factories.publish(made, lyon)
     page = page_without_scripts
     page.goto(f"/follow/{made.secret}/verify/")
-    page.get_by_role("button", name="Oui, toujours vrai").click()
+    page.get_by_role("button", name="Oui, toujours d’actualité").click()
     expect(page.get_by_text("votre fiche est notée comme vérifiée aujourd’hui")).to_be_visible()
 
 
@@ -215,8 +215,8 @@ def test_pages_of_proposing_are_accessible_wide_narrow_and_dark(page: Page, lyon
 
 def test_a_point_is_put_on_a_map_by_a_press_or_by_keyboard(page: Page, lyon: Territory) -> None:
     page.goto(PROPOSE)
-    page.get_by_text("Dates, point sur la carte, comment venir").click()
-    page.get_by_role("button", name="Le montrer sur une carte").click()
+    page.get_by_text("Dates, position sur la carte, accès").click()
+    page.get_by_role("button", name="Placer sur une carte").click()
     place = page.get_by_role("application")
     expect(place).to_be_focused()
     page.keyboard.press("Enter")

@@ -50,7 +50,7 @@ def start_and_protect(page):
     follow(page, "Déclencher une crise")
     page.get_by_role("radio", name="Réelle").check()
     page.get_by_label("Que se passe-t-il").select_option(label="Crue du Rhône")
-    page.get_by_label("Numéro de la mairie").fill("04 65 71 00 00")
+    page.get_by_label("Numéro de la commune").fill("04 65 71 00 00")
     press(page, "Déclencher et rappeler")
     page.get_by_label("Nouvelle entrée").fill("Le quai est sous l’eau")
     press(page, "Enregistrer")

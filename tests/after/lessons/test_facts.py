@@ -80,7 +80,7 @@ def test_communes_without_submissions_are_counted_when_there_are_several() -> No
     submit_fiche(found, "publish")
     silent = registry.FACT_PROVIDERS["moderation"](found)[-1]
     assert (silent.figure, str(silent.unit)) == (1, "sur 2")
-    assert "Communes d’où rien n’est venu" not in [str(one.what) for one in registry.list_facts(event(_other))]
+    assert "Communes sans contribution" not in [str(one.what) for one in registry.list_facts(event(_other))]
 
 
 def test_an_event_without_submissions_has_no_queue_statistics(
@@ -166,7 +166,7 @@ def test_statistics_are_cached_per_language() -> None:
 
 
 def count_submitted(situation: Situation) -> float | None:
-    return next(fact.figure for fact in facts.get_event_facts(situation) if fact.what == "Fiches apportées")
+    return next(fact.figure for fact in facts.get_event_facts(situation) if fact.what == "Fiches déposées")
 
 
 def test_a_lesson_shows_event_statistics_and_their_links_to_local_coordinators() -> None:

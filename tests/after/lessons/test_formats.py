@@ -36,9 +36,9 @@ def test_a_format_page_shows_roles_questions_and_a_print_link(place: Territory) 
     page = lesson_pages.page(Client(), f"/t/{place.slug}/lessons/formats/debrief/")
     for words in ("Qui fait quoi", "Qu’avez-vous vu, à quelle heure ?", "45 min", "formats/debrief.pdf"):
         assert words in page
-    assert "En écrire la revue" not in page
+    assert "Rédiger la revue" not in page
     coordinator = lesson_pages.client_for(accounts.coordinator(place))
-    assert "En écrire la revue" in lesson_pages.page(coordinator, f"/t/{place.slug}/lessons/formats/debrief/")
+    assert "Rédiger la revue" in lesson_pages.page(coordinator, f"/t/{place.slug}/lessons/formats/debrief/")
 
 
 def test_a_coordinator_can_show_event_statistics_beside_the_questions(place: Territory) -> None:
@@ -48,10 +48,10 @@ def test_a_coordinator_can_show_event_statistics_beside_the_questions(place: Ter
     path = f"/t/{place.slug}/lessons/formats/intra/?event={event.slug}"
     assert "no-store" in coordinator.get(path)["Cache-Control"]
     page = lesson_pages.page(coordinator, path)
-    for words in ("Fiches apportées", event.name, f"formats/intra.pdf?event={event.slug}"):
+    for words in ("Fiches déposées", event.name, f"formats/intra.pdf?event={event.slug}"):
         assert words in page
     bare = contributions.situation(place)
-    assert "Rien n’est compté de cet événement." in lesson_pages.page(
+    assert "Aucun chiffre n’est disponible pour cet événement." in lesson_pages.page(
         coordinator, f"/t/{place.slug}/lessons/formats/intra/?event={bare.slug}"
     )
 
@@ -62,7 +62,7 @@ def test_event_statistics_are_neither_shown_to_nor_computed_for_others(place: Te
     here = f"/t/{place.slug}/lessons/formats/intra"
     for client in (Client(), lesson_pages.client_for(accounts.coordinator(contributions.commune("Oullins")))):
         page = lesson_pages.page(client, f"{here}/?event={event.slug}")
-        assert [words in page for words in ("Fiches apportées", event.name)] == [False, False]
+        assert [words in page for words in ("Fiches déposées", event.name)] == [False, False]
         asked = []
         for query in ("", f"?event={event.slug}"):
             with CaptureQueriesContext(connection) as queries:

@@ -102,7 +102,7 @@ def test_the_level_of_a_debrief_rises_with_novelty_and_severity() -> None:
 def test_the_ring_names_each_station_and_draws_what_is_stuck_apart() -> None:
     stations = [Station(f"S{number}", 10 - number, f"{number} j", number == 2) for number in range(6)]
     svg = figure.render_svg(
-        "a", RingChart(stations, "4 sur 9", "ont fait le tour", "3 sans action"), "La boucle", "Six stations"
+        "a", RingChart(stations, "4 sur 9", "menés à terme", "3 sans action"), "La boucle", "Six stations"
     )
     assert [f">S{number}<" in svg for number in range(6)] == [True] * 6
     assert svg.count('class="f-clay"') == 1

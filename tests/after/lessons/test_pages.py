@@ -89,11 +89,11 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
     ("at", "step", "form_data", "expected"),
     [
         (Stage.OBSERVED, "analyse", {"title": "x", "happened": ""}, "Décrivez ce qui s’est passé"),
-        (Stage.ANALYSED, "recommend", {"text": ""}, "Dites ce qui est recommandé"),
-        (Stage.ANALYSED, "decide", {"verdict": "refused", "body": "Collège", "reason": ""}, "sans son motif"),
-        (Stage.ANALYSED, "act", {"title": "x", "role": "y", "due": "2026-12-24"}, "Faites-le décider d’abord"),
-        (Stage.DECIDED, "act", {"title": "x", "due": "2026-12-24"}, "Dites qui le fait"),
-        (Stage.DECIDED, "act", {"title": "x", "role": "y"}, "une action sans date attend toujours"),
+        (Stage.ANALYSED, "recommend", {"text": ""}, "Indiquez la recommandation"),
+        (Stage.ANALYSED, "decide", {"verdict": "refused", "body": "Collège", "reason": ""}, "non motivée"),
+        (Stage.ANALYSED, "act", {"title": "x", "role": "y", "due": "2026-12-24"}, "Soumettez-le d’abord à décision"),
+        (Stage.DECIDED, "act", {"title": "x", "due": "2026-12-24"}, "Indiquez le responsable"),
+        (Stage.DECIDED, "act", {"title": "x", "role": "y"}, "Indiquez une échéance"),
         (Stage.UNDER_WAY, "change", {"target": "section"}, "Choisissez la section"),
         (Stage.UNDER_WAY, "change", {"target": "rule", "words": "Une règle"}, "ce qui le prouve"),
         (Stage.DONE, "check", {"method": "retest", "holds": "yes", "evidence": ""}, "ne se clôt que sur preuve"),
@@ -101,7 +101,7 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
             Stage.DONE,
             "check",
             {"method": "retest", "holds": "yes", "evidence": "x", "before": "1"},
-            "besoin de son nom",
+            "doit avoir un nom",
         ),
         (
             Stage.UNDER_WAY,
@@ -110,7 +110,7 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
             "une fois ses actions faites",
         ),
         (Stage.ANALYSED, "learn-from", {"reference": "ZZZZZZZ"}, "n’a la référence"),
-        (Stage.REFUSED, "reopen", {"why": ""}, "pourquoi on le reprend"),
+        (Stage.REFUSED, "reopen", {"why": ""}, "motif de la réouverture"),
         (Stage.ANALYSED, "error", {"error_words": ""}, "ce qu’on a compris"),
     ],
 )
@@ -158,7 +158,7 @@ def test_a_cycle_is_rejected_with_a_message(place: Territory) -> None:
 def test_a_draft_is_visible_to_its_managers_only(place: Territory) -> None:
     row = lessons.lesson(Stage.ANALYSED, place, is_public=False)
     assert Client().get(path(row)).status_code == 404
-    assert "seule l’équipe le lit" in lesson_pages.page(lesson_pages.client_for(lessons.manager(row)), path(row))
+    assert "réservé à l’équipe" in lesson_pages.page(lesson_pages.client_for(lessons.manager(row)), path(row))
     assert Client().get("/l/ZZZZZZZ/").status_code == 404
 
 
@@ -200,7 +200,13 @@ def test_the_loop_chart_and_its_table_show_the_same_figures(place: Territory) ->
     for at in (Stage.ANALYSED, Stage.DECIDED, Stage.VERIFIED, Stage.REFUSED):
         lessons.lesson(at, place)
     page = lesson_pages.page(Client(), f"/t/{place.slug}/lessons/loop/")
-    for words in ("1 sur 4", "Où ça s’arrête", "1 décision sans action", "1 refusé, avec son motif", "La santé de la"):
+    for words in (
+        "1 sur 4",
+        "Points de blocage",
+        "1 décision sans action",
+        "1 refusé, avec son motif",
+        "Indicateurs de suivi",
+    ):
         assert words in page
     row = re.search(r"<th scope=\"row\">Décisions</th><td class=\"n\">(\d+)</td>", page)
     assert row is not None
@@ -241,7 +247,7 @@ def test_a_section_shows_its_lessons(place: Territory) -> None:
     section = lessons.changed_section(place, coordinator)
     row = lessons.lesson(Stage.VERIFIED, place, section=section, user=coordinator)
     page = lesson_pages.page(Client(), f"/s/{section.contribution.reference}/")
-    assert "Ce qu’on en a appris" in page
+    assert "Enseignements tirés" in page
     assert row.contribution.title in page
     assert page.count(f'href="{path(row)}"') == 1
 

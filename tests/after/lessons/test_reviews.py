@@ -105,7 +105,7 @@ def test_a_line_of_a_review_becomes_a_lesson_and_each_shows_the_other(place: Ter
     assert row.event == event
     assert f"/l/{row.contribution.reference}/" in lesson_pages.page(client, own)
     public = lesson_pages.page(Client(), own)
-    assert "Aucun enseignement publié n’en vient encore." in public
+    assert "Aucun enseignement publié n’en a encore été tiré." in public
     assert row.contribution.reference not in public
     steps_lessons.publish_lesson(
         lesson=steps_lessons.revise_lesson(lesson=row, user=coordinator, content=lessons.ANALYSIS), user=coordinator
@@ -122,7 +122,7 @@ def test_an_existing_lesson_can_be_linked_to_the_review_that_raised_it(place: Te
     assert "revue pendant la crise" in lesson_pages.page(client, path)
     refused = client.post(path, {})
     assert refused.status_code == 422
-    assert "Donnez une référence, ou choisissez une revue." in refused.content.decode()
+    assert "Indiquez une référence, ou choisissez une revue." in refused.content.decode()
     assert client.post(path, {"review": review.pk}).status_code == 302
     assert list(review.lessons.all()) == [row]
 

@@ -41,7 +41,7 @@ def send(place: Territory, status: int = 200, **changes: Any) -> str:
 
 
 def test_anybody_testifies_without_an_account(place: Territory) -> None:
-    assert "Dire ce que vous avez vu" in lesson_pages.page(Client(), f"/t/{place.slug}/lessons/testify/")
+    assert "Déposer un témoignage" in lesson_pages.page(Client(), f"/t/{place.slug}/lessons/testify/")
     html = send(place, pseudonym="Une voisine")
     row = models.Testimony.objects.get()
     assert row.contribution.reference in html
@@ -59,7 +59,7 @@ def test_the_same_form_twice_is_one_testimony(place: Territory) -> None:
 @pytest.mark.parametrize(
     ("field", "value", "expected"),
     [
-        ("words", "", "Dites en quelques mots ce que vous avez vu"),
+        ("words", "", "Décrivez en quelques mots ce que vous avez vu"),
         ("consent", "", "sans votre accord"),
         ("seen_on", "2999-01-01", "encore à venir"),
     ],
@@ -77,7 +77,7 @@ def test_third_party_names_are_flagged_then_masked_on_request(place: Territory) 
     words = "Hier soir Mme Dupont est tombée. Appelez le 04 65 71 12 34."
     html = send(place, 422, words=words)
     assert "Mme Dupont" in html
-    assert "Les masquer" in html
+    assert "Les remplacer" in html
     assert words in html
     assert not models.Testimony.objects.exists()
     send(place, words=words, names="mask")
@@ -201,7 +201,7 @@ def test_the_author_follows_withdraws_restores_and_deletes(place: Territory) -> 
     found = re.search(r'href="/my-testimony/([^/"]+)/"', send(place))
     assert found is not None
     path, client = f"/my-testimony/{found[1]}/", Client()
-    assert "Aucun enseignement n’en vient encore." in lesson_pages.page(client, path)
+    assert "Aucun enseignement n’en a encore été tiré." in lesson_pages.page(client, path)
     row = models.Testimony.objects.get()
     for do, state in (("withdraw", State.WITHDRAWN), ("restore", State.PROPOSED)):
         client.post(f"{path}{do}/")
@@ -226,7 +226,7 @@ def test_the_moderation_queue_never_shows_unquotable_text(place: Territory) -> N
     row = lessons.testimony(place, may_quote=False, words=SECRET)
     client = lesson_pages.client_for(accounts.coordinator(place))
     page = lesson_pages.page(client, f"/moderation/{row.contribution.reference}/")
-    assert "n’accepte pas d’être citée" in page
+    assert "refuse d’être citée" in page
     assert SECRET not in page
 
 

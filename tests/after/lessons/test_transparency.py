@@ -45,11 +45,11 @@ def test_a_witness_who_declined_quotation_is_not_shown_their_text_as_public(
     jobs.notify_author(row.contribution.transitions.get(verb=Verb.PUBLISH).pk)
     jobs.send_due()
     received, read = [str(mail.body) for mail in mailoutbox]
-    assert "il n’est pas publié" in received and "ne sont pas montrés sur le site" in read
+    assert "il n’est pas publié" in received and "Votre texte n’est pas publié" in read
     assert "paraisse" not in received and "pour tout le monde" not in read
     path = next(word for word in received.split() if "/my-testimony/" in word)
     page = client.get(path[path.index("/my-testimony/") :]).content.decode()
-    assert "vos mots ne sont pas montrés" in page and "Publiée" not in page
+    assert "votre texte n’est pas publié" in page and "Publiée" not in page
 
 
 def test_changes_made_since_the_lesson_are_offered_newest_first(client: Client) -> None:

@@ -142,7 +142,7 @@ def test_the_author_edits_an_unpublished_testimony(place: Territory) -> None:
     assert client.post(f"{path}revise/", {"words": OTHER, "speaker": "field", "may_quote": "on"}).status_code == 302
     row.refresh_from_db()
     assert (row.words, row.speaker, row.contribution.text) == (OTHER, "field", OTHER)
-    assert "Votre correction est arrivée." in client.get(path).content.decode()
+    assert "Nous avons bien reçu votre correction." in client.get(path).content.decode()
 
 
 def test_an_edit_to_a_public_testimony_awaits_review_but_staff_see_the_new_text(place: Territory) -> None:

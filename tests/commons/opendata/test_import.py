@@ -175,7 +175,7 @@ def test_rejected_rows_have_a_reason(bron: Territory) -> None:
     run = read(bron, "\n".join([HEADER, *rows]))
     assert run_import(run) == {"aside": 6, "taken": 2, "known": 1}
     output = list_row_messages(run)
-    assert "Donnez-lui un titre court" in output[0] or "title" in output[0]
+    assert "Indiquez un titre court" in output[0] or "title" in output[0]
     assert all(output[:7])
     assert "nord" in output[5], "taken without its point, which is said"
     assert "chronobiologie" in output[4]

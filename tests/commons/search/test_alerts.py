@@ -83,7 +83,7 @@ def test_an_invalid_email_shows_an_error_and_preserves_the_input(place: Territor
     assert answer.status_code == 422
     page = answer.content.decode()
     assert 'value="awa"' in page
-    assert "Les dates de votre recherche ne comptent pas ici" in page
+    assert "Les dates de votre recherche sont ignorées" in page
     assert client.post(address, {"email": "a@b.example", "rhythm": "hourly", "website": "x"}).status_code == 302
     assert Subscription.objects.count() == 0
     drill = contributions.situation(place, nature=Nature.EXERCISE)

@@ -66,12 +66,12 @@ def test_without_a_model_similarity_falls_back_to_stems(place: Territory, capsys
     assert set(titles(place)) <= {"Réparer", "Tournée"}
     assert not related.has_model()
     call_command("closeness")
-    assert "par les racines des mots. Aucun modèle" in capsys.readouterr().out
+    assert "par racinisation. Aucun modèle" in capsys.readouterr().out
 
 
 def test_the_command_reports_which_method_is_used(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
     call_command("closeness")
-    assert f"et par le modèle de {folder}" in capsys.readouterr().out
+    assert f"et avec le modèle de {folder}" in capsys.readouterr().out
 
 
 @pytest.mark.parametrize("name", related.MODEL_FILES)

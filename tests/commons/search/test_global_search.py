@@ -73,7 +73,7 @@ def test_one_query_finds_matches_of_every_kind(place: Territory) -> None:
 def test_no_result_is_reported_and_counted_and_an_empty_query_lists_everything(some: Territory) -> None:
     for number in range(5):
         answer = Client(REMOTE_ADDR=f"192.0.2.{number}").get(f"/t/{some.slug}/search/?q=introuvable")
-        assert "Rien de public ne le dit ici" in answer.content.decode()
+        assert "Aucun résultat pour l’instant" in answer.content.decode()
     counters.flush()
     assert EmptySearch.objects.get().words == "introuvable"
     page = read(some)
@@ -144,8 +144,8 @@ def test_dates_filter_by_last_verification(some: Territory, monkeypatch: pytest.
         ("?au=demain", "« demain » n’est pas une date"),
         ("?du=2026-02-01&amp;au=2026-01-01".replace("&amp;", "&"), "nous les avons échangés"),
         ("?theme=nulle-part", "Le thème « nulle-part » n’existe pas"),
-        ("?distance=5", "Dites d’où compter la distance"),
-        ("?apres=inventé", "Cette page n’est plus là"),
+        ("?distance=5", "Indiquez le point de départ"),
+        ("?apres=inventé", "Cette page n’existe plus"),
     ],
 )
 def test_invalid_parameters_are_reported_and_nothing_is_lost(some: Territory, query: str, output: str) -> None:
@@ -262,7 +262,7 @@ def test_months_lead_to_their_rows_and_hold_them_all(place: Territory, monkeypat
 
 def test_the_page_by_date_draws_its_months_with_their_figures(some: Territory) -> None:
     page = read(some, "?q=eau&vue=dates")
-    assert "Ce qui répond, mois par mois" in page
+    assert "Résultats par mois" in page
     assert "Les mêmes chiffres en tableau" in page
     assert page.count('role="group"') == 1
     assert page.count("vue=dates") > 2

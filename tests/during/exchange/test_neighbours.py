@@ -318,8 +318,8 @@ def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place
 def test_the_dashboard_shows_where_helpers_are_missing(place: Territory, client: Client) -> None:
     client.force_login(accounts.coordinator(place))
     dashboard = f"/t/{place.slug}/dashboard/"
-    assert "Voisins que personne" not in read(client, dashboard)
+    assert "Demandes d’aide sans bénévole" not in read(client, dashboard)
     exchange_factories.need(place)
     shown = read(client, dashboard)
-    assert "Voisins que personne n’aide encore" in shown and f"/t/{place.slug}/neighbours/board/" in shown
+    assert "Demandes d’aide sans bénévole" in shown and f"/t/{place.slug}/neighbours/board/" in shown
     assert not any(word in shown for word in CANARIES)

@@ -72,7 +72,7 @@ def test_the_history_names_roles_and_places_never_people(lyon: Territory, client
     assert "référents de Bron" in html
     assert "Zoé Untel" not in html
     assert decider.email not in html
-    assert html.index("toujours vraie") < html.index("après relecture")
+    assert html.index("toujours d’actualité") < html.index("après relecture")
 
 
 def test_lowercase_and_lookalike_characters_resolve_to_the_reference(lyon: Territory, client: Client) -> None:

@@ -47,7 +47,7 @@ def build_form_data(row: Contribution, place: Territory, **changes: Any) -> dict
 @pytest.mark.parametrize("step", ["", "revise/", "verify/", "withdraw/", "restore/", "erase/"])
 def test_an_invalid_or_expired_link_shows_an_error(lyon: Territory, client: Client, step: str) -> None:
     for secret in ("forged", "x" * 200):
-        assert "Ce lien ne marche plus" in get(client, f"/follow/{secret}/{step}", 410)
+        assert "Ce lien n’est plus valable" in get(client, f"/follow/{secret}/{step}", 410)
 
 
 def test_the_page_displays_the_state_and_is_never_cached(lyon: Territory, client: Client) -> None:
@@ -117,7 +117,7 @@ def test_an_invalid_form_preserves_the_input(lyon: Territory, client: Client) ->
     made = initiatives_factories.proposed(lyon)
     entered = build_form_data(made.contribution, lyon, title="", text="Un texte nouveau")
     html = post(client, f"/follow/{made.secret}/revise/", entered, 422)
-    assert "Donnez-lui un titre court." in html
+    assert "Indiquez un titre court." in html
     assert "Un texte nouveau" in html
 
 
@@ -125,7 +125,7 @@ def test_reading_a_link_changes_nothing_and_a_press_verifies(lyon: Territory, cl
     made = initiatives_factories.proposed(lyon)
     row = initiatives_factories.publish(made, lyon)
     path = f"/follow/{made.secret}/verify/"
-    assert "Oui, toujours vrai" in get(client, path)
+    assert "Oui, toujours d’actualité" in get(client, path)
     assert row.transitions.count() == 2
     post(client, path)
     assert row.transitions.count() == 3

@@ -101,35 +101,34 @@ def test_a_point_determines_the_commune(lyon: Territory) -> None:
 @pytest.mark.parametrize(
     ("field", "changes", "sentence"),
     [
-        ("title", {"title": " \x00 "}, "Donnez-lui un titre court."),
-        ("text", {"text": ""}, "Dites en quelques mots ce que les gens trouveront."),
+        ("title", {"title": " \x00 "}, "Indiquez un titre court."),
+        ("text", {"text": ""}, "Décrivez en quelques mots l’aide proposée."),
         ("theme", {"theme": "licornes"}, "Ce thème n’existe pas ici : choisissez-en un dans la liste."),
-        ("theme", {"theme": ""}, "Choisissez le thème sous lequel on la cherchera."),
+        ("theme", {"theme": ""}, "Choisissez un thème."),
         (
             "commune",
             {"commune": "Atlantide"},
             "Nous ne connaissons pas de commune « Atlantide » ici (Métropole de Lyon)."
-            " Écrivez son nom entier ou son code postal.",
+            " Saisissez son nom complet ou son code postal.",
         ),
         (
             "commune",
             {"commune": "", "territory": "93066"},
-            "Nous ne connaissons pas de commune « 93066 » ici (Métropole de Lyon)."
-            " Écrivez son nom entier ou son code postal.",
+            "Commune « 93066 » introuvable (Métropole de Lyon). Saisissez son nom complet ou son code postal.",
         ),
         (
             "point",
             {"point": "48.85, 2.35"},
             "Ce point est en dehors de : Métropole de Lyon. Vérifiez la latitude et la longitude, ou laissez vide.",
         ),
-        ("point", {"point": "au coin"}, "Écrivez la latitude, puis la longitude, par exemple 45.7712, 4.8803."),
-        ("lat", {"lat": "45.7"}, "Donnez la latitude et la longitude, les deux en degrés."),
+        ("point", {"point": "au coin"}, "Saisissez la latitude, puis la longitude, par exemple 45.7712, 4.8803."),
+        ("lat", {"lat": "45.7"}, "Indiquez la latitude et la longitude, en degrés."),
         (
             "closes",
             {"opens": "14:00", "closes": "09:00"},
             "La fin (9 h) vient avant le début (14 h). Corrigez l’une des deux heures.",
         ),
-        ("closes", {"opens": "14:00"}, "Donnez les deux heures : à partir de quand, jusqu’à quand."),
+        ("closes", {"opens": "14:00"}, "Indiquez l’heure de début et l’heure de fin."),
         (
             "tuesday",
             {"tuesday": "le matin"},

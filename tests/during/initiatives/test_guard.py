@@ -119,14 +119,14 @@ def test_a_busy_network_must_solve_a_proof_of_work_once(client: Client) -> None:
     send(client, proof=proof)
     assert Contribution.objects.count() == 1
     html = send(client, proof=proof, is_seen="1")
-    assert "Encore un pas : ouvrez votre courriel" in html
+    assert "Dernière étape : ouvrez votre courriel" in html
     assert Contribution.objects.count() == 1
 
 
 @pytest.mark.parametrize("proof", ["", "x", "e30=", "bnVsbA==", "W10=", "é", "eyJhbGdvcml0aG0iOiAxfQ=="])
 def test_an_invalid_proof_is_rejected(client: Client, proof: str) -> None:
     set_submission_count()
-    assert "Encore un pas" in send(client, proof=proof)
+    assert "Dernière étape" in send(client, proof=proof)
     assert not Contribution.objects.exists()
 
 
@@ -141,7 +141,7 @@ def test_without_scripts_the_fiche_awaits_email_confirmation(client: Client) -> 
     assert asked.status_code == 200
     assert not Contribution.objects.exists()
     html = client.post(path, headers={"accept-language": "fr"}).content.decode()
-    assert "Merci, votre fiche est bien arrivée" in html
+    assert "Merci, nous avons bien reçu votre fiche" in html
     assert Contribution.objects.get().title == "Soupe chaude, salle des fêtes"
     assert Contact.objects.get().email == "moi@soupe.example"
     assert not PendingProposal.objects.exists()
@@ -159,7 +159,7 @@ def test_an_unconfirmed_form_sent_twice_is_stored_once(client: Client) -> None:
 def test_without_script_nor_e_mail_the_form_asks_for_one(client: Client) -> None:
     set_submission_count()
     html = send(client, 422, email="", phone="06 00 00 00 00")
-    assert "Donnez un courriel : nous y envoyons un lien pour confirmer." in html
+    assert "Indiquez un courriel : nous y envoyons un lien de confirmation." in html
 
 
 def test_an_unconfirmed_submission_is_deleted_with_its_email_address(client: Client) -> None:

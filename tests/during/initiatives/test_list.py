@@ -170,7 +170,7 @@ def test_an_empty_list_offers_suggestions_that_have_results(lyon: Territory, cli
     html = page(client, ou="Bron", distance="1", theme="manger")
     assert "Aucune fiche ne correspond, pour l’instant" in html
     assert "Chercher jusqu’à 5 km : 1 fiche" in html
-    assert "Dire ce qui manque, ou le proposer" in html
+    assert "Signaler un manque ou proposer une aide" in html
     away = re.search(r'class="button" href="(\?[^"]+)">Chercher', html)
     assert away is not None
     assert len(titles(client.get(LIST + away[1].replace("&amp;", "&")).content.decode())) == 1

@@ -52,7 +52,7 @@ def test_a_failed_search_prefills_the_form(lyon: Territory, client: Client) -> N
 def test_sending_gives_a_reference_and_a_private_link_that_works(lyon: Territory, client: Client) -> None:
     html = send(client)
     row = Contribution.objects.get()
-    assert "Merci, votre fiche est bien arrivée" in html
+    assert "Merci, nous avons bien reçu votre fiche" in html
     assert row.reference in html
     link = re.search(r"/follow/([\w-]+)/", html)
     assert link is not None
@@ -98,7 +98,7 @@ def test_the_fragment_shows_similar_fiches_while_somebody_types(lyon: Territory,
     answer = client.post("/t/metropole-de-lyon/similar/", {"title": "Soupe chaude, salle des fêtes", "theme": "manger"})
     assert other.title in answer.content.decode()
     nothing = client.post("/t/metropole-de-lyon/similar/", {"title": "Vélo\x00"}, headers={"accept-language": "fr"})
-    assert "Rien n’y ressemble" in nothing.content.decode()
+    assert "Aucune fiche similaire" in nothing.content.decode()
     assert client.get("/t/metropole-de-lyon/similar/").status_code == 405
 
 
@@ -139,7 +139,7 @@ def test_only_an_emergency_is_accepted_with_an_invalid_phone(lyon: Territory, cl
 
 
 def test_an_e_mail_or_a_telephone_is_needed(lyon: Territory, client: Client) -> None:
-    assert "Donnez un courriel ou un téléphone" in send(client, 422, email="")
+    assert "Indiquez un courriel ou un téléphone" in send(client, 422, email="")
     send(client, email="", phone="06 00 00 00 00")
     assert Contact.objects.get().phone == "06 00 00 00 00"
 
@@ -166,8 +166,8 @@ def test_an_ambiguous_commune_is_chosen_from_a_list(client: Client) -> None:
 def test_a_photo_is_reencoded_and_described(lyon: Territory, client: Client) -> None:
     file = SimpleUploadedFile("porte.jpg", initiatives_factories.build_image(), "image/jpeg")
     html = send(client, 422, photo=file)
-    assert "Dites en quelques mots ce que montre la photo." in html
-    assert "La photo est à choisir de nouveau" in html
+    assert "Décrivez la photo en quelques mots." in html
+    assert "Sélectionnez de nouveau la photo" in html
     file = SimpleUploadedFile("porte.jpg", initiatives_factories.build_image(), "image/jpeg")
     send(client, photo=file, photo_description="Une porte verte")
     stored = Photo.objects.get()

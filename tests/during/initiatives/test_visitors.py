@@ -67,7 +67,7 @@ def test_a_problem_is_reported_once_even_when_sent_twice(lyon: Territory, client
     for _ in range(2):
         assert "Merci." in send(client, row, "report", key=key, text="Porte close \x00<b>le lundi</b>")
     assert [report.text for report in Report.objects.all()] == ["Porte close <b>le lundi</b>"]
-    assert "Dites en quelques mots ce qui ne va pas." in send(client, row, "report", 422, text=" ")
+    assert "Décrivez le problème en quelques mots." in send(client, row, "report", 422, text=" ")
 
 
 def test_a_message_reaches_the_author_and_shows_no_address(lyon: Territory, client: Client) -> None:
@@ -112,7 +112,7 @@ def test_nobody_can_write_where_no_address_was_given(lyon: Territory, client: Cl
 def test_a_claim_waits_for_a_referent_with_its_address_apart(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon)
     html = send(client, row, "claim", organisation="Les Tilleuls", email="bureau@tilleuls.example", reason="À nous.")
-    assert "Un référent la vérifie" in html
+    assert "Après vérification par un référent" in html
     claim = Claim.objects.get()
     assert claim.contact is not None
     assert (claim.contact.purpose, claim.contact.email) == (Purpose.CLAIMANT, "bureau@tilleuls.example")

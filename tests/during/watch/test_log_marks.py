@@ -89,7 +89,7 @@ def test_each_role_ticks_what_it_was_asked(crew: Crew, bridge: LogEntry) -> None
     for _press in range(2):
         assert mayor.post(tick, {"line": bridge.number}).status_code == 302
     assert "À pointer par moi (0)" in mayor.get(log).content.decode()
-    assert "n’attend pas votre rôle" in phone.post(tick, {"line": bridge.number}, follow=True).content.decode()
+    assert "ne concerne pas votre rôle" in phone.post(tick, {"line": bridge.number}, follow=True).content.decode()
     assert [each.role for each in Tick.objects.all()] == ["mayor"]
     assert mayor.post(tick, {"line": "x"}).status_code == 404
 

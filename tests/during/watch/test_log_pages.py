@@ -82,7 +82,7 @@ def test_a_decision_without_a_reason_is_rejected_and_the_input_preserved(phone: 
     answer = phone.post(address, {"text": "On évacue la rue basse", "kind": "decision", "rests_on": "ligne 4"})
     page = answer.content.decode()
     assert answer.status_code == 422
-    assert "Une décision dit qui l’a prise, et pourquoi." in page
+    assert "Une décision doit préciser son auteur et son motif." in page
     assert "On évacue la rue basse</textarea>" in page and 'value="ligne 4"' in page
 
 

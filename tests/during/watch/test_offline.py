@@ -70,7 +70,7 @@ def test_the_import_page_reports_what_was_written_and_what_was_rejected(crew: Cr
     client.force_login(crew.phone)
     assert client.get(address).status_code == 200
     page = client.post(address, {"file": io.BytesIO(KEPT.encode())}).content.decode()
-    assert "2 lignes écrites" in page and "On évacue" in page and "Une décision dit qui l’a prise" in page
+    assert "2 lignes importées" in page and "On évacue" in page and "Une décision doit préciser" in page
     assert client.post(address).status_code == 422
     client.force_login(crew.outsider)
     assert client.post(address, {"file": io.BytesIO(KEPT.encode())}).status_code == 403

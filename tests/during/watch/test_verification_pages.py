@@ -58,7 +58,7 @@ def test_missing_evidence_is_reported_and_the_input_preserved(crew: Crew, bridge
     data = {"messages": [first, copy], "first_hand": "", "note": "Deux messages", "seen": "0"}
     answer = client.post(f"{address}confirm/", data)
     page = answer.content.decode()
-    assert answer.status_code == 422 and "Il manque une voix" in page
+    assert answer.status_code == 422 and "Il manque une deuxième source" in page
     assert "Deux messages" in page and page.count(" checked") == 3  # two messages, and nobody at first hand
     assert client.post(f"{address}confirm/", data | {"messages": [first, second]}).status_code == 302
     assert "Deux messages" in client.get(address).content.decode()

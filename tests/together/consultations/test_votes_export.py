@@ -92,7 +92,7 @@ def test_an_exercise_gives_no_file() -> None:
     reference = row.contribution.reference
     assert Client().get(reverse("consultations:votes_csv", args=[reference])).status_code == 403
     page = Client().get(reverse("consultations:results", args=[reference])).content.decode()
-    assert 'votes.csv"' not in page and "ses données ne sortent jamais" in page
+    assert 'votes.csv"' not in page and "ses données ne sont jamais exportées" in page
 
 
 @given(st.lists(st.tuples(st.integers(1, 4), st.integers(1, 3), st.sampled_from([-1, 0, 1])), max_size=40))

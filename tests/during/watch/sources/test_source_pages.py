@@ -70,7 +70,7 @@ def test_a_hashtag_an_account_and_an_alert_feed_are_detected_automatically(crew:
     ("address", "sentence"),
     [
         ("", "Collez l’adresse à suivre."),
-        ("#inondation", "Dites sur quel serveur"),
+        ("#inondation", "Précisez le serveur"),
         ("inondation", "pas l’adresse d’une page web"),
         ("/rien", "rien à cette adresse"),
         ("/page", "aucun flux"),
@@ -107,7 +107,9 @@ def test_a_source_is_paused_resumed_and_removed(crew: Crew) -> None:
 def test_source_errors_are_displayed_as_messages(crew: Crew) -> None:
     source = sources.watch(crew.room.situation.territory, "https://example.org/flux")
     Source.objects.filter(pk=source.pk).update(trouble="503", failures=1)
-    assert "Le serveur a lui-même un problème (503)." in enter(crew).get(watch_url(crew, "sources")).content.decode()
+    assert (
+        "Le serveur signale une erreur interne (503)." in enter(crew).get(watch_url(crew, "sources")).content.decode()
+    )
 
 
 def test_who_sees_the_territory_reads_the_page_and_who_decides_there_changes_it(crew: Crew) -> None:
@@ -161,7 +163,7 @@ def test_messages_of_a_file_are_imported_once(crew: Crew) -> None:
 def test_json_lines_are_parsed_and_a_broken_one_is_reported(crew: Crew) -> None:
     said = {"id_str": "1", "full_text": "De l’eau svp", "user": {"screen_name": "awa"}, "created_at": "1626177900"}
     page = upload_file(crew, (json.dumps(said) + '\n{"id_str": "2", "full').encode(), "posts.jsonl")
-    assert "1 nouveau message" in page and "Cette ligne est coupée." in page
+    assert "1 nouveau message" in page and "Cette ligne est tronquée." in page
 
 
 def test_a_column_with_another_name_is_guessed_and_reported(crew: Crew) -> None:
