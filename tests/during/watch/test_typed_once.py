@@ -15,6 +15,8 @@ from boucle.during.watch.models import Household, Shelter, Signal, Zone
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import sections
 from boucle.during.watch.reports.actions import drafts
+from boucle.during.watch.shelters.actions import opening
+from boucle.during.watch.shelters.queries import list_unopened_refuges
 from boucle.during.watch.signals.actions import ingest, triage
 from boucle.during.watch.workspace.actions import field_staff
 from boucle.during.watch.workspace.engine import Act, matches
@@ -176,3 +178,15 @@ def test_a_team_reads_the_whole_message_and_its_refusal_leaves_the_emergency_una
 def test_a_log_note_that_suggests_danger_becomes_an_emergency(crew, mayor, text, count):
     page = mayor.post(f"/room/{crew.room.pk}/log/?back=overview", {"uid": uuid4(), "text": text}, follow=True).text
     assert Signal.objects.filter(urgency=Urgency.HIGH).count() == page.count("suivie comme une urgence") == count
+
+
+def test_a_shelter_listed_in_two_plans_is_offered_and_opened_once(crew):
+    place = crew.room.situation.territory
+    first, second, renamed = (
+        plan_entries.entry(plan_entries.section(Content.REFUGES, plans.plan(place)), None, name=name)
+        for name in ("Gymnase", "gymnase", "Ancien gymnase")
+    )
+    renamed.section.plan.regimes.create(code="dicrim", version=clock.today())
+    assert len(list_unopened_refuges(crew.room)) == 1
+    opened = [opening.open_refuge(room=crew.room, user=crew.mayor, refuge=each) for each in (first, second)]
+    assert [is_new for _shelter, is_new in opened] == [True, False] and not list_unopened_refuges(crew.room)

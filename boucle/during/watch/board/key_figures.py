@@ -74,5 +74,5 @@ def get_first_steps(room: Room) -> FirstSteps:
     fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
     has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
     registered = RegisteredPerson.objects.filter(territory=room.situation.territory_id)
-    refuges = [] if room.situation.is_closed else shelters_queries.select_unopened_refuges(room)[:MAX_PREPARED_SHELTERS]
+    refuges = [] if room.situation.is_closed else shelters_queries.list_unopened_refuges(room)[:MAX_PREPARED_SHELTERS]
     return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count(), list(refuges))

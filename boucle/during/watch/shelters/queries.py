@@ -86,11 +86,26 @@ def select_shelters(room: Room) -> QuerySet[Shelter]:
     return nearby.filter(Q(room=room) | Q(closed_at=None)).select_related("room__situation")
 
 
-def select_unopened_refuges(room: Room) -> QuerySet[Refuge]:
-    """Select the plans' shelters that the room does not list yet. Each is annotated with `is_public`."""
-    opened = select_shelters(room).exclude(refuge=None).values("refuge")
-    refuges = presets.select_usable_entries(Refuge, room.situation.territory).exclude(pk__in=opened)
-    return refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField()))
+def list_unopened_refuges(room: Room) -> list[Refuge]:
+    """Return the plans' shelters that the room does not list yet, each place once. Each has `is_public`."""
+    refuges = presets.select_usable_entries(Refuge, room.situation.territory).select_related("section__plan")
+    candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField())))
+    shelters = list(select_shelters(room)) if candidates else []
+    places: dict[tuple[str, int], Refuge] = {}
+    for refuge in candidates:
+        if not any(is_same_place(shelter, refuge) for shelter in shelters):
+            places.setdefault((build_place_key(refuge), refuge.section.plan.territory_id), refuge)
+    return list(places.values())
+
+
+def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
+    """Return whether the shelter is this plan entry, which another plan of the town may also list."""
+    is_same_town = bool(refuge.address) or shelter.territory_id == refuge.section.plan.territory_id
+    return shelter.refuge_id == refuge.pk or (is_same_town and build_place_key(shelter) == build_place_key(refuge))
+
+
+def build_place_key(place: Shelter | Refuge) -> str:
+    return build_name_key(f"{place.name} {place.address}")
 
 
 def list_alternatives(shelter: Shelter) -> list[Shelter]:

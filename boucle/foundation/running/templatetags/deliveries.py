@@ -70,7 +70,8 @@ def _find_invitation_email(invitation: Invitation, queued: list[OutgoingEmail]) 
 @register.inclusion_tag("running/task_deliveries.html")
 def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
     about = Q(dedupe__startswith=f"given:{task.uid}:")
-    if activation := getattr(task.situation, "activation", None):
+    # The activation's email lists the plan's tasks, but not those given later.
+    if task.origin_id and (activation := getattr(task.situation, "activation", None)):
         about |= Q(dedupe__startswith=f"activated:{activation.pk}:contact:")
     holders = Q(contact__in=task.entrusted.values("contact")) | Q(user__in=[task.owner_id])
     emails = OutgoingEmail.objects.filter(about, holders).select_related("user", "contact")

@@ -47,11 +47,11 @@ def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, boo
     rules.check_publish(room, user)
     room = actions.lock_room(room)
     refuge = Refuge.objects.select_for_update().get(pk=refuge.pk)  # two crises may open it at once
-    existing = queries.select_shelters(room).filter(refuge=refuge)
-    if shelter := existing.filter(closed_at=None).first():
+    existing = [each for each in queries.select_shelters(room) if queries.is_same_place(each, refuge)]
+    if shelter := next((each for each in existing if each.closed_at is None), None):
         return shelter, False
-    if shelter := existing.first():
-        return reopen_shelter(shelter=shelter, user=user), True
+    if existing:
+        return reopen_shelter(shelter=existing[0], user=user), True
     owner, territory = refuge.section.plan.territory, room.situation.territory
     shelter = Shelter(
         room=room,
@@ -79,7 +79,7 @@ def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID)
         return replay, False
     wanted = queries.build_name_key(f"{draft.name} {draft.address}")
     for shelter in queries.select_shelters(room).filter(closed_at=None):
-        if queries.build_name_key(f"{shelter.name} {shelter.address}") == wanted:
+        if queries.build_place_key(shelter) == wanted:
             return shelter, False
     return _create(Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user), True
 

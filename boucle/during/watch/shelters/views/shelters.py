@@ -55,7 +55,7 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
         "form": form,
         "shelters": shelters,
         "readable": readable,
-        "refuges": queries.select_unopened_refuges(room),
+        "refuges": queries.list_unopened_refuges(room),
         **_search(SearchForm(post if "query" in post else None), readable, ctx),
     }
     return render_room(request, ctx, "watch/shelters/list.html", context, status=form_actions.get_form_status(form))
