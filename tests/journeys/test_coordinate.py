@@ -78,7 +78,7 @@ def unblock(page: Page, place: Territory, stuck: Contribution, somebody: User) -
     page.get_by_role("link", name="Confier : Odeur de gaz").click()
     page.get_by_label(somebody.name).check()
     page.get_by_role("button", name="Confier").click()
-    expect(page.get_by_role("status")).to_contain_text("entre les mains")
+    expect(page.get_by_role("status")).to_contain_text("est attribuée à")
     stuck.refresh_from_db()
     assert stuck.held_by == somebody
 

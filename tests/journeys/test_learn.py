@@ -86,10 +86,10 @@ def decide_lesson(page: Page, place: str) -> None:
     page.get_by_role("link", name="Soumettre à décision").click()
     page.get_by_label("acceptée", exact=True).check()
     page.get_by_label("Décideur").fill("Collège communal de Trooz")
-    page.get_by_role("button", name="Écrire la décision").click()
+    page.get_by_role("button", name="Rédiger la décision").click()
     expect(page.get_by_text("une décision non motivée n’est pas publiée").first).to_be_visible()
     page.get_by_label("Pourquoi").fill("Le bus ne changera pas d’horaire cet hiver.")
-    page.get_by_role("button", name="Écrire la décision").click()
+    page.get_by_role("button", name="Rédiger la décision").click()
     expect(page.get_by_role("link", name="Attribuer une action")).to_be_visible()
     assert Lesson.objects.get(contribution__title__startswith="Le dernier bus").stage == "decided"
 

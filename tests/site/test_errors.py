@@ -132,7 +132,7 @@ def maintenance() -> Iterator[Path]:
 def test_maintenance_stands_in_for_every_page(db: None, visitor: Client, maintenance: Path) -> None:
     answer = visitor.get("/")
     assert answer.status_code == 503
-    assert "Boucle est en entretien" in answer.content.decode()
+    assert "Le site est en maintenance" in answer.content.decode()
     assert visitor.get("/health").status_code != 503 or b"entretien" not in visitor.get("/health").content
 
 
@@ -149,7 +149,7 @@ def test_error_pages_are_accessible(page: Page) -> None:
 def test_a_crash_is_recorded_and_the_administrator_can_find_it(visitor: Client) -> None:
     assert diagnostics.diagnose_server_errors().level == "ok"
     for _ in range(2):
-        assert "notée pour qui tient le site" in visitor.get("/broken/").content.decode()
+        assert "enregistrée pour l’administrateur du site" in visitor.get("/broken/").content.decode()
     counters.flush()
     result = diagnostics.diagnose_server_errors()
     assert result.level == "advice"

@@ -56,7 +56,7 @@ def test_several_territories_are_chosen_by_name_or_postal_code(db: None, client:
     places.only("Bron", "Oullins")
     places.opened(contributions.commune("Oullins"))
     page = body(client, "/")
-    assert "Dites-nous où vous êtes" in page
+    assert "Indiquez votre commune" in page
     found = body(client, "/?ou=bron")
     assert "Lieux trouvés pour «\u00a0bron\u00a0»" in found
     assert 'href="/t/metropole-de-lyon/">Bron</a>' in found

@@ -16,7 +16,8 @@ from tests.site import axe, places
 TEXTS = sorted((ROOT / "boucle/site/templates/site/texts").glob("*.fr.html"))
 ADDRESSES = [
     "/about/", "/rights/", "/accessibility/", "/charter/", "/guide/",
-    "/guide/resident/", "/guide/referent/", "/guide/coordinator/", "/guide/plans/", "/guide/crisis/", "/guide/administrator/",
+    "/guide/resident/", "/guide/referent/", "/guide/coordinator/",
+    "/guide/plans/", "/guide/crisis/", "/guide/administrator/",
 ]  # fmt: skip
 
 

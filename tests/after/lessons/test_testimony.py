@@ -61,7 +61,7 @@ def test_the_same_form_twice_is_one_testimony(place: Territory) -> None:
     [
         ("words", "", "Décrivez en quelques mots ce que vous avez vu"),
         ("consent", "", "sans votre accord"),
-        ("seen_on", "2999-01-01", "encore à venir"),
+        ("seen_on", "2999-01-01", "dans le futur"),
     ],
 )
 def test_an_invalid_testimony_shows_errors_and_preserves_the_input(

@@ -183,7 +183,7 @@ def test_a_challenge_sent_twice_is_one(client: Client, made: Inventory) -> None:
 def test_a_challenge_filled_in_by_a_robot_is_rejected_with_a_message(client: Client, made: Inventory) -> None:
     hasty = guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp())))
     assert "C’était très rapide." in contest(client, made, stamp=hasty)[1]
-    assert "Un champ que les gens ne voient pas" in contest(client, made, website="http://spam.example")[1]
+    assert "Un champ masqué" in contest(client, made, website="http://spam.example")[1]
     assert contest(client, made, stamp="")[0] == 422
     assert Challenge.objects.count() == 0
 

@@ -138,7 +138,7 @@ def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) 
         (Content.CARDS, {"steps": "a" * 301}, "est trop long : 300 signes au plus."),
         (Content.MESSAGES, {"title": ""}, "Indiquez le titre du message."),
         (Content.MESSAGES, {"text": ""}, "Saisissez le message, ou remplissez ses cinq parties."),
-        (Content.RESERVE, {"name": ""}, "Donnez un nom au groupe."),
+        (Content.RESERVE, {"name": ""}, "Indiquez le nom du groupe."),
         (Content.RETURN, {"title": ""}, "Indiquez l’action à mener."),
     ],
 )

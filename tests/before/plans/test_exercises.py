@@ -87,7 +87,7 @@ def test_an_invalid_form_shows_errors_and_preserves_the_input(plan: Plan) -> Non
     address = reverse("plans:exercise_new", args=[plan.slug])
     answer = manager_client(plan).post(address, {"title": "Hier", "on": "2027-01-20"})
     text = answer.content.decode().replace("\xa0", " ")
-    assert (answer.status_code, "Ce jour est passé" in text, 'value="Hier"' in text) == (422, True, True)
+    assert (answer.status_code, "Cette date est passée" in text, 'value="Hier"' in text) == (422, True, True)
     assert Exercise.objects.count() == 0
 
 

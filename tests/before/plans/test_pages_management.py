@@ -267,7 +267,7 @@ def test_a_button_pressed_on_an_old_page_does_nothing(plan: Plan) -> None:
     draft = plans.draft(plan)
     sections_actions.revise_section(section=draft, user=plans.manager(plan), content={"text": "Autre chose."})
     answer = coordinator(plan).post(section_url(draft, "publish"), {"seen": 1}, follow=True)
-    assert "Rien de ce que vous avez écrit n’est perdu." in answer.content.decode()
+    assert "Votre saisie est conservée." in answer.content.decode()
     draft.contribution.refresh_from_db()
     assert draft.contribution.state == State.PROPOSED
     coordinator(plan).post(section_url(draft, "publish"), {"seen": "٣"})

@@ -87,7 +87,7 @@ def test_a_proposed_rewrite_is_prefilled_with_the_section_text(section: Section)
         ("annotate", {"text": " "}, "Indiquez brièvement votre remarque ou la modification souhaitée."),
         ("annotate", {"consent": ""}, "Cochez cette case"),
         ("annotate", {"email": "pas une adresse"}, "adresse"),
-        ("annotate", {"website": "http://spam.example"}, "Un champ que les gens ne voient pas a été rempli."),
+        ("annotate", {"website": "http://spam.example"}, "Un champ masqué a été rempli."),
         ("annotate", {"speaker": "robot"}, "robot"),
         ("propose", {"proposed": plan_pages.TEXT}, "Le texte est inchangé"),
         ("propose", {"proposed": ""}, "Saisissez le texte que vous proposez."),
@@ -212,7 +212,7 @@ def test_an_answer_is_displayed_beside_the_note_with_its_reason(section: Section
     path = f"/n/{note.contribution.reference}/"
     client = plan_pages.client_for(plans.manager(section.plan))
     answer = client.post(f"{path}answer/", {"fate": "declined", "answer": ""})
-    assert (answer.status_code, "Dites pourquoi" in answer.content.decode()) == (422, True)
+    assert (answer.status_code, "Indiquez le motif" in answer.content.decode()) == (422, True)
     client.post(f"{path}answer/", {"fate": "declined", "answer": "Le 14 a sa propre citerne."})
     html = plan_pages.page(plan_pages.client_for(), path)
     assert ["Non retenue" in html, "Le 14 a sa propre citerne." in html] == [True, True]

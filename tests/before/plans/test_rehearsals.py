@@ -208,7 +208,7 @@ def test_a_form_without_a_lesson_or_with_a_past_date_shows_an_error(plan: Plan, 
     assert (answer.status_code, "Choisissez au moins un enseignement" in answer.content.decode()) == (422, True)
     answer = client.post(path(plan), {"title": "Épreuve", "on": "2027-01-01", "lessons": [row.pk]})
     assert answer.status_code == 422
-    assert "Ce jour est passé" in answer.content.decode()
+    assert "Cette date est passée" in answer.content.decode()
 
 
 def test_only_a_plan_manager_can_create_an_exercise_from_lessons(plan: Plan, place: Territory) -> None:

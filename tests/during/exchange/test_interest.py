@@ -26,7 +26,7 @@ def test_a_call_is_answered_compared_and_decided(place: Territory, client: Clien
     address = f"/t/{place.slug}/neighbours/interest/"
     typed = {"title": "Trois salles chauffées", "text": "Pour cinquante personnes.", "criteria": "Accès\nSurface"}
     late = client.post(address, {**typed, "closes_on": "2020-01-01"})
-    assert late.status_code == 422 and "Ce jour est passé" in late.content.decode()
+    assert late.status_code == 422 and "Cette date est passée" in late.content.decode()
     client.post(address, {**typed, "closes_on": f"{clock.today() + timedelta(days=9)}"})
     call = InterestCall.objects.get()
     page = f"/interest/{call.pk}/"

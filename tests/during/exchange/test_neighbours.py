@@ -100,7 +100,7 @@ def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
     ("typed", "sentence"),
     [
         ({"phone": ""}, "Laissez un numéro de téléphone ou un courriel"),
-        ({"due_on": "2020-01-01"}, "Ce jour est passé"),
+        ({"due_on": "2020-01-01"}, "Cette date est passée"),
         ({"text": ""}, "Décrivez votre besoin en quelques mots"),
     ],
 )

@@ -80,7 +80,7 @@ def test_reverting_to_the_public_content_cancels_the_pending_revision(lyon: Terr
     row.refresh_from_db()
     assert not row.has_waiting_revision
     html = get(client, f"/follow/{made.secret}/")
-    for words in ("aucune correction n’attend", "Correction retirée", "Correction envoyée"):
+    for words in ("aucune correction n’est en attente", "Correction retirée", "Correction envoyée"):
         assert words in html
 
 

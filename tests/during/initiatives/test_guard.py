@@ -54,7 +54,7 @@ def solved() -> str:
 
 
 def test_the_honeypot_field_must_stay_empty(client: Client) -> None:
-    assert "Un champ que les gens ne voient pas a été rempli." in send(client, 422, website="http://spam.example")
+    assert "Un champ masqué a été rempli." in send(client, 422, website="http://spam.example")
 
 
 def test_three_seconds_are_too_fast_and_a_day_is_too_long(client: Client) -> None:

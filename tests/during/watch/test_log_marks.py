@@ -57,7 +57,7 @@ def test_an_entry_is_struck_out_and_both_stay(crew: Crew, bridge: LogEntry) -> N
 def test_an_entry_may_be_struck_out_alone_but_never_without_a_reason(crew: Crew, bridge: LogEntry) -> None:
     client, address = sign_in(crew.phone), entry_url(bridge)
     answer = client.post(address, {"why": " "})
-    assert answer.status_code == 422 and "Dites pourquoi" in answer.content.decode()
+    assert answer.status_code == 422 and "Indiquez le motif" in answer.content.decode()
     assert client.post(address, {"why": "Doublon"}).status_code == 302
     assert crew.room.entries.count() == 1
 

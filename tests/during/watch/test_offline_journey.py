@@ -177,8 +177,8 @@ def test_signing_out_first_warns_about_unsent_entries(page: Page, live_server: L
     for address in ("/account/", "/account/logout/", invite_somebody_else(crew)):
         page.goto(address)
         page.get_by_role("button", name="déconnecter").click()
-        expect(page.get_by_role("link", name="Le laisser partir d’abord")).to_be_visible()
-    page.get_by_role("link", name="Le laisser partir d’abord").click()
+        expect(page.get_by_role("link", name="Attendre leur envoi")).to_be_visible()
+    page.get_by_role("link", name="Attendre leur envoi").click()
     page.wait_for_url("**/log/")
     wait_for(lambda: page.evaluate(RAW) == [], page)
     assert LogEntry.objects.get().text == "Le pont est coupé"

@@ -44,7 +44,7 @@ def test_expired_truncated_and_unknown_user_links_are_rejected(
     late = signing.time.time() + timedelta(days=1, minutes=1).total_seconds()
     monkeypatch.setattr(signing.time, "time", lambda: late)
     assert Client().get(link).status_code == 410
-    with pytest.raises(CommandError, match="Personne n’a de compte"):
+    with pytest.raises(CommandError, match="Aucun compte n’utilise"):
         printed("inconnue@limoges.example")
 
 

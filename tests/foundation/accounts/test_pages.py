@@ -63,7 +63,9 @@ def test_an_absence_is_noted_and_ended(bron: Territory) -> None:
     assert queries.list_assignees(bron.pk, None) == [user]
 
 
-@pytest.mark.parametrize(("entered", "sentence"), [("2020-01-01", "Ce jour est passé"), ("hier", "Écrivez une date")])
+@pytest.mark.parametrize(
+    ("entered", "sentence"), [("2020-01-01", "Cette date est passée"), ("hier", "Saisissez une date")]
+)
 def test_an_invalid_absence_is_rejected_and_the_input_preserved(entered: str, sentence: str, bron: Territory) -> None:
     answer = signed_in(accounts.referent(bron)).post("/account/absence/", {"until": entered})
     assert answer.status_code == 422

@@ -48,7 +48,7 @@ def test_a_vote_from_its_invitation_to_its_decision(page: Page) -> None:
     page.goto("/take-part/lost/")
     page.get_by_label("Votre adresse électronique").fill(somebody.email)
     page.get_by_role("button", name="M’envoyer un nouveau lien").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Regardez vos mails")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Consultez votre messagerie")
     opened(page, somebody.email)  # the device finds the answer by the new link
     expect(page.get_by_text("Votre feuille compte")).to_be_visible()
     axe.assert_accessible(page)

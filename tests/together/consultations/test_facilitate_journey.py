@@ -52,11 +52,11 @@ def create(page: Page, place: Territory) -> Consultation:
     page.get_by_role("radio", name="Delphi").check()
     page.get_by_label("La question, telle qu’on la lira").fill("Que faire avant une coupure ?")
     page.get_by_role("button", name="Créer la consultation").click()
-    expect(page.get_by_role("alert")).to_contain_text("Dites pourquoi on la pose")
+    expect(page.get_by_role("alert")).to_contain_text("Expliquez pourquoi la question est posée")
     expect(page.get_by_label("La question, telle qu’on la lira")).to_have_value("Que faire avant une coupure ?")
-    page.get_by_label("Pourquoi on la pose").fill("Le conseil décide en mars.")
+    page.get_by_label("Objectif de la question").fill("Le conseil décide en mars.")
     page.get_by_role("button", name="Créer la consultation").click()
-    expect(page.get_by_role("heading", name="Écrire ce qu’on demande")).to_be_visible()
+    expect(page.get_by_role("heading", name="Rédiger les questions")).to_be_visible()
     return Consultation.objects.get()
 
 
@@ -79,15 +79,15 @@ def invite(page: Page) -> None:
     page.get_by_label("Collez la liste").fill("nom;courriel;groupe\nBob;bob@exemple.fr;Soins\nCléo;;Soins\n")
     page.get_by_role("button", name="Inviter la liste").click()
     expect(page.get_by_role("region", name="Ligne par ligne")).to_contain_text("Cléo")
-    page.get_by_role("link", name="Vers les lettres").click()
-    page.get_by_role("button", name="Faire les lettres").click()
+    page.get_by_role("link", name="Voir les lettres").click()
+    page.get_by_role("button", name="Générer les lettres").click()
     expect(page.locator(".paper .code")).to_have_count(1)
 
 
 def open_and_close(page: Page, row: Consultation) -> None:
     page.goto(f"/c/{row.contribution.reference}/facilitate/")
-    page.get_by_role("link", name="Prévoir", exact=True).click()
-    page.get_by_role("button", name="Prévoir le tour").click()
+    page.get_by_role("link", name="Planifier", exact=True).click()
+    page.get_by_role("button", name="Planifier le tour").click()
     page.get_by_role("button", name="Ouvrir le tour 1 maintenant").click()
     expect(page.get_by_role("status")).to_contain_text("Le tour 1 est ouvert")
     answer_on_paper(page, row)
@@ -113,16 +113,16 @@ def answer_on_paper(page: Page, row: Consultation) -> None:
 
 
 def decide(page: Page, row: Consultation) -> None:
-    page.get_by_role("link", name="Écrire la décision").click()
+    page.get_by_role("link", name="Rédiger la décision").click()
     page.get_by_label("Décisions prises").fill("La commune prévient chaque foyer.")
     page.get_by_label("À revoir le").fill(str(clock.today() + timedelta(days=200)))
     page.get_by_role("group", name=FIRST).get_by_label("retenue", exact=True).check()
     page.get_by_label(f"Pourquoi : {FIRST}").fill("Le groupe est d’accord.")
     page.get_by_role("group", name=SECOND).get_by_label("non retenue").check()
     page.get_by_role("button", name="Publier la décision").click()
-    expect(page.get_by_role("alert")).to_contain_text("Dites pourquoi")
+    expect(page.get_by_role("alert")).to_contain_text("Indiquez un motif")
     expect(page.get_by_label(f"Pourquoi : {FIRST}")).to_have_value("Le groupe est d’accord.")
-    page.get_by_label("Pourquoi les autres ne sont pas retenues").fill("Trop cher cette année.")
+    page.get_by_label("Motif de rejet des autres options").fill("Trop cher cette année.")
     page.get_by_role("button", name="Publier la décision").click()
     expect(page.get_by_role("status")).to_contain_text("La décision est publiée")
     page.goto(f"/c/{row.contribution.reference}/facilitate/decision/")

@@ -122,13 +122,13 @@ def test_offline_votes_are_queued_and_sent_when_the_network_is_back(page: Page) 
     first = page.locator(".statement").inner_text()
     page.context.set_offline(True)
     page.get_by_role("button", name="D’accord", exact=True).click()
-    expect(page.get_by_text("votre réponse est gardée sur cet appareil")).to_be_visible()
+    expect(page.get_by_text("votre réponse est conservée sur cet appareil")).to_be_visible()
     expect(page.locator(".statement")).not_to_have_text(first)
     expect(page.get_by_text("2 phrases restantes")).to_be_visible()
     page.get_by_role("button", name="Pas d’accord").click()
     assert Vote.objects.count() == 0
     page.context.set_offline(False)
-    expect(page.get_by_text("Le réseau est revenu")).to_be_visible()
+    expect(page.get_by_text("Le réseau est rétabli")).to_be_visible()
     for _ in range(100):
         if page.evaluate("Object.keys(localStorage).length") == 0:
             break
@@ -156,10 +156,10 @@ def test_an_offline_answer_is_sent_when_the_network_is_back(page: Page) -> None:
     page.get_by_role("radio", name="7", exact=True).check()
     page.context.set_offline(True)
     page.get_by_role("button", name="Envoyer ma réponse").click()
-    expect(page.get_by_text("votre réponse est gardée sur cet appareil")).to_be_visible()
+    expect(page.get_by_text("votre réponse est conservée sur cet appareil")).to_be_visible()
     assert Answer.objects.count() == 0
     page.context.set_offline(False)
-    expect(page.get_by_text("Le réseau est revenu")).to_be_visible()
+    expect(page.get_by_text("Le réseau est rétabli")).to_be_visible()
     assert Answer.objects.get().value == 7
 
 

@@ -140,12 +140,12 @@ def test_a_map_report_gives_groups_common_ground_and_stability() -> None:
     row, items = mapped(seed=7)
     found = get_report_json(row)
     check_whole(row, found)
-    groups = rows(found, "Ce qui en est sorti")
+    groups = rows(found, "Résultats")
     assert [(name, people) for name, people, *_rest in groups] == [("Groupe A", "8"), ("Groupe B", "8")]
-    joining = {row_cells[0] for row_cells in rows(found, "Ce qui relie les groupes")}
+    joining = {row_cells[0] for row_cells in rows(found, "Points d’accord entre les groupes")}
     assert joining == {f"« {items[at].text} »" for at in conversations.JOINING}
     assert len(rows(found, "Toutes les phrases")) == len(items)
-    assert "16 personnes, 8 phrases, 128 votes." in section(found, "Ce qui en est sorti")["paragraphs"]
+    assert "16 personnes, 8 phrases, 128 votes." in section(found, "Résultats")["paragraphs"]
     assert line(found, "Les deux comptes : derniers votes, et tous les votes").startswith("128 derniers votes")
     assert files(found) == [
         "votes.csv",
@@ -174,8 +174,8 @@ def test_a_map_without_clear_groups_states_it_and_shows_what_most_share() -> Non
         conversations.person(row, items, [1] * len(items))
     found = get_report_json(consultations.close(row))
     check_whole(row, found)
-    assert "Tout le monde vote de la même façon" in section(found, "Ce qui en est sorti")["paragraphs"][0]
-    assert section(found, "Ce qui en est sorti")["table"] is None
+    assert "Tout le monde vote de la même façon" in section(found, "Résultats")["paragraphs"][0]
+    assert section(found, "Résultats")["table"] is None
     assert rows(found, "Ce que la plupart partagent")[0][1].startswith("100 % pour")
 
 
@@ -221,7 +221,7 @@ def test_the_report_of_dots_gives_the_reason_of_each_line_and_other_rules() -> N
     ]
     rules = section(found, "Les mêmes bulletins, d’autres règles")["table"]
     assert rules["head"] == ["Ligne", "Les plus votées (la règle écrite)", "Parts égales"]
-    assert line(found, "Ce qui départage les ex æquo").startswith("Le plus de points, puis")
+    assert line(found, "Départage des ex æquo").startswith("Le plus de points, puis")
     assert files(found) == ["ballots.pb", "ballots.csv", "results/rule.json", "receipts.json"]
 
 
@@ -259,9 +259,9 @@ def test_the_report_of_a_vote_gives_counts_quorum_and_verdict() -> None:
         ["ni oui ni non", "1"],
     ]
     assert [row_cells[1] for row_cells in rows(found, "1. Les mêmes votes, trois règles")] == [
-        "Ça ne passe pas",
-        "Ça ne passe pas",
-        "Ça passe",
+        "Proposition rejetée",
+        "Proposition rejetée",
+        "Proposition adoptée",
     ]
     assert line(found, "Quorum") == "4 personnes doivent voter ; qui s’abstient compte."
     assert files(found) == ["ballots.csv", "results/rule.json", "receipts.json"]
@@ -296,15 +296,15 @@ def test_the_consent_report_gives_the_history_of_the_proposal() -> None:
     row = consented(1, 1, 0)
     found = get_report_json(row)
     check_whole(row, found)
-    outcome = section(found, "Ce qui en est sorti")
+    outcome = section(found, "Résultats")
     assert outcome["paragraphs"] == [
         "Personne ne dit non : la proposition passe.",
         "2 disent oui, 1 peut vivre avec, 0 dit non.",
     ]
     assert [(name, result) for name, _asks, result in outcome["table"]["rows"]] == [
-        ("Consentement", "Ça passe"),
+        ("Consentement", "Proposition adoptée"),
         ("Consensus", "Ça ne passe pas : tout le monde ne dit pas oui"),
-        ("Majorité", "Ça passe"),
+        ("Majorité", "Proposition adoptée"),
     ]
     ((_who, reason, amendment, fate),) = rows(found, "Objections")
     assert (reason, amendment) == ("Personne ne surveille les appareils.", "Un agent de soin est présent.")
@@ -328,7 +328,7 @@ def test_two_answers_are_in_no_report_and_no_file_of_consent() -> None:
     row = consented(1, 1)
     found, page = get_report_json(row), Client().get(consultation_url(row, "consent")).content.decode()
     check_whole(row, found)
-    assert section(found, "Ce qui en est sorti")["table"] is None
+    assert section(found, "Résultats")["table"] is None
     assert "disent oui" not in str(found) and "tout le monde dit oui" not in page
     assert files(found) == ["results/rule.json", "receipts.json"]
     assert Client().get(consultation_url(row, "ballots_csv")).status_code == 403
@@ -340,9 +340,7 @@ def test_consent_that_hides_nothing_keeps_its_last_answers_until_the_close() -> 
         participant, code = consultations.participant(row)
         consent_actions.cast_final_vote(participant=participant, code=code, value=value)
     found = get_report_json(row)
-    assert section(found, "Ce qui en est sorti")["paragraphs"] == [
-        "La proposition est encore en chemin : rien n’est décidé."
-    ]
+    assert section(found, "Résultats")["paragraphs"] == ["La proposition est encore en discussion : rien n’est décidé."]
     assert "disent oui" not in str(found)
     assert Client().get(consultation_url(row, "ballots_csv")).status_code == 403
 
@@ -358,7 +356,7 @@ def test_the_report_includes_the_decision_with_what_is_retained_and_why() -> Non
         review_on=clock.today() + timedelta(days=90),
         outcomes=choices,
     )
-    made = section(get_report_json(row), "Ce qui a été décidé")
+    made = section(get_report_json(row), "Décision")
     assert made["paragraphs"][0] == "La salle ouvre."
     assert made["table"]["rows"] == [["Ouvrir la salle ?", "retenue", "Trois oui, aucun non."]]
 

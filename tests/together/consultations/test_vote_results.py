@@ -149,7 +149,7 @@ def test_every_receipt_is_listed_at_the_close_by_its_hash_and_is_searchable() ->
     address = reverse("consultations:receipts_json", args=[row.contribution.reference])
     assert Client().get(address).json()["rounds"] == [{"round": 1, "receipts": receipts}]
     assert "Votre feuille du tour 1 est dans le compte." in content(row, "receipts", receipt=receipts[2].upper())
-    assert "Il n’y est pas" in content(row, "receipts", receipt="0" * 64)
+    assert "Reçu introuvable" in content(row, "receipts", receipt="0" * 64)
 
 
 def test_exported_ballots_hold_no_receipt_and_are_sorted_by_content() -> None:
