@@ -34,7 +34,7 @@ def read(page: Page, plan: Plan) -> None:
     expect(page.get_by_role("heading", name=f"4.3 {liege_basin.WATER_SECTION}")).to_be_visible()
     expect(page.locator(".changed del")).to_contain_text("trois heures de coupure")
     expect(page.locator(".changed")).to_contain_text("Né de l’exercice du")
-    page.get_by_role("link", name=re.compile("Le calcul entier")).click()
+    page.get_by_role("link", name=re.compile("Calcul complet")).click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Si la tranche 4 est coupée de 17 h à 20 h")
     expect(page.get_by_text("Pourquoi « Réservoir du Thier : eau » est-il perdu à 18 h 10 ?")).to_be_visible()
 

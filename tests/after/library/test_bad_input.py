@@ -88,7 +88,7 @@ def test_broken_entries_of_a_file_are_shown_in_full_for_fixing(place: Territory,
     assert "Les corriger ici" in page
     assert "@book{cassé title={Sans virgule}}" in page
     mended = client.post(address, {"text": "@book{casse, title={Sans virgule}}"})
-    assert "1 référence prise" in text(mended)
+    assert "1 référence importée" in text(mended)
     assert Article.objects.count() == 4
 
 

@@ -75,7 +75,7 @@ def test_an_unreferenced_image_is_displayed_below_with_its_description(place: Te
 def test_an_image_without_a_description_is_rejected(place: Territory) -> None:
     answer = Client().post(f"/t/{place.slug}/library/propose/", build_form_data(picture=photo()))
     assert answer.status_code == 422
-    assert "Dites en quelques mots ce que l’image montre." in answer.content.decode()
+    assert "Décrivez l’image en quelques mots." in answer.content.decode()
     assert Picture.objects.count() == 0
 
 

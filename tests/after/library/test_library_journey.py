@@ -40,7 +40,7 @@ def share(page: Page, title: str) -> None:
     page.get_by_label("J’accepte que ma fiche").check()
     backdate_form(page)
     page.get_by_role("button", name="Envoyer cette fiche").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre fiche est arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
 
 
 def publish(title: str) -> Article:
@@ -79,7 +79,7 @@ def test_a_report_is_imported_and_reviewed(page: Page, live_server: LiveServer, 
     sign_in(page, live_server, accounts.coordinator(place))
     page.goto(f"/t/{place.slug}/library/import/")
     axe.assert_accessible(page)
-    page.get_by_label("Ou le texte lui-même, collé").fill(library.REPORT)
+    page.get_by_label("Ou collez le texte").fill(library.REPORT)
     page.get_by_role("button", name="Lire ce compte rendu").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Rencontres de l'eau")
     axe.assert_accessible(page)

@@ -249,7 +249,7 @@ def test_a_reader_proposes_an_article_and_the_editors_add_it_to_the_notebook(
     page = Client().get(f"/notebooks/{made.slug}/").content.decode()
     for expected in ("Voisins", "Une fontaine par quartier", "Écrite pour nous."):
         assert expected in page
-    assert "Ce que des lecteurs proposent" not in client.get(address).content.decode()
+    assert "Propositions des lecteurs" not in client.get(address).content.decode()
 
 
 def test_editors_see_one_page_of_proposals_public_first_and_the_remaining_count(

@@ -123,7 +123,7 @@ def test_reimporting_a_report_creates_no_duplicates_and_lists_what_existed(place
     assert (again.written, again.known) == (ARTICLE_COUNT, ARTICLE_COUNT)
     assert Article.objects.count() == ARTICLE_COUNT
     page = client_of(coordinator).get(f"/library/drafts/{again.key}/").content.decode()
-    assert "<dt>déjà là, laissées telles quelles</dt><dd>12</dd>" in page
+    assert "<dt>déjà présentes, inchangées</dt><dd>12</dd>" in page
 
 
 def test_an_extended_report_adds_its_new_pieces_to_the_same_session(place: Territory, coordinator: User) -> None:
@@ -208,7 +208,7 @@ def test_a_failing_report_is_returned_and_does_not_block_the_next_ones(
     behind.refresh_from_db()
     assert (broken.stage, broken.problem.partition(",")[0]) == (
         "checking",
-        "Il s’est passé quelque chose d’imprévu dans la session suivante",
+        "Une erreur est survenue sur la session suivante",
     )
     assert behind.stage == "done"
     assert [(each.message, vars(each)["error"]) for each in caplog.records] == [("report given back", "KeyError")]

@@ -153,7 +153,7 @@ def coordinator(place: Territory) -> Client:
 
 def test_a_reference_file_is_imported_and_reported_row_by_row(place: Territory) -> None:
     page = coordinator(place).post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
-    assert "3 références prises" in page
+    assert "3 références importées" in page
     assert "3 ont été écartées, chacune avec sa raison." in page
     assert "il manque une virgule, une accolade ou sa fin" in page
     assert list(Article.objects.order_by("pk").values_list("variety", "link")) == [
@@ -170,7 +170,7 @@ def test_reimporting_a_file_creates_no_duplicates(place: Territory) -> None:
     client = coordinator(place)
     client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX})
     page = client.post(f"/t/{place.slug}/library/references/", {"text": BIBTEX}).content.decode()
-    assert "Déjà là" in page
+    assert "Déjà présentes" in page
     assert Article.objects.count() == 3
 
 

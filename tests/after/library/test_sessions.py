@@ -201,7 +201,7 @@ def test_a_draft_without_a_date_shows_an_error_and_preserves_the_input(place: Te
     assert answer.status_code == 422
     page = answer.content.decode()
     assert 'value="Autre titre"' in page
-    assert "Dites quel jour" in page
+    assert "Indiquez sa date" in page
 
 
 def test_a_draft_shows_nothing_to_a_stranger() -> None:

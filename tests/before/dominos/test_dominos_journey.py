@@ -75,10 +75,10 @@ def test_a_figure_is_contested_without_an_account(page_without_scripts: Page, ru
     page.get_by_role("link", name="Contester : autonomie").click()
     page.get_by_label("Ce que vous savez").fill("Il s’est tu au bout d’un quart d’heure.")
     page.get_by_label("L’autonomie probable, selon vous").fill("0:15")
-    page.get_by_label("Comment vous le savez").fill("J’habite en face")
+    page.get_by_label("Votre source").fill("J’habite en face")
     backdate_form(page)
     page.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci : c’est arrivé")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre contestation")
     page.get_by_role("link", name="page de suivi").click()
     expect(page.get_by_text("15 min")).to_be_visible()
 

@@ -286,7 +286,7 @@ def test_files_are_previewed_before_import(made: Inventory) -> None:
     checked = client.post(url("import", made.slug), {"services": file})["Location"]
     assert made.services.filter(code="new").count() == 0
     page = client.get(checked).content.decode()
-    assert ("1 nouveau service" in page, "1 ligne est mise de côté" in page) == (True, True)
+    assert ("1 nouveau service" in page, "1 ligne rejetée" in page) == (True, True)
     client.post(checked)
     assert made.services.filter(code="new").count() == 1
     assert client.get(checked).status_code == 404

@@ -62,7 +62,7 @@ def test_a_home_imported_into_a_public_inventory_is_on_no_public_page(client: Cl
     client.force_login(dominos.manager(made))
     file = SimpleUploadedFile("services.csv", FILE.encode())
     checked = client.post(reverse("dominos:import", args=[made.slug]), {"services": file})["Location"]
-    assert client.get(checked).content.decode().count("repris fermé") == 4
+    assert client.get(checked).content.decode().count("importé comme confidentiel") == 4
     client.post(checked)
     dominos.need(made.services.get(code="home"), made.services.get(code="feeder"), likely=60)
     opened = set(made.services.filter(is_open=True).values_list("code", flat=True))

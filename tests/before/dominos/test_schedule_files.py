@@ -137,7 +137,7 @@ def test_the_page_previews_what_the_file_would_add() -> None:
     output = (
         "2 nouveaux horaires",
         "3 nouvelles coupures",
-        "1 ligne est mise de côté",
+        "1 ligne rejetée",
         "dans la tranche",
         "Mardi soir",
     )
@@ -146,7 +146,7 @@ def test_the_page_previews_what_the_file_would_add() -> None:
     client.post(checked)
     assert cuts(made) == EVENINGS
     again = client.get(send(client, made, WINTER)).content.decode()
-    assert ("3 coupures sont déjà là" in again, "nouvel" in again) == (True, False)
+    assert ("3 coupures existent déjà" in again, "nouvel" in again) == (True, False)
 
 
 def test_a_stranger_cannot_import_a_schedule() -> None:

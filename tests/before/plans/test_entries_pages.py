@@ -122,7 +122,7 @@ def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) 
         (Content.STAKES, {"contact_email": "anne"}, "adresse"),
         (Content.DIRECTORY, {"function": ""}, "Indiquez la fonction"),
         (Content.DIRECTORY, {"rank": "0"}, "L’ordre d’alerte commence à 1."),
-        (Content.MEANS, {"name": ""}, "Dites ce que c’est"),
+        (Content.MEANS, {"name": ""}, "Indiquez la désignation"),
         (Content.MEANS, {"quantity": "0"}, "La quantité doit être d’au moins 1."),
         (Content.MEANS, {"quantity": "0"}, "La quantité doit être d’au moins 1."),
         (

@@ -73,5 +73,5 @@ def test_an_article_page_shows_similar_articles(client: Any, place: Territory) -
     library.article(territory=place, title="Encore les pompes", text=FLOOD)
     search.work()
     page = client.get(f"/b/{own.contribution.reference}/").content.decode()
-    assert "Proches d’elle" in page
+    assert "Fiches similaires" in page
     assert "Encore les pompes" in page

@@ -120,7 +120,7 @@ def test_an_archived_fiche_stays_visible_with_the_reason(lyon: Territory, client
     lifecycle_actions.archive(contribution=row, by=rules.SYSTEM, reason=Reason.OUTDATED)
     html = page(client, row)
     assert "Archivée le" in html
-    assert "ne comptez pas sur ce qu’elle dit" in html
+    assert "ses informations ne sont plus fiables" in html
     assert "Écrire un message" not in html
 
 

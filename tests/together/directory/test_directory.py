@@ -105,10 +105,10 @@ def test_an_address_stays_apart_from_what_is_shown(place: Territory) -> None:
     ("changes", "expected"),
     [
         ({"agrees": ""}, "cochez cette case"),
-        ({"who": ""}, "Dites si vous présentez une organisation ou vous-même"),
-        ({"address": "12 rue du Pré"}, "Une personne n’est montrée que par sa commune"),
-        ({"point": "45.733, 4.913"}, "Une personne n’est montrée que par sa commune"),
-        ({"knows": "", "knows_themes": [], "seeks_themes": []}, "Dites au moins une chose"),
+        ({"who": ""}, "Indiquez si vous présentez une organisation ou vous-même"),
+        ({"address": "12 rue du Pré"}, "Pour une personne, seule la commune est affichée"),
+        ({"point": "45.733, 4.913"}, "Pour une personne, seule la commune est affichée"),
+        ({"knows": "", "knows_themes": [], "seeks_themes": []}, "Indiquez au moins une compétence"),
         ({"knows_themes": ["magie"]}, "Un thème est inconnu ici"),
         ({"role": "reine"}, "Léa Pré"),
         ({"commune": "Atlantis"}, "Atlantis"),
@@ -142,10 +142,10 @@ def test_a_referent_sees_what_was_agreed_to(place: Territory) -> None:
     client.force_login(accounts.coordinator(place))
     agreed = actors.actor("Léa Pré", state=State.PROPOSED, is_person=True, knows_themes=["liens"]).contribution
     html = read(f"/moderation/{agreed.reference}/", client=client)
-    assert "pour paraître dans l’annuaire. Ne pas partir en données ouvertes." in html
+    assert "pour paraître dans l’annuaire. Pas de diffusion en données ouvertes." in html
     assert "Ne pas rester seul" in html
     silent = contributions.proposed(place, kind="actor", is_person=True, agrees=False).contribution
-    assert "elle ne peut pas être publiée" in read(f"/moderation/{silent.reference}/", client=client)
+    assert "sa page ne peut pas être publiée" in read(f"/moderation/{silent.reference}/", client=client)
 
 
 def test_the_list_is_searched_by_text_role_and_themes(place: Territory) -> None:

@@ -25,17 +25,17 @@ def present(page: Page, place: Territory) -> None:
     page.get_by_role("link", name="L’annuaire").click()
     page.get_by_role("link", name="Se présenter").first.click()
     page.get_by_label("vous-même").check()
-    page.get_by_label("Le nom qui paraîtra").fill("Léa Pré")
-    page.get_by_label("D’où parlez-vous").select_option(label="recherche")
+    page.get_by_label("Nom affiché").fill("Léa Pré")
+    page.get_by_label("Type d’acteur").select_option(label="recherche")
     page.get_by_label("En quelques lignes").fill("J’étudie ce que les habitants savent de leur eau.")
     page.get_by_label("Ce que vous cherchez").fill("Un réservoir où mesurer.")
-    page.get_by_text("Thèmes de ce que vous cherchez").click()
+    page.get_by_text("Thèmes de vos besoins").click()
     page.get_by_role("group", name="Sur quels thèmes cherchez-vous").get_by_label("Trouver de l’eau").check()
     page.get_by_label("Votre adresse électronique").fill("lea@acteurs.example")
-    page.get_by_label("J’accepte que ce que j’écris").check()
+    page.get_by_label("J’accepte que ces informations").check()
     backdate_form(page)
     page.get_by_role("button", name="Envoyer").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, votre page est arrivée")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre page")
 
 
 def publish(place: Territory) -> None:

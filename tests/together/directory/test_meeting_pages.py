@@ -51,7 +51,7 @@ def test_a_suggestion_leads_to_a_message_with_its_reasons(one: Made, other: Made
     private = read(f"/actor/{one[1]}/")
     assert "Vous cherchez : « Trouver de l’eau ». Régie des eaux le propose." in private
     form = read(f"/actor/{one[1]}/meet/{other[0].contribution.reference}/")
-    assert "Pourquoi vous deux" in form and "regie@acteurs.example" not in form
+    assert "Points communs" in form and "regie@acteurs.example" not in form
     ask(one, other)
     assert "Vous avez écrit à Régie des eaux" in read(f"/actor/{one[1]}/")
     assert "Équipe Eaux et sociétés vous a écrit" in read(f"/actor/{other[1]}/")
@@ -70,7 +70,7 @@ def test_the_other_one_accepts_by_one_button(one: Made, other: Made) -> None:
     again = Client().post(path, {"answer": "no"})
     assert again.status_code == 409
     assert "Vous voilà en relation" in plain(again.content.decode()) and "close" not in again.content.decode()
-    assert "vous avez dit oui tous les deux" in read(f"/actor/{one[1]}/")
+    assert "mise en relation acceptée" in read(f"/actor/{one[1]}/")
 
 
 def test_a_declined_request_is_indistinguishable_from_silence(one: Made, other: Made) -> None:

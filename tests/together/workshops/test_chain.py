@@ -91,7 +91,7 @@ def test_no_objection_is_consent_and_a_unanimous_yes_is_consensus() -> None:
     marks.answer_proposal(step=step, participant=gingko, card=proposal, answer=ConsentAnswer.NO_OBJECTION)
     tally = board.load_board(workshop).tally(step, proposal)
     assert tally.is_consent and not tally.is_consensus
-    with pytest.raises(NotAllowedError, match="Dites ce qui ferait du tort"):
+    with pytest.raises(NotAllowedError, match="Indiquez ce qui ferait du tort"):
         marks.answer_proposal(step=step, participant=gingko, card=proposal, answer=ConsentAnswer.OBJECTION)
     marks.answer_proposal(
         step=step, participant=gingko, card=proposal, answer=ConsentAnswer.OBJECTION, reason="Trop cher"

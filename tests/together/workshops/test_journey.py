@@ -41,7 +41,7 @@ def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_s
         join(heron, made.code, "Héron")
         expect(heron.get_by_role("heading", level=1)).to_have_text("Vous y êtes")
         dashboard.get_by_role("button", name="Ouvrir la première étape").click()
-        expect(heron.get_by_role("heading", level=1)).to_have_text("Récolter les questions")  # by itself
+        expect(heron.get_by_role("heading", level=1)).to_have_text("Recueillir les questions")  # by itself
         join(gingko, made.code, "Gingko")
         join(tilleul, made.code, "Tilleul")
         heron.get_by_label("Une idée par carte").fill("Qui prévient les sourds ?")

@@ -134,7 +134,7 @@ def test_what_is_not_for_everybody_stays_with_whoever_facilitates(led: tuple[Wor
         assert "Une idée" in answer and "insulte" not in answer
     assert Client().get(f"/workshops/{reference}/kit.pdf").status_code == 403
     press(client, made, "end")  # reopened
-    assert "Ce qui en est sorti" not in Client().get(f"/workshops/{reference}/").content.decode()
+    assert "Résultats" not in Client().get(f"/workshops/{reference}/").content.decode()
     press(client, made, "aside", on=2, card=insult.pk, back=1)
     insult.refresh_from_db()
     assert not insult.is_aside
@@ -179,7 +179,7 @@ def test_a_board_on_paper_is_photographed(led: tuple[Workshop, User], client: Cl
     text = io.BytesIO(b"not a photo")
     text.name = "liste.txt"
     refused = press(client, made, "photos", on=2, photo=text, description="")
-    assert "n’est pas une image que nous savons lire" in refused and "Dites en quelques mots" in refused
+    assert "n’est pas une image que nous savons lire" in refused and "Décrivez la photo" in refused
     press(client, made, "end")
     press(client, made, "report", publish="on")
     assert address in Client().get(f"/workshops/{made.contribution.reference}/").content.decode()

@@ -31,7 +31,7 @@ def test_a_coordinator_prepares_a_workshop_from_a_format(client: Client) -> None
     address = f"/t/{place.slug}/workshops/prepare/new/"
     assert "Des questions aux projets" in client.get(address).content.decode()
     refused = client.post(address, {"chain": "innovation", "title": "", "text": "Tout le monde"})
-    assert refused.status_code == 422 and "Donnez un titre à l’atelier" in refused.content.decode()
+    assert refused.status_code == 422 and "Indiquez le titre de l’atelier" in refused.content.decode()
     form_data = {"chain": "models", "title": "Quatre modèles", "text": "Tout le monde", "held_at": "2026-11-28T09:00"}
     dashboard = client.post(address, form_data, follow=True).content.decode()
     assert "Quatre modèles" in dashboard and "Enjeux" not in dashboard  # its first step has no columns
@@ -95,7 +95,7 @@ def test_a_workshop_runs_from_questions_to_its_public_report(led: tuple[Workshop
     powerful = Card.objects.get(text="Comment garder de l’eau ?")
     project = {"title": "Une réserve par immeuble", "carrier": "Syndics", "due_on": "2027-03-31"}
     wrong = client.post(f"/workshops/{reference}/lead/project/{powerful.pk}/", project | {"carrier": ""})
-    assert wrong.status_code == 422 and "Dites qui le porte" in wrong.content.decode()
+    assert wrong.status_code == 422 and "Indiquez le responsable du projet" in wrong.content.decode()
     client.post(f"/workshops/{reference}/lead/project/{powerful.pk}/", project)
     press(client, made, "end")
     press(client, made, "report", publish="on")
