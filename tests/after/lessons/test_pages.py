@@ -95,8 +95,8 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
         (Stage.DECIDED, "act", {"title": "x", "due": "2026-12-24"}, "Indiquez le responsable"),
         (Stage.DECIDED, "act", {"title": "x", "role": "y"}, "Indiquez une échéance"),
         (Stage.UNDER_WAY, "change", {"target": "section"}, "Choisissez la section"),
-        (Stage.UNDER_WAY, "change", {"target": "rule", "words": "Une règle"}, "ce qui le prouve"),
-        (Stage.DONE, "check", {"method": "retest", "holds": "yes", "evidence": ""}, "ne se clôt que sur preuve"),
+        (Stage.UNDER_WAY, "change", {"target": "rule", "words": "Une règle"}, "et le justificatif"),
+        (Stage.DONE, "check", {"method": "retest", "holds": "yes", "evidence": ""}, "Indiquez la preuve"),
         (
             Stage.DONE,
             "check",

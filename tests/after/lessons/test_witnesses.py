@@ -150,7 +150,9 @@ def test_an_edit_to_a_public_testimony_awaits_review_but_staff_see_the_new_text(
     row = edit_testimony(row, secret)
     assert (row.contribution.text, row.words) == (lessons.WORDS, OTHER)
     assert row.contribution.has_waiting_revision
-    assert "Votre correction attend un référent" in lesson_pages.page(Client(), f"/my-testimony/{secret}/")
+    assert "Votre correction attend la relecture d’un référent" in lesson_pages.page(
+        Client(), f"/my-testimony/{secret}/"
+    )
     lifecycle_actions.publish(contribution=row.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     row.refresh_from_db()
     assert (row.contribution.text, row.speaker) == (OTHER, "field")

@@ -96,7 +96,7 @@ def test_means_are_imported_as_private_and_an_unknown_kind_is_guessed_by_name(db
         ("Tonne à eau", "private", 90, False),
         ("Camion", "own", None, False),
     ]
-    assert report.rows[2].sentence == "Pas de type connu\u00a0: repris comme «\u00a0transport\u00a0»."
+    assert report.rows[2].sentence == "Type inconnu\u00a0: importé comme «\u00a0transport\u00a0»."
 
 
 def test_choices_are_parsed_from_everyday_labels() -> None:

@@ -135,7 +135,7 @@ def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) 
         (Content.CARDS, {"steps": ""}, "Saisissez au moins une étape."),
         (Content.CARDS, {"role": ""}, "Indiquez le rôle concerné par cette fiche."),
         (Content.CARDS, {"steps": "Ouvrir\n" * 41}, "40 étapes au plus : faites deux fiches."),
-        (Content.CARDS, {"steps": "a" * 301}, "est trop long : 300 signes au plus."),
+        (Content.CARDS, {"steps": "a" * 301}, "est trop long : 300 caractères au plus."),
         (Content.MESSAGES, {"title": ""}, "Indiquez le titre du message."),
         (Content.MESSAGES, {"text": ""}, "Saisissez le message, ou remplissez ses cinq parties."),
         (Content.RESERVE, {"name": ""}, "Indiquez le nom du groupe."),

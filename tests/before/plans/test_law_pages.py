@@ -131,7 +131,7 @@ def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -
     plan_law_factories.stored(plan, "psc", NEWEST)
     plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
     page = read(plan)
-    assert insert_no_break_spaces("Aucune liste légale ne s’appelle ici « psc »") in page
+    assert insert_no_break_spaces("Liste légale « psc » inconnue") in page
     assert "La liste PCS n’a pas de version du 1 janvier 2020." in page
     assert "0 point sur 38 est couvert" in page
     assert "Vérifier les contacts" in page
@@ -227,7 +227,7 @@ def test_a_manager_chooses_a_checklist(bare_plan: Plan) -> None:
     [
         ("", "Choisissez une liste."),
         ("pcs", "Choisissez une liste et la date de sa version."),
-        ("psc:2022-12-10", "Aucune liste légale ne s’appelle ici « psc ». Celles que l’on connaît : DICRIM, PCS"),
+        ("psc:2022-12-10", "Liste légale « psc » inconnue. Listes disponibles : DICRIM, PCS"),
         ("pcs:2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020. Ses versions : 16 septembre 2005"),
     ],
 )

@@ -175,7 +175,7 @@ def test_a_section_is_added_below_another_once(plan: Plan) -> None:
     ("changes", "sentence"),
     [
         ({"title": ""}, "Indiquez le titre de la section."),
-        ({"keeper": "personne@bron.example"}, "Personne n’a de compte avec l’adresse « personne@bron.example »"),
+        ({"keeper": "personne@bron.example"}, "Aucun compte n’utilise l’adresse « personne@bron.example »"),
         ({"review_months": 61}, "60"),
         ({"parent": "999999"}, "999999"),
     ],

@@ -42,8 +42,8 @@ def test_the_interpretation_is_reported_on_its_row(bron: Territory) -> None:
     assert output == [
         "«\u00a046359\u00a0» est un jour compté par un tableur\u00a0: lu comme le 3 décembre 2026.",
         "«\u00a0déc-26\u00a0» ne donne pas de jour\u00a0: lu comme le 1 décembre 2026.",
-        "«\u00a0dès maintenant\u00a0» n’est pas une date\u00a0: aucune n’est gardée.",
-        "«\u00a0sur rendez-vous\u00a0» ne donne pas d’heures\u00a0: c’est gardé comme remarque.",
+        "«\u00a0dès maintenant\u00a0» n’est pas une date\u00a0: aucune n’est enregistrée.",
+        "«\u00a0sur rendez-vous\u00a0» ne donne pas d’heures\u00a0: conservé comme remarque.",
     ]
     mark = hours.get_open_badge(fiches[3])
     assert mark is not None and (mark.css, mark.words) == ("soon", "Sur rendez-vous")

@@ -138,7 +138,7 @@ def test_dates_filter_by_last_verification(some: Territory, monkeypatch: pytest.
 @pytest.mark.parametrize(
     ("query", "output"),
     [
-        ("?quoi=soupe", "Rien ne s’appelle « soupe » ici"),
+        ("?quoi=soupe", "Le type « soupe » est inconnu"),
         ("?moment=hier", "Le moment est l’un de ceux-ci"),
         ("?du=32/01/2026", "« 32/01/2026 » n’est pas une date"),
         ("?au=demain", "« demain » n’est pas une date"),

@@ -108,8 +108,7 @@ def test_a_point_determines_the_commune(lyon: Territory) -> None:
         (
             "commune",
             {"commune": "Atlantide"},
-            "Nous ne connaissons pas de commune « Atlantide » ici (Métropole de Lyon)."
-            " Saisissez son nom complet ou son code postal.",
+            "Commune « Atlantide » introuvable (Métropole de Lyon). Saisissez son nom complet ou son code postal.",
         ),
         (
             "commune",
@@ -132,7 +131,7 @@ def test_a_point_determines_the_commune(lyon: Territory) -> None:
         (
             "tuesday",
             {"tuesday": "le matin"},
-            "« le matin » ne se lit pas comme des horaires. Écrivez 8 h-12 h, 14 h-19 h, ou « fermé ».",
+            "Horaires non reconnus : « le matin ». Saisissez 8 h-12 h, 14 h-19 h, ou « fermé ».",
         ),
         (
             "ends_on",

@@ -118,7 +118,7 @@ def test_errors_are_displayed_on_their_field_and_all_input_is_preserved(lyon: Te
     for output in (
         "champs sont à corriger",
         "Ce thème n’existe pas ici",
-        "Nous ne connaissons pas de commune « Atlantide »",
+        "Commune « Atlantide » introuvable",
         "La fin (9 h) vient avant le début (14 h). Corrigez l’une des deux heures.",
         "Cochez cette case",
         'value="Recharge 🔋 &lt;b&gt;garage&lt;/b&gt;"',

@@ -79,7 +79,7 @@ def test_what_is_approved_is_what_was_read(crew: Crew) -> None:
     with pytest.raises(StaleAlertError):
         publication.approve_alert(alert=alert, user=crew.mayor, seen=seen)
     sent = publication.approve_alert(alert=alert, user=crew.mayor)
-    with pytest.raises(NotAllowedError, match="ne change plus"):
+    with pytest.raises(NotAllowedError, match="n’est plus modifiable"):
         publication.update_alert(alert=sent, user=crew.press, draft=draft(), seen=None)
     publication.discard_alert(alert=sent, user=crew.press)
     assert alerts_queries.find_public(sent.uid) == sent

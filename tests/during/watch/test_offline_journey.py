@@ -69,7 +69,7 @@ def test_ten_offline_entries_survive_a_reload_and_arrive_once_in_order(
         write(page, text)
     expect(page.get_by_role("status")).to_contain_text("5 lignes attendent")
     page.reload()
-    expect(page.get_by_role("status")).to_contain_text("Pas de réseau")
+    expect(page.get_by_role("status")).to_contain_text("Hors ligne")
     for text in TEN[5:]:
         write(page, text)
     expect(page.locator("[data-kept]")).to_have_count(10)
@@ -169,7 +169,7 @@ def invite_somebody_else(crew: Crew) -> str:
 def test_signing_out_first_warns_about_unsent_entries(page: Page, live_server: LiveServer, crew: Crew) -> None:
     enter(page, live_server, crew, crew.phone)
     page.context.set_offline(True)
-    expect(page.get_by_role("status")).to_contain_text("Pas de réseau")
+    expect(page.get_by_role("status")).to_contain_text("Hors ligne")
     page.evaluate(STOPS_AT_ONCE)
     write(page, "Le pont est coupé")
     page.goto("about:blank")

@@ -179,7 +179,7 @@ def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -
     with pytest.raises(CommandError, match="--yes"):
         call_command("restore", tmp_path / "copy.tar.gz")
     call_command("restore", tmp_path / "copy.tar.gz", "--yes", stdout=output)
-    assert re.search(r"La copie du \S+ \d\d:\d\d est en place\s: \d+ lignes\.", output.getvalue())
+    assert re.search(r"La sauvegarde du \S+ \d\d:\d\d est restaurée\s: \d+ lignes\.", output.getvalue())
     with pytest.raises(CommandError, match=r"nothing\.tar\.gz n’existe pas"):
         call_command("restore", tmp_path / "nothing.tar.gz", "--yes")
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "kept")}

@@ -91,7 +91,7 @@ def test_the_message_of_somebody_who_left_is_no_longer_shown(one: Made, other: M
 
 
 def test_an_empty_message_a_robot_or_a_stranger_is_refused(one: Made, other: Made) -> None:
-    assert "Écrivez quelques mots" in ask(one, other, status=422, words="")
+    assert "Saisissez un court message" in ask(one, other, status=422, words="")
     ask(one, other, status=422, website="https://spam.example")
     ask((one[0], "un-secret-faux"), other, status=410)
     ask(one, one, status=422)
