@@ -21,12 +21,15 @@ from boucle.during.watch.signals.actions import ingest, triage
 from boucle.during.watch.workspace.actions import field_staff
 from boucle.during.watch.workspace.engine import Act, matches
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.running.templatetags.deliveries import task_deliveries
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
 from tests import scenes
 from tests.during.watch.test_shelters import arrive, open_typed
-from tests.factories import plan_entries, plans, watch
+from tests.factories import plan_active, plan_entries, plans, watch
 from tests.factories.lesson_pages import client_for
 
 
@@ -190,3 +193,15 @@ def test_a_shelter_listed_in_two_plans_is_offered_and_opened_once(crew):
     assert len(list_unopened_refuges(crew.room)) == 1
     opened = [opening.open_refuge(room=crew.room, user=crew.mayor, refuge=each) for each in (first, second)]
     assert [is_new for _shelter, is_new in opened] == [True, False] and not list_unopened_refuges(crew.room)
+
+
+def test_the_activation_s_email_does_not_count_as_sent_for_a_later_task(crew):
+    plan = plans.plan(crew.room.situation.territory, user=crew.mayor)
+    details = ContactDetails(name="Karim", email="karim@example.org")
+    person = plan_entries.entry(plan_entries.section(Content.DIRECTORY, plan), details, function="Logistique", rank=1)
+    situation = plan_active.activation(plan_active.scenario(plan)).situation
+    assert OutgoingEmail.objects.filter(contact=person.contact).exists()
+    draft = tasks_actions.TaskDraft(title="Secourir", role="Logistique")
+    task = tasks_actions.create_task(territory=plan.territory, draft=draft, by=None, situation=situation)
+    tasks_actions.assign_to_contact(tasks=[task], contact=person.contact)
+    assert task_deliveries(task, crew.mayor)["emails"] == []
