@@ -49,6 +49,7 @@ def test_the_first_link_asks_for_a_password_and_opens_the_checklist(user, client
     assert client.post(link, {"name": "Secrétariat"}).status_code == 422
     assert client.post(link, {"name": "Secrétariat", "password": PASSWORD}).url == "/setup/"
     assert "0 sur 10" in client.get("/moderation/").text
+    assert 'href="/setup/settings/origin/"' in client.get("/state/").text
     client.post("/setup/", {"postpone": [step.key for step in queries.build_checklist(user).steps]})
     assert "0 sur 10" not in client.get("/moderation/").text and not done(user)
 

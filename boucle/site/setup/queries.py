@@ -108,7 +108,7 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
         Step(
             "exercise",
             _("First exercise"),
-            _("Play a scenario. Residents see nothing of it."),
+            _("Play a scenario. No alert is sent to residents."),
             reverse("watch:start", args=slug),
             bool(counts["exercises"]),
         ),

@@ -90,22 +90,23 @@ def list_unopened_refuges(room: Room) -> list[Refuge]:
     """Return the plans' shelters that the room does not list yet, each place once. Each has `is_public`."""
     refuges = presets.select_usable_entries(Refuge, room.situation.territory).select_related("section__plan")
     candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField())))
-    shelters = list(select_shelters(room)) if candidates else []
-    places: dict[tuple[str, int], Refuge] = {}
-    for refuge in candidates:
-        if not any(is_same_place(shelter, refuge) for shelter in shelters):
-            places.setdefault((build_place_key(refuge), refuge.section.plan.territory_id), refuge)
-    return list(places.values())
+    shelters = list(select_shelters(room).select_related("refuge__section")) if candidates else []
+    first_plans: dict[tuple[str, int], int] = {}  # by name and town
+    unique = [
+        each
+        for each in candidates
+        if first_plans.setdefault((build_name_key(each.name), each.section.plan.territory_id), each.section.plan_id)
+        == each.section.plan_id
+    ]
+    return [refuge for refuge in unique if not any(is_same_place(shelter, refuge) for shelter in shelters)]
 
 
 def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
-    """Return whether the shelter is this plan entry, which another plan of the town may also list."""
-    is_same_town = bool(refuge.address) or shelter.territory_id == refuge.section.plan.territory_id
-    return shelter.refuge_id == refuge.pk or (is_same_town and build_place_key(shelter) == build_place_key(refuge))
-
-
-def build_place_key(place: Shelter | Refuge) -> str:
-    return build_name_key(f"{place.name} {place.address}")
+    """Return whether the shelter is this plan entry, which another plan of the town may list under the same name."""
+    if shelter.refuge is not None and shelter.refuge.section.plan_id == refuge.section.plan_id:
+        return shelter.refuge_id == refuge.pk  # one plan may list two village halls
+    is_same_town = shelter.territory_id == refuge.section.plan.territory_id
+    return is_same_town and build_name_key(shelter.name) == build_name_key(refuge.name)
 
 
 def list_alternatives(shelter: Shelter) -> list[Shelter]:

@@ -1,11 +1,19 @@
 """The result of one check of `boucle doctor`."""
 
+import re
 from dataclasses import dataclass
 
 from django.conf import settings
 from django.utils.translation import gettext as _
 
 from boucle.foundation.running.backups import archive
+
+SETUP_PATHS = {
+    r"BOUCLE_(SMTP|MAIL_FROM)": "settings/email/",
+    r"BOUCLE_SMS": "settings/sms/",
+    r"BOUCLE_(ORIGIN|BEHIND_PROXY)": "settings/origin/",
+    r"boucle (addresses|basemap) load": "map-data/",
+}
 
 
 @dataclass(frozen=True)
@@ -15,6 +23,11 @@ class Finding:
     level: str
     what: str
     mend: str = ""
+
+    @property
+    def setup_path(self) -> str:
+        """Return the path of the set-up page that applies the remedy, or "" if only the server's shell can."""
+        return next((path for pattern, path in SETUP_PATHS.items() if re.search(pattern, self.mend)), "")
 
 
 def format_settings_hint(remedy: str) -> str:

@@ -79,7 +79,7 @@ def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID)
         return replay, False
     wanted = queries.build_name_key(f"{draft.name} {draft.address}")
     for shelter in queries.select_shelters(room).filter(closed_at=None):
-        if queries.build_place_key(shelter) == wanted:
+        if queries.build_name_key(f"{shelter.name} {shelter.address}") == wanted:
             return shelter, False
     return _create(Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user), True
 
