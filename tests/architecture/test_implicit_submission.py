@@ -12,7 +12,7 @@ TEXT_FIELD = re.compile(
 )
 BUTTON = re.compile(r'<button(?![^>]*type="button").*?</button>|<input type="submit"[^>]*>', re.S)
 DECISION = re.compile(
-    r'class="[^"]*\bstop\b|{{ sheet\.button }}|(translate "|%})\s*(Activate|Agree|Approve|Archive|Bring in'
+    r'class="[^"]*\bstop\b|{{ sheet\.button }}|(translate "|%})\s*(Activate|Agree|Approve|Archive|Import(?= {{)'
     r"|Close|Count this|Set it aside"
     r"|Decide|Delete|Done|Draw|Drop|End|Go on to|Hand over|I agree|Invite them|It is (done|handed|met|true|false)|Leave"
     r"|Merge|Move it|My objection|Nothing is left|Open round|Publish|Refuse|Reject|Remove|Replace|Send my vote"

@@ -88,7 +88,7 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
 @pytest.mark.parametrize(
     ("at", "step", "form_data", "expected"),
     [
-        (Stage.OBSERVED, "analyse", {"title": "x", "happened": ""}, "Décrivez ce qui s’est passé"),
+        (Stage.OBSERVED, "analyse", {"title": "x", "happened": ""}, "Décrivez d’abord ce qui s’est passé"),
         (Stage.ANALYSED, "recommend", {"text": ""}, "Indiquez la recommandation"),
         (Stage.ANALYSED, "decide", {"verdict": "refused", "body": "Collège", "reason": ""}, "non motivée"),
         (Stage.ANALYSED, "act", {"title": "x", "role": "y", "due": "2026-12-24"}, "Soumettez-le d’abord à décision"),

@@ -138,7 +138,7 @@ def test_a_message_is_copied_by_a_button_and_counted_while_it_is_written(
     assert page.evaluate("navigator.clipboard.readText()") == plan_entries.SAMPLES[Content.MESSAGES]["text"]
     page.goto(f"/s/{section.contribution.reference}/entries/{entry.pk}/")
     page.get_by_label("Le message", exact=False).fill("Douze signes")
-    expect(page.locator("#nombre")).to_have_text("12 signes")
+    expect(page.locator("#nombre")).to_have_text("12 caractères")
 
 
 def test_places_of_a_plan_are_found_on_a_map_by_keyboard(page: Page, plan: Plan) -> None:

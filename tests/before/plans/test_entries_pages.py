@@ -162,7 +162,7 @@ def test_two_people_cannot_stand_in_for_each_other(db: None) -> None:
     second = plan_entries.entry(section, function="Échevine", stands_in_for=first)
     sent = {"function": "Bourgmestre", "stands_in_for": second.pk, "seen": "1"}
     response = manager_client(section).post(section_url(section, "entry", first.pk), sent)
-    assert "Échevine remplace déjà cette ligne" in page_text(response)
+    assert "Échevine assure déjà cette suppléance" in page_text(response)
 
 
 def test_an_edit_conflict_shows_both_versions_then_allows_saving(db: None) -> None:
@@ -268,7 +268,7 @@ def test_a_message_is_previewed_and_measured_without_being_saved(db: None) -> No
     page = client.post(section_url(section, "entry_add"), {**sent, "compose": "1"})
     text = "COUPURE. Ville de Bron. Rechargez vos téléphones. bron.fr/crise"
     assert text in page_text(page)
-    assert f"{len(text)} signes. Par SMS : 1 message." in page_text(page)
+    assert f"{len(text)} caractères. Par SMS : 1 message." in page_text(page)
     assert 'value="La veille"' in page.content.decode()
     assert Message.objects.count() == 0
     assert client.post(section_url(section, "entry_add"), sent).status_code == 302

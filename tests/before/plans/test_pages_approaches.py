@@ -88,7 +88,7 @@ def test_four_people_are_not_shown_and_five_are(plan: Plan) -> None:
     assert '<svg class="chart' not in html
     people(plan, 5)
     html = plan_pages.page(plan_pages.client_for(), approaches_url(plan))
-    assert "Ce plan se fait plutôt ascendante et avance plutôt en boucle : c’est l’avis médian de 5" in html
+    assert "L’élaboration de ce plan est plutôt ascendante et plutôt circulaire : c’est l’avis médian de 5" in html
     table = re.findall(r'<tr><th scope="row">Par la norme</th>(.*?)</tr>', html)[-1]
     assert re.findall(r">([^<]+)</td>", table) == ["5", "-60", "-70 à -50", "-50", "-50 à -50"]
     hidden = re.findall(r'<tr><th scope="row">Par le laboratoire vivant</th>(.*?)</tr>', html)[-1]
@@ -117,9 +117,12 @@ def test_a_plan_follows_one_approach_whose_steps_become_one_draft(plan: Plan) ->
         client.post(f"{approaches_url(plan)}choose/", {"way": "lab", "steps": "on"})
     plan.refresh_from_db()
     draft = Section.objects.get()
-    assert (plan.model, draft.contribution.title) == ("lab", "Comment ce plan se fait : Par le laboratoire vivant")
+    assert (plan.model, draft.contribution.title) == (
+        "lab",
+        "Méthode d’élaboration de ce plan : Par le laboratoire vivant",
+    )
     assert draft.contribution.text.count("\n") == 3
-    assert "Ce plan dit qu’il se fait ainsi : Par le laboratoire vivant." in plan_pages.page(
+    assert "Méthode déclarée pour ce plan : Par le laboratoire vivant." in plan_pages.page(
         plan_pages.client_for(), approaches_url(plan)
     )
     answer = client.post(f"{approaches_url(plan)}choose/", {"way": "rien"}, follow=True)

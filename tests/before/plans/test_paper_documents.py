@@ -264,7 +264,7 @@ def test_a_page_of_the_plan_offers_its_documents_in_two_queries(
     section = get_section(plan, Content.CARDS)
     with django_assert_num_queries(2):
         shown = render_to_string("plans/paper/documents.html", {"plan": plan, "section": section, "is_staff": is_staff})
-    assert "Pack du rôle Logistique" in shown and "Pack du rôle Communication" not in shown
+    assert "Dossier du rôle Logistique" in shown and "Dossier du rôle Communication" not in shown
     assert ("Pour l’équipe" in shown or "pour l’équipe de crise" in shown) is is_staff
     assert (f"/plans/{plan.slug}/staff/plan.pdf" in shown) is is_staff
     client.force_login(plans.manager(plan))

@@ -132,10 +132,10 @@ def test_a_lesson_shows_the_exercise_that_tests_it_unless_it_is_a_surprise(plan:
     staff = lesson_pages.client_for(lessons.manager(row))
     assert "Surprise" not in lesson_pages.page(Client(), lesson_url(row))
     page = lesson_pages.page(staff, lesson_url(row))
-    assert "Un exercice le met à l’épreuve : Surprise" in page
+    assert "Testé lors d’un exercice : Surprise" in page
     opened = rehearsed(plan, title="Annoncé", is_open=True)
     public = lesson_pages.page(Client(), lesson_url(row))
-    assert "Un exercice le met à l’épreuve : Annoncé" in public
+    assert "Testé lors d’un exercice : Annoncé" in public
     assert f"scenarios/{opened.scenario_id}/" not in public
     assert f"scenarios/{opened.scenario_id}/" in lesson_pages.page(staff, lesson_url(row))
     scenarios = lesson_pages.page(

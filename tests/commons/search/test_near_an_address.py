@@ -31,7 +31,7 @@ def test_ambiguous_addresses_are_reported_in_one_message(lyon: Territory) -> Non
     assert (asked.point, asked.place) == (None, None)
     assert [sentence.replace("\xa0", " ") for sentence in output] == [
         "Plusieurs adresses ressemblent à « 10 rue gambetta » : 10 Rue Gambetta, 69003 Lyon;"
-        " 10 Rue Gambetta, 69100 Villeurbanne. Écrivez la vôtre en entier."
+        " 10 Rue Gambetta, 69100 Villeurbanne. Saisissez la vôtre en entier."
     ]
 
 

@@ -193,7 +193,7 @@ def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -
 
 def test_an_operating_system_error_is_reported_in_one_message(tmp_path: Path) -> None:
     (tmp_path / "file").touch()
-    with pytest.raises(CommandError, match=rf"^{tmp_path}/file ne peut pas servir\s: "):
+    with pytest.raises(CommandError, match=rf"^{tmp_path}/file est inutilisable\s: "):
         call_command("backup", tmp_path / "file" / "copy.tar.gz")
     denied = PermissionError(errno.EACCES, "Permission denied", str(tmp_path / ".boucle-copy-x"))
     assert archive.format_filesystem_error(denied).startswith(f"Ce compte n’a pas accès à {tmp_path}")

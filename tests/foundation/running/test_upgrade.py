@@ -74,7 +74,7 @@ def test_an_upgrade_that_fails_leaves_everything_as_it_was(
 def test_an_upgrade_does_not_start_without_a_backup(tmp_path: Path, settings: Settings, next_release: None) -> None:
     (tmp_path / "copies").write_text("a file where the folder should be")
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies"), "MAINTENANCE": tmp_path / "maintenance"}
-    with pytest.raises(CommandError, match=r"rien n’a changé\. .*copies ne peut pas servir"):
+    with pytest.raises(CommandError, match=r"rien n’a changé\. .*copies est inutilisable"):
         call_command("upgrade")
 
 

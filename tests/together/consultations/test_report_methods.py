@@ -303,7 +303,7 @@ def test_the_consent_report_gives_the_history_of_the_proposal() -> None:
     ]
     assert [(name, result) for name, _asks, result in outcome["table"]["rows"]] == [
         ("Consentement", "Proposition adoptée"),
-        ("Consensus", "Ça ne passe pas : tout le monde ne dit pas oui"),
+        ("Consensus", "Proposition rejetée : tout le monde ne dit pas oui"),
         ("Majorité", "Proposition adoptée"),
     ]
     ((_who, reason, amendment, fate),) = rows(found, "Objections")

@@ -104,7 +104,7 @@ def test_two_people_who_move_one_card_get_a_conflict_message() -> None:
     workshop, user = workshops.workshop("debrief")
     (card,) = workshops.written(workshops.step_under_way(workshop, user, 1), "La sirène s’est tue")
     cards.move_card(card=card, user=user, lane=1, seen_lane=0)
-    with pytest.raises(NotAllowedError, match="Quelqu’un vient de déplacer cette carte vers «\xa0Il s’est passé\xa0»"):
+    with pytest.raises(NotAllowedError, match="Quelqu’un vient de déplacer cette carte vers «\xa0Constaté\xa0»"):
         cards.move_card(card=card, user=user, lane=2, seen_lane=0)
 
 

@@ -60,7 +60,7 @@ def test_people_vote_on_dates_and_are_notified_of_the_chosen_one(led: tuple[Work
     (address,) = re.findall(r"http\S+meeting\.ics", sent.body)
     (meeting,) = Calendar.from_ical(Client().get(urlsplit(address).path).content).walk("VEVENT")
     assert meeting.decoded("dtstart") == second.starts_at
-    assert "le noter dans mon agenda" in read(heron, f"/w/{made.code}/").lower()
+    assert "ajouter à mon agenda" in read(heron, f"/w/{made.code}/").lower()
 
 
 @pytest.mark.parametrize(

@@ -47,7 +47,7 @@ class TestimonyForm(EventChoiceForm):
     )
     pseudonym = LineField(
         label=gettext_lazy("A name of your choice"),
-        help_text=gettext_lazy("Shown beside your words, if you wish: “a nurse in Prayon”. Nothing is fine too."),
+        help_text=gettext_lazy("Optional, shown beside your testimony: “a nurse in Prayon”."),
         max_length=60,
         required=False,
     )

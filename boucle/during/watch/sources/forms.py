@@ -41,7 +41,7 @@ class MessageImportForm(forms.Form):
     file = forms.FileField(
         label=_("The file"),
         help_text=_(
-            "CSV, a spreadsheet or JSON Lines, with a column for the messages. Brought twice, nothing is doubled."
+            "CSV, a spreadsheet or JSON Lines, with a column for the messages. Imported twice, nothing is doubled."
         ),
         error_messages={"required": _("Choose the file.")},
     )

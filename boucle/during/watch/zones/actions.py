@@ -173,6 +173,6 @@ def _lock_open_zone(zone: Zone) -> Room:
 
 def _log_publication(zone: Zone, text: str, user: User, role: str) -> None:
     draft = entries.EntryDraft(
-        text, direction=Direction.OUT, channel=Channel.WEB, recipient=_("everybody"), is_follow_up=True
+        text, direction=Direction.OUT, channel=Channel.WEB, recipient=_("the population"), is_follow_up=True
     )
     entries.create_entry(room=zone.room, draft=draft, user=user, role=role)

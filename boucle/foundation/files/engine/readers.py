@@ -22,7 +22,7 @@ STRAY_BYTES_NOTE = _(
 )
 UNPUBLISHED_NOTE = _("%(count)s things of the list are not published where it comes from, and are left out.")
 FORMULAS_NOTE = _(
-    "Some formulas have no result yet: open the workbook in your spreadsheet, save it, and bring it again."
+    "Some formulas have no result yet: open the workbook in your spreadsheet, save it, and import it again."
 )
 MAX_LISTED_WORKSHEETS = 5
 WORKSHEET_NOTE = _("The sheet “%(sheet)s” was read. The workbook has others: %(others)s.")

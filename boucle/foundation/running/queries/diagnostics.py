@@ -145,7 +145,7 @@ def diagnose_integrity() -> Finding:
 
 def _diagnose_secret_key() -> Finding:
     if len(settings.SECRET_KEY) < 32:
-        return Finding("problem", _("The secret key is too short"), _("Set BOUCLE_SECRET_KEY to 50 random signs."))
+        return Finding("problem", _("The secret key is too short"), _("Set BOUCLE_SECRET_KEY to 50 random characters."))
     return Finding("ok", _("The secret key is long enough"))
 
 

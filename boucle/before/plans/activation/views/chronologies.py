@@ -107,7 +107,7 @@ def parse_events(file: BinaryIO, name: str) -> list[engine.Event]:
         if normalize_header(column) in names
     }
     if not {"day", "what"} <= set(fields):
-        raise NotAllowedError(_("Two columns are needed: “date” and “event”. Name them so, then bring the file again."))
+        raise NotAllowedError(_("Two columns are needed: “date” and “event”. Rename them and import the file again."))
     order = dates.detect_date_order(row.cells.get(fields["day"], "") for row in rows)
     lines = []
     for row in rows:

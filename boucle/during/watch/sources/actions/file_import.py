@@ -88,7 +88,7 @@ def _guess_text_column(rows: Sequence[files.Row], taken: set[str]) -> str:
             lengths[column] = lengths.get(column, 0) + len(cell) * (column not in taken)
     longest = max(lengths, key=lengths.__getitem__, default="")
     if not longest or lengths[longest] < 12 * min(len(rows), 200):
-        raise NotAllowedError(_("No column holds messages: call it “message”, then bring the file again."))
+        raise NotAllowedError(_("No column holds messages: call it “message”, then import the file again."))
     return longest
 
 
@@ -150,7 +150,7 @@ def import_messages(*, room: Room, user: User, role: str, name: str, drafts: Seq
     pending = list(new.values())
     ingest.ingest_messages(room=room, drafts=pending)
     if pending:
-        said = _("%(count)s messages brought from the file “%(name)s”") % {"count": len(pending), "name": name}
+        said = _("%(count)s messages imported from the file “%(name)s”") % {"count": len(pending), "name": name}
         draft = entries.EntryDraft(said, direction=Direction.IN, channel=Channel.OTHER)
         entries.create_entry(room=room, draft=draft, user=user, role=role)
     return len(pending)

@@ -197,7 +197,7 @@ def archive_denials(*, situation: Situation) -> None:
 
 def _log_and_broadcast(room: Room, signal: Signal, text: str, user: User, role: str) -> None:
     direction = Direction.INSIDE if queries.is_exercise(room) else Direction.OUT
-    draft = EntryDraft(text, signal=signal, direction=direction, channel=Channel.WEB, recipient=_("everybody"))
+    draft = EntryDraft(text, signal=signal, direction=direction, channel=Channel.WEB, recipient=_("the population"))
     entries.create_entry(room=room, draft=draft, user=user, role=role)
     live_actions.broadcast(room.channel, what="notice", id=signal.pk)
 
