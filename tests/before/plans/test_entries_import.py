@@ -266,3 +266,29 @@ def test_an_invalid_workbook_is_rejected_on_the_page(db: None) -> None:
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     refused = client.post(address, {"file": SimpleUploadedFile("moyens.xlsx", b"PK\x03\x04rien")})
     assert (refused.status_code, "Ce classeur ne s’ouvre pas" in refused.content.decode()) == (422, True)
+
+
+def test_a_deputy_column_adds_entries_and_numbers_beside_a_name_are_private(db: None) -> None:
+    section = plan_entries.section(Content.DIRECTORY)
+    text = (
+        "Fonction;Nom;Téléphone;Suppléant;Bureau\n"
+        "Maire;Anne Roy;06 39 98 00 01;Paul Gay (06 39 98 00 09);12\n"
+        "Logistique;Luc Petit;06 39 98 00 03;ROY Anne;\n"
+        "Préfecture;;01 99 00 00 20;-;\n"
+    )
+    assert run_import(section, text).unused_columns == ["Bureau"]
+    assert [
+        (
+            one.rank,
+            one.public_phone,
+            one.contact and (one.contact.name, one.contact.phone),
+            str(one.stands_in_for or ""),
+        )
+        for one in Person.objects.all()
+    ] == [
+        (1, "", ("Anne Roy", "06 39 98 00 01"), ""),
+        (2, "", ("Luc Petit", "06 39 98 00 03"), ""),
+        (None, "01 99 00 00 20", None, ""),
+        (None, "", ("Paul Gay", "06 39 98 00 09"), "Maire"),
+        (None, "", ("Anne Roy", "06 39 98 00 01"), "Logistique"),
+    ]

@@ -8,16 +8,21 @@ import pytest
 from django.test import Client
 
 from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.attachments.actions import add_attachment
 from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.entries import actions as entries_actions
+from boucle.before.plans.importing.actions import import_plan
+from boucle.before.plans.importing.engine.blocks import Table
+from boucle.before.plans.importing.engine.outline import Chapter
+from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.interview import actions, model_text
 from boucle.before.plans.law import checklists, coverage, deadlines
 from boucle.before.plans.law.actions import reminders
-from boucle.before.plans.models import Card, Interview, Message, Person, Plan, Risk, Section
+from boucle.before.plans.models import Card, Interview, Message, Person, Plan, Refuge, Risk, Section
 from boucle.before.plans.printing import content, documents, packs, parts
 from boucle.before.plans.sections import summary
 from boucle.during.watch.workspace import engine as workspace_engine
-from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock, sms
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
@@ -178,3 +183,42 @@ def test_model_plans_cite_only_points_of_their_checklist() -> None:
         regime = checklists.load_regimes()[model["regime"]]
         cited = {code for section in model["sections"] for code in section.get("points", ())}
         assert cited and cited <= regime.build_checklist(regime.versions[-1]).codes
+
+
+def import_old_plan(place: Territory, user: User) -> Plan:
+    tables = {
+        "directory": "Fonction|Nom|Téléphone|Suppléant;Maire (DOS)|Anne Roy|06 39 98 00 01|Paul Gay;"
+        "Responsable des actions communales|Luc Petit|06 39 98 00 02|;Enedis||01 99 00 00 21|",
+        "refuges": "Nom|Places;Gymnase|250",
+        "means": "Matériel|Quantité;Groupe électrogène|2",
+    }
+    chapters = [
+        Chapter(name, blocks=[Table([row.split("|") for row in rows.split(";")])]) for name, rows in tables.items()
+    ]
+    original = add_attachment(plan=None, user=user, name="pcs.docx", content=b"original")
+    return import_plan(
+        territory=place, user=user, name="PCS", original=original, preview=Preview(chapters, []), contents=list(tables)
+    ).plan
+
+
+def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None:
+    place, user = open_town("FR")
+    plan, client, now = import_old_plan(place, user), plan_pages.client_for(user), clock.now()
+    dates = {"invited_at": now, "expires_at": now + timedelta(days=1)}
+    Invitation.objects.create(territory=place, email="luc@exemple.fr", phone="0639980002", invited_by=user, **dates)
+    assert "Compléter le plan" in client.get(f"/plans/{plan.slug}/").text
+    typed, pages, fields = {"risks": {"hazards": ["heat"]}, "places": {"meeting": "Mairie"}}, "", set()
+    for step in ("risks", "team", "roles", "places", "equipment", "contacts"):
+        page = client.get(f"/t/{place.slug}/plans/interview/")
+        defaults = {field.name: field.value() for field in page.context["form"] if field.value()}
+        pages, fields = pages + page.text, fields | set(page.context["form"].fields)
+        response = answer(client, place, step, **defaults | typed.get(step, {}))
+    assert response["Location"] == f"/plans/{plan.slug}/" and Plan.objects.count() == 2
+    assert "Gymnase" in pages and fields & {"stock1", "stock2", "power", "water"} == {"stock1", "water"}
+    assert plan.regimes.get().code == "pcs" and plan.scenarios.count() == 2
+    assert plan.sections.filter(content__in=["directory", "refuges", "means"]).count() == 3
+    assert sorted(Refuge.objects.values_list("name", "is_open")) == [("Gymnase", False), ("Gymnase", True)]
+    mayor = Person.objects.get(contact__name="Anne Roy")
+    assert (mayor.function, mayor.rank, mayor.deputies.get().contact.name) == ("Maire", 1, "Paul Gay")
+    assert Person.objects.get(rank=2).contact.email == "luc@exemple.fr"
+    assert "Compléter le plan" not in client.get(f"/plans/{plan.slug}/").text

@@ -9,6 +9,7 @@ ADDRESS_HEADERS = "adresse|address|rue|lieu|emplacement"
 POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
 PEOPLE_HEADERS = "personnes|people|effectif|capacite|nombre de personnes"
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
+PHONE_HEADERS = "telephone|tel|phone|numero"  # they do not say whose number it is
 CONTACT_HEADERS = {
     "contact_first_name": "prenom|first name|prenom du contact",
     "contact_name": "nom du contact|contact|personne|nom et prenom|titulaire|responsable|nom prenom",
@@ -33,8 +34,11 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "organisation": "organisation|organisme|service|structure|entite|organization",
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
-        "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|telephone|tel|phone|numero",
+        "public_phone": f"telephone du service|standard|telephone fixe|fixe|tel fixe|{PHONE_HEADERS}",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
+        "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy",
+        "deputy_phone": "telephone du suppleant|telephone suppleant|tel suppleant|tel du suppleant|portable suppleant"
+        "|portable du suppleant|gsm suppleant|deputy phone",
         "on_call": "periodes d'astreinte|dates d'astreinte|periodes de garde|on call|on_call"
         "|periode d'astreinte|jours d'astreinte|astreinte|astreintes|garde|permanence",
         **CONTACT_HEADERS,
@@ -77,7 +81,15 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
             if column:
                 fields_by_column[column] = field
                 break
+    fields = set(fields_by_column.values())
+    if "contact_name" in fields and "contact_phone" not in fields:
+        # A number beside a name is private unless its header says otherwise.
+        fields_by_column |= {column: "contact_phone" for column in fields_by_column if is_plain_phone_header(column)}
     return {column: fields_by_column.get(column, "") for column in columns}
+
+
+def is_plain_phone_header(column: str) -> bool:
+    return normalize_header(column) in PHONE_HEADERS.split("|")
 
 
 def list_headers(content: str) -> list[str]:

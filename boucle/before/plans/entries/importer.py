@@ -11,11 +11,11 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from boucle.before.plans.entries import actions, engine, types
+from boucle.before.plans.entries import actions, directory_import, engine, types
 from boucle.before.plans.entries.row_parser import PHONE_FIELDS, RowParser
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
-from boucle.before.plans.models import Entry, Section
+from boucle.before.plans.models import Entry, Person, Section
 from boucle.commons.opendata.actions import rows as opendata_rows
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
@@ -45,6 +45,11 @@ class ImportReport:
     rows: list[ImportedRow] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)  # notes on the file as a whole
     variety: str = ""  # the default type, for rows that state none
+    is_ranked_by_row: bool = False  # the file gives no call order, so that of its rows is used
+
+    @property
+    def unused_columns(self) -> list[str]:
+        return [column for column, name in self.columns.items() if not name]
 
     def counts(self) -> list[tuple[Outcome, int]]:
         counts = Counter(row.outcome for row in self.rows)
@@ -80,12 +85,17 @@ def import_entries(
     row_importer = RowImporter(section, type_, mapping, rows, variety)
     report.variety = row_importer.cells.variety
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
+    if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
+        report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
     # A preview also links deputies, to report those who cannot be linked.
     if not is_trial or any(row_importer.deputies):
         created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
         principals = {entry.pk: label for entry, label in zip(created, row_importer.deputies, strict=True) if label}
         if principals:
             report.notes += _link_deputies(section, principals)
+        if any(row_importer.deputy_cells):
+            deputies = directory_import.build_deputies(created, drafts, row_importer.deputy_cells)
+            actions.add_entries(section=section, user=user, model=Person, drafts=deputies)
         transaction.set_rollback(is_trial)
     return report
 
@@ -132,6 +142,7 @@ class RowImporter:
         }
         self.cells = RowParser(section.content, columns, rows, choices, variety)
         self.deputies: list[str] = []  # whom each imported row stands in for
+        self.deputy_cells: list[str] = []  # who stands in for each imported row
         entries = type_.model._default_manager.filter(section=section)
         related = ("contact",) if type_.has_contact else ()
         self.seen = {self.get_key(entry) for entry in entries.select_related(*related)}
@@ -163,6 +174,7 @@ class RowImporter:
         if is_duplicate:
             return None
         self.deputies.append(parsed.deputy_of)
+        self.deputy_cells.append(parsed.deputy)
         return actions.EntryDraft(form.get_entry_values(), form.get_contact_details())
 
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:

@@ -28,6 +28,7 @@ class ParsedRow:
     data: dict[str, str]
     notes: list[str] = field(default_factory=list)
     deputy_of: str = ""
+    deputy: str = ""  # the name and phone number of the person who replaces this row
 
 
 class RowParser:
@@ -50,6 +51,9 @@ class RowParser:
             for column, name in columns.items()
             if name in COUNT_FIELDS
         }
+        self.has_mixed_phones = content == Content.DIRECTORY and any(
+            name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
+        )
         self.variety = variety or self.guess_default_type(rows)
 
     def guess_default_type(self, rows: Sequence[files.Row]) -> str:
@@ -66,7 +70,10 @@ class RowParser:
             if name and cell:
                 parsed.data[name] = self.parse_cell(column, name, cell, parsed.notes)
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
+        parsed.deputy = " ".join(parsed.data.pop(name, "") for name in ("deputy_name", "deputy_phone")).strip()
         _normalize_contact(parsed.data)
+        if self.has_mixed_phones:
+            _move_service_phone(parsed.data)
         _normalize_on_call(parsed)
         if self.names:
             self.fill_type(parsed)
@@ -113,6 +120,14 @@ def _normalize_contact(data: dict[str, Any]) -> None:
         name, data["contact_phone"] = "", scalars.format_phones(name)
     if name or "contact_name" in data:
         data["contact_name"] = name
+
+
+def _move_service_phone(data: dict[str, str]) -> None:
+    """Treat a landline or short number as the service's when the row names nobody."""
+    phone = data.get("contact_phone", "")
+    is_single = len(phones.split(phone)) == 1
+    if is_single and not (data.get("contact_name") or data.get("public_phone") or phones.is_mobile(phone)):
+        data["public_phone"] = data.pop("contact_phone")
 
 
 def _normalize_on_call(parsed: ParsedRow) -> None:

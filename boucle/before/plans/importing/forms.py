@@ -57,7 +57,15 @@ class ConfirmForm(forms.Form):
             head, *rows = table.rows
             sample = [list(zip(head, row, strict=False)) for row in rows[:SAMPLE_ROWS]]
             field = self[f"table_{index}"]
-            yield {"title": chapter.title, "head": head, "rows": sample, "count": len(rows), "field": field}
+            columns = tables.map_columns(list(head), field.initial) if field.initial else {}
+            yield {
+                "title": chapter.title,
+                "head": head,
+                "rows": sample,
+                "count": len(rows),
+                "field": field,
+                "unused": [column for column, name in columns.items() if column and not name],
+            }
 
     def get_contents(self) -> list[str]:
         return [self.cleaned_data[f"table_{index}"] for index in range(len(self.preview.tables))]

@@ -11,6 +11,7 @@ from boucle.before.plans.activation.actions import scenarios
 from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import types
 from boucle.before.plans.enums import Content, Hazard, WarningLevel
+from boucle.before.plans.interview import queries
 from boucle.before.plans.interview.draft import Draft
 from boucle.before.plans.law import checklists
 from boucle.before.plans.models import Inject, Interview, Measure, Person, Plan, Point, Scenario, Section, Trigger
@@ -24,6 +25,7 @@ from boucle.foundation.situations.models import Template
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)
+SHELTER_FIELDS = ("name", "address", "lat", "lon", "seats", "beds")  # what the DICRIM repeats
 
 
 @transaction.atomic
@@ -41,22 +43,30 @@ def purge_abandoned() -> int:
 
 @transaction.atomic
 def create_plans(*, territory: Territory, user: User) -> Plan:
-    """Create the private draft plan (and, in France, its DICRIM) from a complete interview, which is deleted."""
+    """Create or complete the plan (and, in France, create its DICRIM) from a complete interview, which is deleted."""
     interview = Interview.objects.select_for_update().filter(territory=territory).first()
     if interview is None:
         raise NotAllowedError(_("This plan has already been created."))
     draft = Draft(territory, interview.answers)
-    plan = _create_plan(draft, draft.country, user)
-    if "leaflet" in draft.country:
-        _create_plan(draft, draft.country["leaflet"], user)
+    plan = draft.imported.plan or _create_plan(draft, draft.country, user)
+    _add_model_sections(draft, plan, draft.country, user)
+    if draft.imported.directory:
+        _update_imported_directory(draft, user)
+    if model := draft.country.get("leaflet"):
+        _add_model_sections(draft, _create_plan(draft, model, user), model, user)
     interview.delete()
     return plan
 
 
 def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
-    plan = actions.create_plan(
+    return actions.create_plan(
         territory=draft.territory, user=user, name=model["name"], introduction=model["introduction"]
     )
+
+
+def _add_model_sections(draft: Draft, plan: Plan, model: dict[str, Any], user: User) -> None:
+    """Add the model's sections. A list that the plan already has is extended instead."""
+    own_ids = list(plan.sections.values_list("pk", flat=True))
     regime = checklists.load_regimes()[model["regime"]]
     version = regime.find_version_in_force(clock.today()) or regime.versions[-1]
     actions.set_regime(plan=plan, user=user, code=regime.code, version=version.since)
@@ -64,7 +74,8 @@ def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
     for own in model["sections"]:
         spec = draft.shared["sections"].get(own.get("shared"), {}) | own
         fields = {name: spec[name] for name in ("title", "text", "content", "phase") if name in spec}
-        section = sections_actions.add_section(plan=plan, user=user, **fields)
+        known = draft.imported.list_entries(spec["content"]) if own_ids and "content" in spec else []
+        section = known[0].section if known else sections_actions.add_section(plan=plan, user=user, **fields)
         is_partial = spec.get("holds_hazards", False) and draft.has_risk_without_tasks
         points += [
             Point(section=section, regime=regime.code, code=code, is_partial=is_partial)
@@ -74,17 +85,22 @@ def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
             _fill_list(draft, section, user)
         if spec.get("holds_hazards"):
             _add_scenarios(draft, section, user)
-    Point.objects.bulk_create(points)
-    plan.sections.update(is_model=True)
-    return plan
+    Point.objects.bulk_create(points, ignore_conflicts=True)
+    plan.sections.exclude(pk__in=own_ids).update(is_model=True)
 
 
 def _fill_list(draft: Draft, section: Section, user: User) -> None:
+    rows = draft.list_entries(section.content)
+    if section.plan == draft.imported.plan and section.is_approved:
+        rows = [row | {"is_open": False} for row in rows]  # the list may already be published
+    if section.content == Content.REFUGES and section.plan != draft.imported.plan:
+        shelters = draft.imported.list_entries(Content.REFUGES)
+        rows = [{name: getattr(each, name) for name in SHELTER_FIELDS} for each in shelters] + rows
     drafts = [
         entries_actions.EntryDraft(
             {name: value for name, value in row.items() if name != "contact"}, ContactDetails(**row.get("contact", {}))
         )
-        for row in draft.list_entries(section.content)
+        for row in rows
     ]
     model = types.BY_CONTENT[section.content].model
     entries = entries_actions.add_entries(section=section, user=user, model=model, drafts=drafts)
@@ -93,10 +109,29 @@ def _fill_list(draft: Draft, section: Section, user: User) -> None:
         entries_actions.link_deputies(section, {entry.pk: mayor for entry in entries if str(entry) == deputy})
 
 
+def _update_imported_directory(draft: Draft, user: User) -> None:
+    """Save the team's contact details, and give each role its entry, which takes the name that tasks refer to."""
+    for entry in draft.imported.directory:
+        if entry.contact and (key := queries.find_person(draft.team, entry.contact.name)):
+            entries_actions.update_entry(entry=entry, user=user, fields={}, contact=ContactDetails(**draft.team[key]))
+    section, mayor = draft.imported.directory[0].section, None
+    for key, fields in draft.list_roles().items():
+        contact = ContactDetails(**fields.pop("contact"))
+        saved: Any = draft.imported.find_role(key)
+        if key == "deputy" and mayor:
+            section, fields["stands_in_for"] = mayor.section, mayor
+        if saved:
+            saved = entries_actions.update_entry(entry=saved, user=user, fields=fields, contact=contact)
+        else:
+            saved = entries_actions.add_entry(section=section, user=user, model=Person, fields=fields, contact=contact)
+        mayor = saved if key == "director" else mayor
+
+
 def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
     """Add a section and a scenario per hazard. Each scenario also takes the steps of every action card."""
     plan = parent.plan
     card_steps = list(Measure.objects.filter(section__plan=plan, card__isnull=False))
+    taken = set(plan.scenarios.values_list("name", flat=True))
     templates = {template.slug: template for template in Template.objects.all()}
     for code, hazard in draft.hazards.items():
         fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
@@ -109,6 +144,8 @@ def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
             Measure(section=section, position=position, title=title, minutes=minutes, **draft.get_role(role))
             for position, (role, minutes, title) in enumerate(hazard["tasks"], start=1)
         )
+        if hazard["name"] in taken:
+            continue
         scenario = scenarios.create_scenario(
             plan=plan,
             user=user,

@@ -6,6 +6,7 @@ from django.utils import translation
 
 from boucle.before.plans.enums import Channel, Content, Hazard
 from boucle.before.plans.interview import model_text, queries
+from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.foundation.core import sms
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
@@ -19,6 +20,11 @@ class Draft:
 
     def __init__(self, territory: Territory, answers: queries.Answers) -> None:
         self.territory, self.answers = territory, answers
+        self.imported = ImportedPlan(territory, answers)
+        self.team = queries.list_team(territory, answers)
+        self.services = {
+            name: answers["contacts"].get(key, "") for key, name in self.imported.list_missing_services().items()
+        }
         self.known_risks = queries.list_known_risks(territory)
         terms = model_text.load(territory.country)["terms"]
         chosen = [*answers["risks"]["hazards"], Hazard.OTHER.value]
@@ -34,8 +40,7 @@ class Draft:
     def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
         channels, hazards = self.answers["equipment"]["channels"], self._named_hazards.values()
         rules = model_text.fill(model_text.load("shared")["channels"], terms)
-        services = model_text.load(self.territory.country)["services"]
-        missing = ", ".join(name for key, name in services.items() if not self.answers["contacts"][key])
+        missing = ", ".join(name for name, phone in self.services.items() if not phone)
         with translation.override("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
         return {
@@ -94,21 +99,27 @@ class Draft:
             for site in sites
         ]
 
-    def _list_directory(self) -> list[Row]:
-        team, holders = queries.list_team(self.territory, self.answers), self.answers["roles"]
-        rows: list[Row] = [
-            {
+    def list_roles(self) -> dict[str, Row]:
+        """Return the directory entry of each role, in call order, then that of the mayor's deputy."""
+        holders = self.answers["roles"]
+        rows: dict[str, Row] = {
+            key: {
                 "function": role["name"],
                 "discipline": role.get("discipline", ""),
                 "rank": rank,
-                "contact": team[holders[key] or holders["coordinator"]],
+                "contact": self.team[holders[key] or holders["coordinator"]],
             }
             for rank, (key, role) in enumerate(self.country["roles"].items(), start=1)
-        ]
+        }
         if holders["deputy"]:
-            rows.append({"function": self.country["terms"]["deputy"], "contact": team[holders["deputy"]]})
-        services = [(name, self.answers["contacts"][key]) for key, name in self.country["services"].items()]
-        return rows + [{"function": name, "public_phone": phone} for name, phone in self.country["numbers"] + services]
+            rows["deputy"] = {"function": self.country["terms"]["deputy"], "contact": self.team[holders["deputy"]]}
+        return rows
+
+    def _list_directory(self) -> list[Row]:
+        known = {entry.public_phone for entry in self.imported.directory} - {""}
+        numbers = [*self.country["numbers"], *self.services.items()]
+        roles = [] if self.imported.directory else list(self.list_roles().values())
+        return roles + [{"function": name, "public_phone": phone} for name, phone in numbers if phone not in known]
 
     def _list_means(self) -> list[Row]:
         data = self.answers["equipment"]

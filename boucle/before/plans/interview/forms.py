@@ -7,8 +7,8 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.plans.enums import Channel, Hazard, MeansType, Ownership, StakeType
-from boucle.before.plans.interview import model_text, queries
+from boucle.before.plans.enums import Channel, Content, Hazard, MeansType, Ownership, StakeType
+from boucle.before.plans.interview import imported, model_text, queries
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, textarea
 from boucle.foundation.territories.models import Territory
 
@@ -30,13 +30,20 @@ class StepForm(forms.Form):
 
     title: ClassVar[Any]
     lede: ClassVar[Any]
+    contents: ClassVar[tuple[str, ...]] = ()  # the lists that this step adds to
 
     def __init__(self, data: Any, *, territory: Territory, answers: queries.Answers, step: str) -> None:
         super().__init__(data, initial=answers.get(step))
         self.territory, self.answers, self.phone_country = territory, answers, territory.country
         self.country = model_text.load(territory.country)
+        self.imported = imported.ImportedPlan(territory, answers)
         self._groups: list[tuple[str, list[str], bool]] = []
         self._rows: list[str] = []
+
+    @property
+    def known_entries(self) -> list[str]:
+        entries = (entry for content in self.contents for entry in self.imported.list_entries(content))
+        return [str(entry) for entry in entries]
 
     def add_group(self, legend: str, fields: dict[str, forms.Field], *, is_open: bool = True) -> None:
         self.fields.update(fields)
@@ -99,6 +106,14 @@ class RisksForm(StepForm):
             required=False,
             widget=textarea(4),
         )
+        if plans := [(plan.slug, plan.name) for plan in imported.list_plans(self.territory)]:
+            plan = forms.ChoiceField(
+                label=_("Plan to complete"),
+                help_text=_("Its text and lists are kept. The questionnaire adds what is missing."),
+                choices=[*plans, ("new", _("None: create another plan"))],  # “new” is a reserved slug
+                initial=plans[0][0],
+            )
+            self.add_group("", {"plan": plan})
         self.add_group("", {"hazards": hazards, "local": local})
 
 
@@ -108,15 +123,14 @@ class TeamForm(StepForm):
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
-        phones: dict[str, forms.Field] = {
-            f"{queries.MEMBER_PREFIX}{user.pk}_phone": PhoneField(
-                label=_("Mobile phone of %(name)s") % {"name": user.name or user.email},
-                initial=user.phone,
-                required=False,
-            )
-            for user in queries.list_members(self.territory)
-        }
-        self.add_group(_("Members who have an account"), phones)
+        for key, person in queries.list_known_people(self.territory, self.answers).items():
+            fields: dict[str, forms.Field] = {}
+            if not person["name"]:
+                fields[f"{key}_name"] = _build_line(_("First name and surname"), 80)
+            fields[f"{key}_phone"] = PhoneField(label=_("Mobile phone"), initial=person["phone"], required=False)
+            if not person["email"]:
+                fields[f"{key}_email"] = EmailField(label=_("Email address"), max_length=254, required=False)
+            self.add_group(person["name"] or person["email"], fields)
         for number in range(1, 8):
             columns: dict[str, forms.Field] = {
                 "name": _build_line(_("First name and surname"), 80),
@@ -140,12 +154,17 @@ class RolesForm(StepForm):
                 label=label,
                 help_text=ROLE_HINTS[key],
                 choices=[("", ""), *((person, details["name"]) for person, details in team.items())],
+                initial=self._find_holder(key, team),
                 required=key in ("director", "coordinator"),
                 error_messages={"required": _("Choose a person, or add them at the previous step.")},
             )
             for key, label in (labels | {"deputy": self.country["terms"]["deputy"]}).items()
         }
         self.add_group("", fields)
+
+    def _find_holder(self, key: str, team: queries.Team) -> str:
+        entry = self.imported.find_role(key)
+        return queries.find_person(team, entry.contact.name) if entry and entry.contact else ""
 
     def clean(self) -> None:
         if self.cleaned_data.get("deputy") and self.cleaned_data["deputy"] == self.cleaned_data.get("director"):
@@ -155,6 +174,7 @@ class RolesForm(StepForm):
 class PlacesForm(StepForm):
     title = gettext_lazy("Meeting place and shelters")
     lede = gettext_lazy("Choose buildings outside the exposed areas.")
+    contents = (Content.REFUGES,)
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
@@ -173,6 +193,7 @@ class PlacesForm(StepForm):
 class EquipmentForm(StepForm):
     title = gettext_lazy("Means of warning and equipment")
     lede = gettext_lazy("Enter the essentials. You can complete the inventory or import a spreadsheet later.")
+    contents = (Content.MEANS,)
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
@@ -184,10 +205,14 @@ class EquipmentForm(StepForm):
             error_messages={"required": _("Tick at least one means of warning.")},
         )
         self.add_group("", {"channels": channels})
-        stock = enumerate(model_text.load("shared")["equipment"])
+        stock, known = enumerate(model_text.load("shared")["equipment"]), self.known_entries
         self.add_group(
             _("Municipal equipment: quantities"),
-            {f"stock{index}": _build_number(name) for index, (name, _type) in stock},
+            {
+                f"stock{index}": _build_number(name)
+                for index, (name, _type) in stock
+                if not any(imported.is_named(each, name) for each in known)
+            },
         )
         for number in range(1, 5):
             columns = {
@@ -203,10 +228,11 @@ class EquipmentForm(StepForm):
 class ContactsForm(StepForm):
     title = gettext_lazy("Useful numbers and sensitive sites")
     lede = gettext_lazy("National emergency numbers are already in the plan.")
+    contents = (Content.DIRECTORY, Content.STAKES)
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
-        services = self.country["services"].items()
+        services = self.imported.list_missing_services().items()
         self.add_group(
             _("Useful numbers"),
             {key: PhoneField(label=label, required=False, allows_short=True) for key, label in services},

@@ -2,13 +2,17 @@
 
 from typing import Any
 
+from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.models import Interview
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.accounts.models import Invitation, Scope, User
+from boucle.foundation.core import clock, phones
+from boucle.foundation.core.text import tokenize
 from boucle.foundation.territories.models import KnownRisk, Territory
 
 Answers = dict[str, dict[str, Any]]
-MEMBER_PREFIX, PERSON_PREFIX = "member", "person"
+Team = dict[str, dict[str, str]]
+PERSON_PREFIX = "person"
 
 
 def get_answers(territory: Territory) -> Answers:
@@ -37,15 +41,52 @@ def list_rows(data: dict[str, Any], prefix: str) -> dict[str, dict[str, Any]]:
     return {key: row for key, row in rows.items() if row.get("name")}
 
 
-def list_team(territory: Territory, answers: Answers) -> dict[str, dict[str, str]]:
+def list_known_people(territory: Territory, answers: Answers) -> Team:
+    """Return the members, the invited colleagues and the people of the imported directory, each once."""
+    people = {
+        f"member{user.pk}": {"name": user.name, "phone": user.phone, "email": user.email}
+        for user in list_members(territory)
+    }
+    for each in Invitation.objects.filter(territory=territory, accepted_at=None, expires_at__gt=clock.now()):
+        people[f"invited{each.pk}"] = {"name": "", "phone": each.phone, "email": each.email}
+    for entry in ImportedPlan(territory, answers).directory:
+        if (contact := entry.contact) and contact.name:
+            people[f"listed{entry.pk}"] = {"name": contact.name, "phone": contact.phone, "email": contact.email}
+    return _merge_duplicates(people, territory.country)
+
+
+def list_team(territory: Territory, answers: Answers) -> Team:
     """Return the name, phone and email of everyone who can be given a role."""
     data = answers.get("team", {})
-    team = {}
-    for user in list_members(territory):
-        key = f"{MEMBER_PREFIX}{user.pk}"
-        team[key] = {
-            "name": user.name or user.email,
-            "phone": data.get(f"{key}_phone", user.phone),
-            "email": user.email,
-        }
-    return team | list_rows(data, PERSON_PREFIX)
+    known = {
+        key: {name: data.get(f"{key}_{name}", value) for name, value in person.items()}
+        for key, person in list_known_people(territory, answers).items()
+    }
+    team = _merge_duplicates(known, territory.country) | list_rows(data, PERSON_PREFIX)
+    return {key: person | {"name": person["name"] or person["email"]} for key, person in team.items()}
+
+
+def find_person(team: Team, name: str) -> str:
+    """Return the key of the person who has this name, in any word order, or ""."""
+    words = set(tokenize(name))
+    return next((key for key, person in team.items() if words and set(tokenize(person["name"])) == words), "")
+
+
+def _merge_duplicates(people: Team, country: str) -> Team:
+    merged: Team = {}
+    for key, person in people.items():
+        same = (other for other, known in merged.items() if _is_same_person(known, person, country))
+        first = next(same, key)
+        merged[first] = {name: merged.get(first, person)[name] or value for name, value in person.items()}
+    return merged
+
+
+def _is_same_person(one: dict[str, str], other: dict[str, str], country: str) -> bool:
+    """Compare names, else emails, else mobile numbers: colleagues may share a mailbox or a duty phone."""
+    if one["name"] and other["name"]:
+        has_two_emails = one["email"] and other["email"] and one["email"].casefold() != other["email"].casefold()
+        return not has_two_emails and set(tokenize(one["name"])) == set(tokenize(other["name"]))
+    if one["email"] and other["email"]:
+        return one["email"].casefold() == other["email"].casefold()
+    mobile = phones.find_mobile(one["phone"], country)
+    return bool(mobile) and mobile == phones.find_mobile(other["phone"], country)

@@ -25,6 +25,8 @@ def answer_interview(request: HttpRequest, slug: str) -> HttpResponseBase:
     if step not in STEPS or place.country not in model_text.COUNTRIES:
         raise Http404
     form = STEPS[step](form_actions.get_post_data(request), territory=place, answers=answers, step=step)
+    if "plan" in request.GET:
+        form.initial = {**form.initial, "plan": request.GET["plan"]}
     if form.is_valid():
         actions.save_step(territory=place, user=current_user.get_member(request), step=step, data=form.cleaned_data)
         if "pause" in request.POST:
@@ -62,7 +64,12 @@ def _finish(request: HttpRequest, place: Territory) -> HttpResponseBase:
     except NotAllowedError as error:
         messages.error(request, str(error))
         return redirect("plans:kept", place.slug)
-    messages.success(request, _("Your draft plan is ready to activate and print. Only the crisis staff can see it."))
+    if plan.is_public:
+        messages.success(request, _("The plan is ready to activate and print. Its new sections are drafts."))
+    else:
+        messages.success(
+            request, _("Your draft plan is ready to activate and print. Only the crisis staff can see it.")
+        )
     if "leaflet" in model_text.load(place.country):
         messages.info(request, _("A draft DICRIM, to complete and publish, is also in your list of plans."))
     return redirect("plans:plan", plan.slug)

@@ -35,6 +35,7 @@ CONTACT_LABELS = {
     "contact_phone": gettext_lazy("Their telephone"),
     "contact_email": gettext_lazy("Their email address"),
 }
+DEPUTY_LABELS = {"deputy_name": gettext_lazy("Name of the deputy"), "deputy_phone": gettext_lazy("Phone of the deputy")}
 
 
 def _build_file_field(max_bytes: int) -> forms.FileField:
@@ -97,7 +98,8 @@ class EntryImport(ImportWizard[str]):
 
     @property
     def targets(self) -> dict[str, Any]:
-        return {"": _("left out"), **self.type.labels, **(CONTACT_LABELS if self.type.has_contact else {})}
+        deputy = DEPUTY_LABELS if self.section.content == Content.DIRECTORY else {}
+        return {"": _("left out"), **self.type.labels, **(CONTACT_LABELS if self.type.has_contact else {}), **deputy}
 
     def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
         return (NationalUploadForm if self.is_national else UploadForm)(data, uploads)

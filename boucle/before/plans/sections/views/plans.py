@@ -26,9 +26,9 @@ def managed_plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     place = views.get_coordinated_territory(request, slug)
     pending = [summary.get_pending_work(plan) for plan in queries.list_territory_plans(place).filter(territory=place)]
     shared = queries.list_territory_plans(place).exclude(territory=place).filter(opened_at__isnull=False)
-    return views.render_plan_page(
-        request, "plans/work/managed_plans.html", {"place": place, "rows": pending, "shared": list(shared)}
-    )
+    is_started = bool(interview_queries.get_answers(place))
+    context = {"place": place, "rows": pending, "shared": list(shared), "is_started": is_started}
+    return views.render_plan_page(request, "plans/work/managed_plans.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 from boucle.before.plans import registry, rules, views
 from boucle.before.plans.entries import access
 from boucle.before.plans.enums import Mark
+from boucle.before.plans.interview import imported
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.sections import summary, tree
@@ -45,11 +46,13 @@ def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
     plan_tree = tree.build_tree(plan, is_staff=is_staff)
     changed = summary.list_recently_changed_sections(plan, plan_tree)
+    can_manage = request.user.is_authenticated and rules.can_manage(plan, request.user)
     return {
         "plan": plan,
         "tree": plan_tree,
         "is_staff": is_staff,
-        "can_manage": request.user.is_authenticated and rules.can_manage(plan, request.user),
+        "can_manage": can_manage,
+        "can_complete": can_manage and imported.list_plans(plan.territory).filter(pk=plan.pk).exists(),
         "changed": changed,
         "lede": summary.format_plan_summary(plan_tree, changed),
     }

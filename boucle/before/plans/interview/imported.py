@@ -1,0 +1,86 @@
+"""Read what an imported plan already holds, so that the interview does not ask for it again."""
+
+import re
+from collections.abc import Sequence
+from functools import cached_property
+from typing import Any
+
+from django.db.models import QuerySet
+
+from boucle.before.plans.entries import types
+from boucle.before.plans.entries.presets import ACTIVE_STATES
+from boucle.before.plans.enums import Content
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.models import Attachment, Person, Plan, Regime, Section
+from boucle.foundation.core.text import tokenize
+from boucle.foundation.territories.models import Territory
+
+POWER_OPERATORS = ("Enedis", "ORES", "RESA", "Sibelga")
+
+
+def list_plans(territory: Territory) -> QuerySet[Plan]:
+    """Return the plans that have an original document, no model text and no other legal regime, newest first."""
+    if territory.country not in model_text.COUNTRIES:
+        return Plan.objects.none()
+    other_regimes = Regime.objects.exclude(code=model_text.load(territory.country)["regime"])
+    return (
+        Plan.objects.filter(territory=territory, pk__in=Attachment.objects.exclude(plan=None).values("plan"))
+        .exclude(pk__in=Section.objects.filter(is_model=True).values("plan"))
+        .exclude(pk__in=other_regimes.values("plan"))
+        .order_by("-pk")
+    )
+
+
+def _list_stems(text: str) -> list[str]:
+    return [word.removesuffix("s") for word in tokenize(text)]
+
+
+def is_named(name: str, label: str) -> bool:
+    """Return whether a name starts with the main words of a label, as “Lit de camp” for “Lits de camp et draps”."""
+    stems = _list_stems(re.split(r" \(| et | ou ", label)[0])
+    return _list_stems(name)[: len(stems)] == stems
+
+
+class ImportedPlan:
+    """The plan chosen at the first step. Without one, `plan` is None and every list is empty."""
+
+    def __init__(self, territory: Territory, answers: dict[str, Any]) -> None:
+        slug = answers.get("risks", {}).get("plan")
+        self.plan = list_plans(territory).filter(slug=slug).first() if slug else None
+        self.country = model_text.load(territory.country)
+
+    def list_entries(self, content: str) -> Sequence[Any]:
+        if self.plan is None:
+            return []
+        type_ = types.BY_CONTENT[content]
+        entries = type_.model._default_manager.filter(
+            section__plan=self.plan, section__contribution__state__in=ACTIVE_STATES
+        )
+        return list(entries.select_related("section", *(["contact"] if type_.has_contact else [])))
+
+    @cached_property
+    def directory(self) -> Sequence[Person]:
+        return self.list_entries(Content.DIRECTORY)
+
+    def find_role(self, key: str) -> Person | None:
+        """Return the directory entry of a role of the model plan, or of the mayor's deputy."""
+        if key == "deputy":
+            mayor = self.find_role("director")
+            return next((each for each in self.directory if mayor and each.stands_in_for_id == mayor.pk), None)
+        name = self.country["roles"][key]["name"]
+        found = [each for each in self.directory if not each.stands_in_for_id and is_named(each.function, name)]
+        # “Maire de Bron” may be a neighbour: only a remark in brackets may follow the role's name.
+        return next((each for each in found if is_named(name, each.function)), None)
+
+    def list_missing_services(self) -> dict[str, str]:
+        reachable = [each for each in self.directory if each.public_phone or (each.contact and each.contact.phone)]
+        names = [name for each in reachable for name in (each.function, each.organisation)]
+        return {
+            key: label
+            for key, label in self.country["services"].items()
+            if not any(
+                is_named(name, alias)
+                for name in names
+                for alias in (label, *(POWER_OPERATORS if key == "power" else ()))
+            )
+        }
