@@ -55,7 +55,7 @@ def activate(page: Page, scenario: Scenario) -> Activation:
 
 
 def play(page: Page) -> None:
-    page.get_by_role("link", name="Jouer les événements").click()
+    page.get_by_role("link", name="Animer l’exercice").click()
     page.get_by_role("button", name="Jouer maintenant").click()
     expect(page.locator(".cues .mark").first).to_contain_text("joué à")
     page.get_by_label("Observations").fill("La citerne est partie à 16 h 50.")

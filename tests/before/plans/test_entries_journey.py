@@ -88,7 +88,7 @@ def walk(page: Page, live_server: LiveServer, plan: Plan) -> None:
     dial(page)
     page.context.clear_cookies()
     page.goto(address)
-    expect(page.get_by_role("main")).to_contain_text("L’annuaire est réservé à l’équipe de crise")
+    expect(page.get_by_role("main")).to_contain_text("L’annuaire est réservé à la cellule de crise")
     expect(page.get_by_role("main")).not_to_contain_text("Zone de secours")
     axe.assert_accessible(page)
 

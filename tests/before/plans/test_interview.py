@@ -122,6 +122,7 @@ def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
         return sum("non relu" in parts.build_section_part(placed).marks for placed in sections)
 
     assert set(get_verdicts(pcs).values()) == {"missing"} and count_printed_marks() == pcs.sections.count()
+    assert "en attente de relecture" in coverage.list_coverage(pcs)[0].figure.headline
     whole = content.load_plan_content(pcs, is_staff=True)
     assert "non relu" in documents.build_pack_document(whole, packs.build_pack(whole, "Maire")).state
     review(pcs, "Moyens matériels", seen="99")
@@ -222,3 +223,7 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None
     assert (mayor.function, mayor.rank, mayor.deputies.get().contact.name) == ("Maire", 1, "Paul Gay")
     assert Person.objects.get(rank=2).contact.email == "luc@exemple.fr"
     assert "Compléter le plan" not in client.get(f"/plans/{plan.slug}/").text
+    whole = content.load_plan_content(plan, is_staff=True)
+    paper = documents.build_pack_document(whole, packs.build_pack(whole, "Maire"))
+    assert paper.qr_address.endswith(f"?next={paper.url}")
+    assert "06 39 98 00 02" in [each.contact.phone for each in whole.iter_entries() if getattr(each, "rank", 0) == 2]

@@ -218,7 +218,7 @@ def test_document_labels_are_in_the_language_of_the_reader(plan: Plan) -> None:
         for is_staff in (False, True)
     )
     assert public.audience == "Version publique"
-    assert staff.audience == insert_no_break_spaces("Pour l’équipe de crise : ne pas publier")
+    assert staff.audience == insert_no_break_spaces("Pour la cellule de crise : ne pas publier")
     with translation.override("en"):
         assert blocks.build_typst_data(public)["words"]["contents"] == "Contents"
         assert public.audience == "Public version"
@@ -265,7 +265,7 @@ def test_a_page_of_the_plan_offers_its_documents_in_two_queries(
     with django_assert_num_queries(2):
         shown = render_to_string("plans/paper/documents.html", {"plan": plan, "section": section, "is_staff": is_staff})
     assert "Dossier du rôle Logistique" in shown and "Dossier du rôle Communication" not in shown
-    assert ("Pour l’équipe" in shown or "pour l’équipe de crise" in shown) is is_staff
+    assert ("Pour la cellule" in shown or "pour la cellule de crise" in shown) is is_staff
     assert (f"/plans/{plan.slug}/staff/plan.pdf" in shown) is is_staff
     client.force_login(plans.manager(plan))
     for address in re.findall(r'href="([^"]+)"', shown):

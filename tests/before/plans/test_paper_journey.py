@@ -48,7 +48,7 @@ def test_the_plan_is_read_while_the_network_is_cut(page: Page, live_server: Live
     go_offline(page)
     page.goto(f"/plans/{plan.slug}/offline/copy/")
     main = page.get_by_role("main")
-    expect(main).to_contain_text("Pour l’équipe de crise : ne pas publier")
+    expect(main).to_contain_text("Pour la cellule de crise : ne pas publier")
     expect(main).to_contain_text("Foyers sous appareil")
     expect(main.get_by_role("link", name=PHONE).first).to_have_attribute("href", "tel:0600000001")
     assert page.locator("input, button, form").count() == 0

@@ -11,7 +11,7 @@ from boucle.before.plans.law.regimes import Checklist
 from boucle.foundation.figures.engine.figure import Figure, Table
 
 
-def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
+def build_coverage_chart(checklist: Checklist, coverage: Coverage, awaiting_review: int = 0) -> Figure:
     rows = [
         WaffleRow(
             checklists.localize(chapter.title),
@@ -23,7 +23,7 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
     name = checklists.localize(checklist.regime.name)
     return Figure(
         key=f"law-{checklist.regime.code}",
-        headline=_format_coverage_headline(coverage.counts),
+        headline=_format_coverage_headline(coverage.counts, awaiting_review),
         reading=_format_chart_caption(checklist, name),
         title=_("What the plan covers: %(name)s") % {"name": name},
         description=_format_chart_description(coverage.counts),
@@ -32,10 +32,13 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
     )
 
 
-def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
+def _format_coverage_headline(counts: Mapping[Verdict, int], awaiting_review: int) -> str:
     covered, total = counts[Verdict.COVERED], sum(counts.values())
     message = ngettext("%(n)s of %(all)s points is covered", "%(n)s of %(all)s points are covered", covered)
-    return ", ".join([message % {"n": covered, "all": total}, *_format_gaps(counts)])
+    parts = [message % {"n": covered, "all": total}]
+    if awaiting_review:
+        parts.append(_("%(n)s awaiting review") % {"n": awaiting_review})
+    return ", ".join([*parts, *_format_gaps({**counts, Verdict.MISSING: counts[Verdict.MISSING] - awaiting_review})])
 
 
 def _format_gaps(counts: Mapping[Verdict, int]) -> list[str]:

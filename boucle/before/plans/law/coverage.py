@@ -182,6 +182,9 @@ def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable
             chosen.code, chosen.version, checklists.get_checklist_error(chosen.code, chosen.version)
         )
     coverage = engine.evaluate_checklist(checklist, answers, clock.today(), facts)
+    chapters = _list_chapters(coverage)
+    missing = [line for chapter in chapters for line in chapter.lines if line.verdict == Verdict.MISSING]
+    awaiting_review = sum(any(section.is_model for section in line.sections) for line in missing)
     newer = checklists.find_newer_version(checklist.regime, chosen.version)
     return ChecklistCoverage(
         code=chosen.code,
@@ -190,9 +193,9 @@ def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable
         is_certain=checklist.version.certain,
         newer=newer,
         changes=regimes.compare_checklists(checklist, checklist.regime.build_checklist(newer)) if newer else None,
-        figure=charts.build_coverage_chart(checklist, coverage),
+        figure=charts.build_coverage_chart(checklist, coverage, awaiting_review),
         counts=dict(coverage.counts),
-        chapters=_list_chapters(coverage),
+        chapters=chapters,
     )
 
 

@@ -9,8 +9,10 @@ from dataclasses import dataclass, fields, is_dataclass
 from datetime import date, datetime
 from pathlib import Path
 from typing import Any
+from urllib.parse import quote
 
 from django.conf import settings
+from django.urls import reverse
 from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -148,6 +150,13 @@ class Paper:
     def address(self) -> str:
         return f"{settings.ORIGIN}{self.url}"
 
+    @property
+    def qr_address(self) -> str:
+        """Return the QR code's target. Staff copies go through sign-in, since a private plan is a 404 to visitors."""
+        return (
+            f"{settings.ORIGIN}{reverse(settings.LOGIN_URL)}?next={quote(self.url)}" if self.is_staff else self.address
+        )
+
 
 def render_pdf(document: Paper) -> bytes:
     return documents_exports.render_pdf(TYPST_TEMPLATE, build_typst_data(document))
@@ -160,7 +169,7 @@ def render_map_png(drawn: Map) -> bytes:
 def build_typst_data(document: Paper) -> dict[str, Any]:
     extras = {"audience": document.audience, "address": document.address}
     return {
-        "paper": {**_serialize_block(document), **extras, "qr": documents_engine.render_qr_svg(document.address)},
+        "paper": {**_serialize_block(document), **extras, "qr": documents_engine.render_qr_svg(document.qr_address)},
         "words": _get_static_labels(),
     }
 

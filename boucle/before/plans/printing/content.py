@@ -17,6 +17,7 @@ from boucle.before.plans.entries.queries import EntryList
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Card, Entry, Measure, Person, Plan, Section, StaffText
 from boucle.before.plans.sections import engine as sections_engine
+from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
@@ -118,6 +119,14 @@ def _list_sections(plan: Plan) -> list[Section]:
     return list(sections.select_related("contribution").order_by("position", "contribution"))
 
 
+def _space_phones(entry: Entry, country: str) -> None:
+    """Space the numbers that were typed as bare digits, for display only: the entry is not saved."""
+    if (contact := getattr(entry, "contact", None)) and contact.phone.lstrip("+").isdigit():
+        contact.phone = phones.format_for_display(contact.phone, country)
+    if isinstance(entry, Person) and entry.public_phone.lstrip("+").isdigit():
+        entry.public_phone = phones.format_for_display(entry.public_phone, country)
+
+
 def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool) -> dict[int, EntryList]:
     entry_lists: dict[int, EntryList] = {}
     for type_ in types.TYPES:
@@ -128,6 +137,8 @@ def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool
         for entry in entries_queries.select_related_columns(
             _get_readable_entries(plan, type_, is_staff=is_staff), type_, is_staff=is_staff
         ):
+            if is_staff and type_.has_contact:
+                _space_phones(entry, plan.territory.country)
             entries_by_section[entry.section_id].append(entry)
         entry_lists |= {
             pk: entries_queries.build_entry_list(type_, entries_by_section[pk], is_staff=is_staff) for pk in section_ids

@@ -34,7 +34,8 @@ def _list_tags(placed: NumberedSection) -> Iterator[str]:
     section = placed.section
     if section.is_unreviewed_model:
         yield _("Model text, not reviewed.").rstrip(".")
-    shown = (section.get_hazard_display(), section.get_phase_display(), section.get_discipline_display())
+    phase = _("Phase: %(phase)s") % {"phase": section.get_phase_display().lower()} if section.phase else ""
+    shown = (section.get_hazard_display(), phase, section.get_discipline_display())
     yield from (capfirst(each) for each in shown if each)
 
 

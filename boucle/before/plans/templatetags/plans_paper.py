@@ -64,9 +64,8 @@ def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
     route = "plans:staff_card_pdf" if is_staff else "plans:card_pdf"
     for card in whole_plan.cards:
         url = reverse(route, args=[card.section.contribution.reference, card.pk])
-        yield DocumentLink(
-            _("Card: %(title)s") % {"title": card.title}, url, _("one page, %(role)s") % {"role": card.role}
-        )
+        title = card.title if card.title.startswith("Fiche") else _("Card: %(title)s") % {"title": card.title}
+        yield DocumentLink(title, url, _("one page, %(role)s") % {"role": card.role})
 
 
 @register.simple_tag

@@ -33,7 +33,9 @@
   if shown.caption != "" { block(above: 1.4em, below: 0.6em, sticky: true, strong(shown.caption)) }
   let ticked = shown.is_ticked
   let columns = range(shown.head.len()).map(at => width(shown, at))
-  set text(size: if ticked { 1em } else { 0.9em }, hyphenate: true)
+  set text(size: if ticked { 1em } else { 0.9em }, hyphenate: false)
+  // Only a long word can overflow a narrow column.
+  show regex("\\p{L}{12,}"): set text(hyphenate: true)
   set par(justify: false)
   table(
     columns: if ticked { (1.6em,) + columns } else { columns },
