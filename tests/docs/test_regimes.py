@@ -40,7 +40,7 @@ def test_the_command_lists_each_version_with_its_counts() -> None:
         for regime in checklists.load_regimes().values()
         for version in regime.versions
     ]
-    assert lines[4][3:] == ["37", "5", "5", "Plan communal de sauvegarde"]
+    assert lines[4][3:] == ["37", "5", "6", "Plan communal de sauvegarde"]
 
 
 def test_a_wrong_file_is_refused_in_one_line(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, read_again: None) -> None:

@@ -255,7 +255,7 @@ def test_an_unknown_version_is_rejected_with_a_message() -> None:
     client = client_for(plans_factories.manager(plan))
     for day, sentence in (
         ("2020-01-01", "La liste PCS n’a pas de version du 1 janvier 2020."),
-        ("hier", "Ce n’est pas un jour : hier."),
+        ("hier", "Date non valide : hier."),
     ):
         answer = client.post(plan_url(plan, "law_version", "pcs", day), follow=True)
         assert insert_no_break_spaces(sentence) in answer.content.decode()

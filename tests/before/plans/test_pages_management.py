@@ -51,7 +51,7 @@ def test_an_unknown_territory_is_reported_and_the_input_preserved(plan: Plan) ->
     answer = coordinator(plan).post(f"/t/{plan.territory.slug}/plans/new/", sent)
     html = answer.content.decode().replace("\xa0", " ")
     assert answer.status_code == 422
-    assert "« Zzyzx » n’est pas connu" in html
+    assert "« Zzyzx » est inconnu" in html
     assert "Contre les crues." in html
     assert not Plan.objects.filter(name="Plan du bassin").exists()
 

@@ -128,7 +128,7 @@ def test_the_section_page_shows_text_marks_tags_measures_and_neighbours() -> Non
         "2 Eau potable",
         "À jour, révision 1",
         "Délestage, coupure de courant · pendant · discipline 4, logistique",
-        "Tenue par : Service des travaux",
+        "Responsable : Service des travaux",
         "Elle s’appuie sur : Visite du 3 septembre",
         measure.title,
         "← 1 Alerter",
