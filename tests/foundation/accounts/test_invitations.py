@@ -66,9 +66,9 @@ def link(
 def test_the_email_states_who_what_and_where(link: str, mailbox: Mailbox) -> None:
     message = mailbox.messages[0]
     assert message["To"] == ADDRESS
-    assert message["Subject"] == "[Boucle] Une invitation à aider (Bron)"
+    assert message["Subject"] == "[Boucle] Invitation à rejoindre l’équipe (Bron)"
     text = mailbox.text()
-    assert "Coordination du Grand Lyon vous invite à aider sur Boucle" in text
+    assert "Coordination du Grand Lyon vous invite à rejoindre son équipe sur Boucle" in text
     assert "Référent ou référente, Bron, Trouver de l’eau" in text
     assert not Invitation.objects.filter(secret_hash__in=link.split("/")).exists()  # only its digest is stored
 

@@ -129,7 +129,7 @@ def test_a_suggestion_explains_its_reasons() -> None:
     found = suggestions.list_suggestions(one)
     assert [each.actor.contribution.title for each in found] == ["Régie des eaux"]
     assert [reason.replace("\xa0", " ") for reason in found[0].reasons] == [
-        "Vous cherchez : « Trouver de l’eau ». Régie des eaux le propose. Ses mots : « Un réservoir. »",
+        "Vous cherchez : « Trouver de l’eau ». Régie des eaux le propose. Son message : « Un réservoir. »",
         "L’un étudie, l’autre pratique : vous regardez la même chose de deux côtés.",
         "Vous êtes tous deux au même endroit : Bron.",
     ]

@@ -188,7 +188,7 @@ def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -
     call_command("backup", stdout=output)
     call_command("restore", stdout=output)
     stored, how = output.getvalue().splitlines()[-2:]
-    assert stored.endswith("Mo  copie courante") and how.endswith("boucle restore FICHIER --yes")
+    assert stored.endswith("Mo  sauvegarde courante") and how.endswith("boucle restore FICHIER --yes")
 
 
 def test_an_operating_system_error_is_reported_in_one_message(tmp_path: Path) -> None:
