@@ -10,6 +10,7 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import Content
 from boucle.during.watch.models import ExternalAlert, PublicAlert, Source
+from boucle.during.watch.subscribers.audience import Audience
 from boucle.foundation.core import clock
 from tests import scenes
 from tests.during.watch.test_alerts import LOUD, send
@@ -51,6 +52,16 @@ def test_three_answers_make_an_alert_in_four_languages(crew: Crew, client: Clien
     ]
     assert alert.texts[1]["steps"] == ["Go to an upper floor.", "Do not drive."]
     assert (alert.category, alert.responses) == ("Met", ["Shelter", "Avoid"])
+
+
+def test_a_blank_is_not_published_and_a_written_headline_is_not_lost_in_translation(crew: Crew, client: Client) -> None:
+    client.force_login(crew.press)
+    address = reverse("watch:write_alert", args=[crew.room.pk])
+    sent = fill(client, address, event="flood", ready=["car"], languages=["en", "nl"], headline_en="Leave now")
+    assert "headline" in client.post(address, {**sent, "headline": "Évacuez [rues]"}).context["form"].errors
+    client.post(address, {**sent, "headline": "Évacuez le quai"})
+    audience = Audience(PublicAlert.objects.get())
+    assert [audience.get_text(code).headline for code in ("en", "nl")] == ["Leave now", "Évacuez le quai"]
 
 
 def test_a_form_without_instructions_or_with_a_past_end_preserves_the_input(crew: Crew, client: Client) -> None:

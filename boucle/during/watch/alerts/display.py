@@ -33,7 +33,7 @@ class AlertText:
     speaker: str
     address: str
     exercise: str
-    untranslated_steps: int  # steps that only the main language has
+    untranslated_steps: int  # steps that only the main language has; a written headline counts as one
     streets: Sequence[str] = ()  # or the circle around an address
 
     @property
@@ -77,7 +77,8 @@ class LocalizedAlert:
     @cached_property
     def localized_texts(self) -> list[AlertText]:
         language = (translation.get_language() or "fr")[:2]
-        return sorted(build_alert_texts(self.alert), key=lambda alert_text: alert_text.language != language)
+        texts = build_alert_texts(self.alert)
+        return sorted(texts, key=lambda each: each.language != language or each.untranslated_steps > 0)
 
     @property
     def first(self) -> AlertText:
@@ -109,7 +110,8 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
             speaker=place.name,
             address=settings.ORIGIN.rstrip("/") + reverse("watch:public_alerts", args=[place.slug]),
             exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
-            untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"])),
+            untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"]))
+            + text.get("lacks_headline", 0),
             streets=_list_places(alert, text["language"]),
         )
         for text in alert.texts

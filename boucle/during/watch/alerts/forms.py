@@ -177,6 +177,7 @@ class AlertForm(forms.Form):
             self.add_error("ready", _("Say at least one thing that people must do."))
         if len(lines) + len(data.get("ready") or ()) > MAX_STEPS:
             self.add_error("steps", _("Nobody remembers more than eight steps: keep the most useful ones."))
+        self.reject_blanks()
         data["circle"], data["members"] = None, []
         data["streets"] = [
             name for each in re.split(r"[\n;,]", data.get("streets") or "") if (name := text.clean_line(each))
@@ -192,6 +193,12 @@ class AlertForm(forms.Form):
         else:
             data["members"] = self.resolve_communes(data.get("communes") or ())
         return data
+
+    def reject_blanks(self) -> None:
+        """Reject a prepared message that still has a blank to fill in, such as "[streets]"."""
+        for name, value in list(self.cleaned_data.items()):
+            if name.startswith(("headline", "steps")) and (blank := re.search(r"\[[^\]]*\]", value)):
+                self.add_error(name, _("Replace %(blank)s, or remove its brackets.") % {"blank": blank[0]})
 
     def validate_polygon(self, data: dict[str, Any]) -> None:
         try:
@@ -259,6 +266,9 @@ class AlertForm(forms.Form):
             for code, _name in self.others
             if code in data["languages"] or data[f"headline_{code}"] or data[f"steps_{code}"]
         ]
+        for other in others:
+            if data["headline"] and not data[f"headline_{other['language']}"]:
+                other["lacks_headline"] = True  # a written headline may hold the main instruction
         return [main, *others]
 
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
