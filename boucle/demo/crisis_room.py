@@ -4,16 +4,14 @@ Visitors can restart the exercise from its scenario, and its injects then arrive
 """
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from datetime import timedelta
 
 from django.db import transaction
-from django.urls import reverse
 
 from boucle.before.plans.activation.actions import activations, scenarios
 from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
-from boucle.demo.plans import context
 from boucle.during.watch import actions as watch_actions
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.shelters.actions import opening, register
@@ -90,9 +88,3 @@ def _seed_subscribers(territory: Territory, user: User) -> None:
             territory=territory, channel=channel, destination=destination, name=name, address=address, language="fr"
         )
         subscriptions.enrol(details, user=user)
-
-
-def list_demo_links(plan: Plan) -> Iterator[context.DemoLink]:
-    activation = Activation.objects.filter(scenario__plan=plan, plays_alone=True).select_related("situation").first()
-    if activation is not None:
-        yield context.DemoLink(activation.situation.name, reverse("watch:board", args=[activation.situation_id]))

@@ -55,13 +55,6 @@ def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], o
     progress(_("Directory: %(count)d") % {"count": len(actors)})
 
 
-def list_demo_links(territory: Territory) -> list[tuple[str, str]]:
-    return [
-        ("Qui fait quoi", reverse("directory:list", args=[territory.slug])),
-        ("Qui travaille avec qui", reverse("directory:picture", args=[territory.slug])),
-    ]
-
-
 def _seed_actor(row: dict[str, Any], user: User) -> SeededActor:
     place = territories_queries.find_by_code(row["place"])
     if place is None:

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Any
 
 from django.db import transaction
-from django.urls import reverse
 from django.utils import translation
 
 from boucle.after.lessons.enums import Channel, Method, ReviewFormat, Speaker, Target, Verdict
@@ -22,6 +21,7 @@ from boucle.after.lessons.reviews import actions as reviews_actions
 from boucle.after.lessons.steps.actions import changes, decisions, lessons
 from boucle.after.lessons.testimonies import actions as testimonies_actions
 from boucle.before.plans.models import Activation, Plan
+from boucle.before.plans.sections import actions as sections_actions
 from boucle.demo.plans.context import days_ago
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -56,12 +56,12 @@ def _is_seeded(plan: Plan) -> bool:
 
 
 @transaction.atomic
-def seed_lessons(*, plan: Plan, users: tuple[User, User]) -> None:
+def seed_lessons(*, plan: Plan, users: tuple[User, User], path: Path = DATA_FILE) -> None:
     """Seed the lessons once, if the plan has a finished exercise. `users` is (coordinator, task owner)."""
     past = Activation.objects.filter(scenario__plan=plan, ended_at__isnull=False).select_related("situation").first()
     if past is None or _is_seeded(plan):
         return
-    content = json.loads(DATA_FILE.read_text(encoding="utf-8"))
+    content = json.loads(path.read_text(encoding="utf-8"))
     context = SeedContext(plan, *users, event=past.situation)
     with translation.override("fr"):
         steps = [
@@ -211,6 +211,11 @@ def _seed_change(context: SeedContext, key: str, content: dict[str, Any]) -> Non
         changes.record_change(lesson=lesson, user=context.user, target=Target(content["target"]), **fields)
         return
     section = Contribution.objects.get(section__plan=context.plan, title=content["section"])
+    if "added" in content:
+        revised = {"text": f"{section.text}\n\n{content['added']}"}
+        section = sections_actions.revise_section(
+            section=section.section, user=context.user, content=revised
+        ).contribution
     versions = (section.number - 1, section.number)
     changes.record_change(lesson=lesson, user=context.user, target=Target.SECTION, section=section, revisions=versions)
 
@@ -228,9 +233,3 @@ def _seed_check(context: SeedContext, key: str, content: dict[str, Any]) -> None
 
 def _seed_error_admission(context: SeedContext, key: str, words: str) -> None:
     lessons.publish_error(lesson=context.lesson(key), user=context.user, words=words)
-
-
-def list_demo_links(plan: Plan) -> Iterator[tuple[str, str]]:
-    yield "La boucle", reverse("lessons:loop", args=[plan.shared_with.get().slug])
-    for lesson in Lesson.objects.filter(contribution__territory=plan.territory, stage="verified"):
-        yield lesson.contribution.title, reverse("lessons:lesson", args=[lesson.contribution.reference])

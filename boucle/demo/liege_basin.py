@@ -4,7 +4,7 @@ This module also attaches a dominoes run and a consultation to plan sections. Se
 that are missing.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from datetime import timedelta
 
 from django.db import transaction
@@ -14,7 +14,6 @@ from boucle.before.dominos.runs import actions as runs_actions
 from boucle.before.dominos.sections import actions as sections_actions
 from boucle.before.plans.models import Plan, Section
 from boucle.demo import crisis_room, directory, dominos, lessons, library, plans, seed
-from boucle.demo.plans import context
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -116,14 +115,3 @@ def _seed_consultation(plan: Plan, user: User) -> None:
             consultation=consultation, user=user, items=items, closes_at=clock.now() + ROUND_DURATION
         )
         rounds.open_round(round=planned, by=rules.Principal(user=user))
-
-
-def list_demo_links() -> Iterator[context.DemoLink]:
-    trooz = territories_queries.find_by_code(TROOZ)
-    plan = plans.find_demo_plan(trooz) if trooz else None
-    if trooz is None or plan is None:
-        return
-    yield from plans.list_demo_links(trooz)
-    yield from crisis_room.list_demo_links(plan)
-    for title, path in (*lessons.list_demo_links(plan), *directory.list_demo_links(plan.shared_with.get())):
-        yield context.DemoLink(title, path)

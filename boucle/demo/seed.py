@@ -104,10 +104,6 @@ def seed_together(progress: Callable[[str], object] = lambda sentence: None) -> 
     workshops.seed_workshops(territory=situation.territory, situation=situation, user=coordinator, log=progress)
 
 
-def list_demo_links() -> list[consultations.DemoLink]:
-    return consultations.list_demo_links(Territory.objects.get(name=BASIN_NAME))
-
-
 def sample_evenly(rows: list[dict[str, str]], limit: int | None) -> list[dict[str, str]]:
     count = len(rows) if limit is None else min(limit, len(rows))
     return [rows[number * len(rows) // count] for number in range(count)]

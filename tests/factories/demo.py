@@ -5,7 +5,7 @@ from functools import cache
 
 from boucle.before.plans.models import Plan
 from boucle.commons.moderation.actions import close
-from boucle.demo import dominos, liege_basin, seed
+from boucle.demo import dominos, liege_basin, seed, villeurbanne
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -73,6 +73,7 @@ def seed_full_demo() -> None:
     load_belgian_reference_data()
     seed.seed_fiches(limit=ENOUGH)
     seed.seed_together()
+    villeurbanne.seed_cycle()
     liege_basin.seed_all()
     seed_flood()
     while jobs.process_outbox():

@@ -46,5 +46,6 @@ READERS: dict[str, Any] = {
     "calendar": check_calendar,
     "zip": check_archive,
     "opendocument": check_archive,
+    "officedocument": check_archive,  # before "xml", which its type also contains
     "xml": etree.fromstring,
 }

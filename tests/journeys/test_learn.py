@@ -126,7 +126,7 @@ def test_the_lesson_pages_fit_a_phone_and_are_accessible(page: Page, plan: Plan)
     place = plan.shared_with.get().slug
     row = Lesson.objects.select_related("contribution").get(contribution__title=TITLE)
     page.set_viewport_size({"width": 375, "height": 800})
-    review = f"reviews/{Review.objects.get(format='debrief').pk}/"
+    review = f"reviews/{Review.objects.get(territory=plan.territory, format='debrief').pk}/"
     parts = ("", "loop/", "errors/", "reviews/", review, "formats/", "formats/debrief/", "testify/")
     for path in (*(f"/t/{place}/lessons/{part}" for part in parts), f"/l/{row.contribution.reference}/"):
         page.goto(path)

@@ -9,11 +9,12 @@ import pytest
 from django.conf import settings
 from django.test import Client
 from django.urls import reverse
-from playwright.sync_api import Page, Response
+from playwright.sync_api import Page, Response, expect
 from pytest_django.fixtures import Settings
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.dominos.models import Schedule
+from boucle.before.plans.models import Plan
 from boucle.demo import liege_basin, seed
 from boucle.demo.consultations import consent, short_rounds
 from boucle.during.watch.models import Signal
@@ -70,6 +71,21 @@ def plan_manager() -> Reader:
     return member(liege_basin.MEMBERS[0].email), [reverse("moderation:queue")]
 
 
+def french_plan() -> Reader:
+    """The coordinator's walk through the pages of plans."""
+    return coordinator()[0], list_plan_urls()
+
+
+def belgian_plan() -> Reader:
+    """The plan manager's walk through the pages of plans."""
+    return plan_manager()[0], list_plan_urls()
+
+
+def list_plan_urls() -> list[str]:
+    lists = [reverse("plans:list", args=[place.slug]) for place in territories_queries.list_open_territories()]
+    return lists + [reverse("plans:plan", args=[plan.slug]) for plan in Plan.objects.all()]
+
+
 def service() -> Reader:
     return member(liege_basin.MEMBERS[1].email), [reverse("tasks:mine")]
 
@@ -112,21 +128,25 @@ def test_the_demo_has_every_situation_to_walk() -> None:
 
 
 @pytest.mark.usefixtures("demo", "db")
-@pytest.mark.parametrize("role", (*ROLES, crisis_room), ids=lambda role: role.__name__)
+@pytest.mark.parametrize("role", (*ROLES, crisis_room, french_plan, belgian_plan), ids=lambda role: role.__name__)
 def test_no_link_and_no_button_is_dead(role: Callable[[], Reader]) -> None:
     user, own = role()
     client = Client(headers={"accept-language": "fr"}, raise_request_exception=False)
     if user is not None:
         client.force_login(user)
-    walk = Crawler(client, goes_on=lambda address: is_in_room(address) == (role is crisis_room)).through(
-        [*own, *list_entry_urls()]
-    )
+    walk = Crawler(client, goes_on=lambda address: is_walked_by(role, address)).through([*own, *list_entry_urls()])
     assert len(walk.read) > 50
     assert walk.problems == []
 
 
-def is_in_room(address: str) -> bool:
-    return address.startswith("/room/")
+def is_walked_by(role: Callable[[], Reader], address: str) -> bool:
+    """Share the site among the walks: the crisis room has its own, as do the plans for those who manage them."""
+    is_plan = get_view_name(address).startswith("plans:")
+    if role in (french_plan, belgian_plan):
+        return is_plan
+    if role in (coordinator, plan_manager) and is_plan:
+        return False
+    return address.startswith("/room/") == (role is crisis_room)
 
 
 def sign_in(page: Page, live_server: LiveServer, user: User | None) -> None:
@@ -152,10 +172,15 @@ def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
     if page.locator("[hidden]:visible").count():
         yield f"{sent_email}: {address} shows what is hidden"
     main_buttons = page.locator("main .button:not(.quiet, [href^='tel:']):visible")
-    button = main_buttons.or_(page.locator("main button:visible")).first
+    button = main_buttons.or_(page.locator("main button:not([type=button]):visible")).first
     if not button.count():
         return
     words = button.inner_text()
+    if button.get_attribute("data-copy"):
+        page.context.grant_permissions(["clipboard-write", "clipboard-read"])
+        button.click()
+        expect(button).to_have_text(button.get_attribute("data-done"))
+        return
     answers: list[Response] = []
     page.on("response", lambda each: answers.append(each) if each.request.is_navigation_request() else None)
     if button.evaluate("button => button.form?.matches('[data-retry]')"):  # sent in the background

@@ -1,23 +1,23 @@
 """The README's screenshots, from the demo data. BOUCLE_SCREENSHOTS=1 (`make screenshots`) writes them to docs/."""
 
 import os
+from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import pytest
-from django.conf import settings
-from django.test import Client
 from django.urls import reverse
 from PIL import Image
 from playwright.sync_api import Page
-from pytest_django.live_server_helper import LiveServer
+from pytest_django import Settings
 
 from boucle.before.dominos.models import Inventory
 from boucle.before.plans.models import Plan
-from boucle.demo import liege_basin, seed
-from boucle.foundation.accounts.models import User
+from boucle.demo import liege_basin, roles, seed, villeurbanne
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests.factories import demo as demo_factories
@@ -36,26 +36,39 @@ def plan(request: pytest.FixtureRequest, transactional_db: None) -> Plan:
         return demo_factories.get_demo_plan()
     translations.compile_all()
     demo_factories.seed_fiches(None)
+    seed.seed_together()
+    villeurbanne.seed_cycle()
     made = demo_factories.seed_plan_demo()
     while jobs.process_outbox():
         pass
     return made
 
 
+@pytest.fixture
+def streets(settings: Settings, tmp_path: Path) -> Iterator[None]:
+    settings.DATA = tmp_path
+    loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda *said: None)
+    yield
+    tilefile.clear_basemap_cache()
+
+
 @pytest.mark.look
+@pytest.mark.usefixtures("streets")
 def test_the_readme_screenshots_come_from_the_demo_data(
-    page: Page, live_server: LiveServer, tmp_path: Path, plan: Plan
+    page: Page, settings: Settings, tmp_path: Path, plan: Plan
 ) -> None:
-    territory = Territory.objects.get(name=seed.BASIN_NAME)
+    settings.BOUCLE = {**settings.BOUCLE, "DEMO": True}
+    territory, flood = Territory.objects.get(name=seed.BASIN_NAME), roles.find_flood()
     page.set_viewport_size({"width": WIDTH, "height": HEIGHT})
     folder = FOLDER if IS_FOR_README else tmp_path
-    capture(page, "/", folder / "home.png")
+    capture(page, try_role(page, "resident"), folder / "home.png")
     capture(page, f"/t/{territory.slug}/list/", folder / "list.png", top="form.filters")
     capture(page, f"/f/{seen_lately().reference}/", folder / "fiche.png")
-    sign_in(page, live_server)
+    capture(page, try_role(page, "mayor"), folder / "crisis.png")
+    capture(page, reverse("watch:map", args=[flood.pk]), folder / "crisis-map.png", top="h1", zooms=2)
     capture(page, "/moderation/", folder / "moderation.png")
     page.context.clear_cookies()
-    capture(page, f"/plans/{plan.slug}/", folder / "plan.png")
+    capture(page, roles.list_cycle_links(flood)[0][1], folder / "plan.png")
     capture(page, reverse("dominos:run", args=[dominos_slug(), liege_basin.SCHEDULE_SLUG]), folder / "dominos.png")
     basin = plan.shared_with.get()
     capture(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
@@ -72,19 +85,23 @@ def seen_lately() -> Contribution:
     return fiches.latest("verified_at")
 
 
-def sign_in(page: Page, live_server: LiveServer) -> None:
-    client = Client()
-    client.force_login(User.objects.get(email=seed.MEMBERS[0].email))
-    value = client.cookies[settings.SESSION_COOKIE_NAME].value
-    page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
+def try_role(page: Page, role: str) -> str:
+    """Choose a role on the landing page, and return the URL that it leads to."""
+    page.goto("/")
+    page.locator(f'form[action="/demo/{role}/"] button').click()
+    page.wait_for_url(lambda url: urlsplit(url).path != "/")
+    return page.url
 
 
-def capture(page: Page, address: str, file: Path, *, top: str = "body") -> None:
+def capture(page: Page, address: str, file: Path, *, top: str = "body", zooms: int = 0) -> None:
     """Capture the settled page from `top` down; a page error fails the test when it closes."""
     answer = page.goto(address, wait_until="networkidle")
     assert answer is not None
     assert answer.ok, f"{address} answers {answer.status}"
     assert page.get_by_role("heading", level=1).count() == 1
+    for _ in range(zooms):
+        page.locator(".leaflet-control-zoom-in").click()
+        page.wait_for_timeout(700)  # the map moves, then its tiles fade in
     page.locator(top).evaluate("node => node.scrollIntoView()")
     file.parent.mkdir(exist_ok=True)
     page.screenshot(path=file, animations="disabled")

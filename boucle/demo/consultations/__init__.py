@@ -9,7 +9,7 @@ from collections.abc import Callable
 from django.db import transaction
 
 from boucle.demo.consultations import consent, delphi, dots, opinions, short_rounds
-from boucle.demo.consultations.context import DemoLink, SeedContext
+from boucle.demo.consultations.context import SeedContext
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -20,9 +20,7 @@ from boucle.together.consultations.opinions import maps
 SEED_MODULES = (dots, delphi, consent, short_rounds, opinions)  # the last one seeded is listed first
 
 __all__ = [
-    "DemoLink",
     "_is_seeded",
-    "list_demo_links",
     "seed_demo",
 ]
 
@@ -48,18 +46,3 @@ def seed_demo(
         module.seed(context)
     for consultation in Consultation.objects.filter(contribution__territory=territory, method=Method.OPINIONS):
         maps.refresh_map(consultation)  # so that the map is ready for the first visitor
-
-
-def list_demo_links(territory: Territory) -> list[DemoLink]:
-    consultations = (
-        Consultation.objects.filter(contribution__territory=territory).select_related("contribution").order_by("-pk")
-    )
-    codes = {module.TITLE: module.CODE for module in SEED_MODULES if module.CODE}
-    return [
-        DemoLink(
-            consultation.contribution.title,
-            consultation.contribution.reference,
-            codes.get(consultation.contribution.title, ""),
-        )
-        for consultation in consultations
-    ]

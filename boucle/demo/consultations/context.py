@@ -21,15 +21,6 @@ MIN_SCORE, MAX_SCORE = 1, 9
 
 
 @dataclass(frozen=True)
-class DemoLink:
-    """A link to a demo consultation. `code` is the participant code, or "" if visitors need none."""
-
-    title: str
-    reference: str
-    code: str
-
-
-@dataclass(frozen=True)
 class SeedContext:
     territory: Territory
     situation: Situation | None

@@ -29,7 +29,6 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 
 NAME = "Delphi…"
 TITLE = "Délestage : que faire avant une coupure ?"
-CODE = ""  # no code: this consultation is closed
 SEED = 37
 STARTED_DAYS_AGO, SECOND_ROUND_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO = 62, 40, 26, 19
 NO_OPINION_RATE = 0.03

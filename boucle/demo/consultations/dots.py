@@ -17,7 +17,6 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 
 NAME = "Voix et gommettes…"
 TITLE = "Trois jours à quarante degrés : par quoi commencer ?"
-CODE = ""  # visitors simply join
 SEED = 33
 STARTED_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO, OPEN_STARTED_DAYS_AGO = 31, 24, 22, 3
 DOTS_PER_PERSON = 2

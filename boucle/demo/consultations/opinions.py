@@ -19,7 +19,6 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 
 NAME = "Carte d’opinions…"
 TITLE = "Couper qui, protéger qui ?"
-CODE = ""  # visitors simply join
 SEED = 2027
 STARTED_DAYS_AGO, PUBLISHED_DAYS_AGO, PENDING_DAYS_AGO = 6, 4, 0.6
 MIN_VOTES_PER_PARTICIPANT = 24

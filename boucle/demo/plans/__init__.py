@@ -3,23 +3,21 @@
 Seeded atomically, once per territory, by calling the real actions in date order under a simulated clock.
 """
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 
 from django.db import transaction
-from django.urls import reverse
 from django.utils import translation
 
-from boucle.before.plans.models import Activation, Plan
+from boucle.before.plans.models import Plan
 from boucle.demo.plans import approaches, exercise, notes, sections
 from boucle.demo.plans import plan as plans_plan
-from boucle.demo.plans.context import DemoLink
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 
 SEED_MODULES = (sections, approaches, notes, exercise)
 
-__all__ = ["find_demo_plan", "is_seeded", "list_demo_links", "seed_demo"]
+__all__ = ["find_demo_plan", "is_seeded", "seed_demo"]
 
 
 def find_demo_plan(territory: Territory) -> Plan | None:
@@ -53,12 +51,3 @@ def seed_demo(
             with clock.freeze(step.at):
                 step.act()
     return Plan.objects.get(pk=cast.plan.pk)
-
-
-def list_demo_links(territory: Territory) -> Iterator[DemoLink]:
-    plan = find_demo_plan(territory)
-    if plan is None:
-        return
-    yield DemoLink(plan.name, reverse("plans:plan", args=[plan.slug]))
-    for activation in Activation.objects.filter(scenario__plan=plan, ended_at=None).select_related("situation"):
-        yield DemoLink(activation.situation.name, reverse("plans:board", args=[activation.pk]))

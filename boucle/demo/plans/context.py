@@ -22,12 +22,6 @@ EXERCISE_START_HOUR = 15  # when the next day's cuts are announced
 
 
 @dataclass(frozen=True)
-class DemoLink:
-    title: str
-    path: str
-
-
-@dataclass(frozen=True)
 class SeedStep:
     at: datetime
     act: Callable[[], object]

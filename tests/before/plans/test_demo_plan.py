@@ -130,7 +130,7 @@ def test_the_next_exercise_is_foreseen_with_its_scenario(plan: Plan) -> None:
 def list_public_urls(plan: Plan) -> list[str]:
     published = plan.sections.filter(contribution__state=State.PUBLISHED)
     notes = Note.objects.filter(contribution__state=State.PUBLISHED)
-    past = Activation.objects.get(situation__closed_at__isnull=False)
+    past = Activation.objects.get(scenario__plan=plan, situation__closed_at__isnull=False)
     run = Attachment.objects.select_related("schedule__inventory").get().schedule
     return [
         f"/t/{plan.shared_with.get().slug}/plans/",
@@ -147,10 +147,12 @@ def list_public_urls(plan: Plan) -> list[str]:
 def list_private_strings(plan: Plan) -> list[str]:
     """List what the public must never see: people, phone numbers, private entries, drafts, staff texts."""
     people = Contact.objects.filter(purpose=Purpose.DIRECTORY).values_list("name", "phone")
-    lines = [str(row) for model in PUBLIC_MODELS for row in model._default_manager.filter(is_open=False)]
+    lines = [
+        str(row) for model in PUBLIC_MODELS for row in model._default_manager.filter(section__plan=plan, is_open=False)
+    ]
     drafts = plan.sections.filter(contribution__state=State.PROPOSED).values_list("contribution__title", flat=True)
     staff = StaffText.objects.values_list("text", flat=True)
-    return [*(word for pair in people for word in pair), *lines, *drafts, *(text[:30] for text in staff)]
+    return [*(word for pair in people for word in pair if word), *lines, *drafts, *(text[:30] for text in staff)]
 
 
 def test_a_visitor_reads_every_page_and_nothing_private(plan: Plan) -> None:
@@ -164,7 +166,7 @@ def test_a_visitor_reads_every_page_and_nothing_private(plan: Plan) -> None:
 
 def test_its_coordinator_reads_every_page(plan: Plan) -> None:
     client = plan_pages_factories.client_for(coordinator())
-    today = Activation.objects.get(ended_at=None, plays_alone=False)
+    today = Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False)
     drafts = plan.sections.filter(contribution__state=State.PROPOSED)
     work = [
         f"/t/{plan.territory.slug}/plans/work/",
@@ -178,7 +180,7 @@ def test_its_coordinator_reads_every_page(plan: Plan) -> None:
 
 def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:
     keeper = User.objects.get(email=liege_basin.MEMBERS[1].email)
-    activation = Activation.objects.get(ended_at=None, plays_alone=False)
+    activation = Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False)
     html = plan_pages_factories.page(
         plan_pages_factories.client_for(keeper), reverse("plans:board", args=[activation.pk])
     )
@@ -189,5 +191,7 @@ def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:
 
 
 def test_a_visitor_cannot_open_the_board(plan: Plan) -> None:
-    address = reverse("plans:board", args=[Activation.objects.get(ended_at=None, plays_alone=False).pk])
+    address = reverse(
+        "plans:board", args=[Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False).pk]
+    )
     assert plan_pages_factories.client_for().get(address).status_code in (302, 403)

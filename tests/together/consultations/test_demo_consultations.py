@@ -7,10 +7,11 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from boucle.demo import consultations, seed
+from boucle.demo import seed
 from boucle.demo.consultations import consent, context, short_rounds
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import ItemType, Method, ObjectionOutcome, Stage
 from boucle.together.consultations.models import (
@@ -89,7 +90,7 @@ def check_consent() -> None:
 def check_pages(basin: Territory) -> None:
     client = Client(headers={"accept-language": "fr"})
     html = client.get(reverse("consultations:list", args=[basin.slug])).content.decode()
-    for play in consultations.list_demo_links(basin):
+    for play in Contribution.objects.filter(consultation__isnull=False, territory=basin):
         assert core_text.apply_french_spacing(play.title) in html
         for name in ("consultation", "results"):
             page = client.get(reverse(f"consultations:{name}", args=[play.reference]), follow=True)
@@ -134,7 +135,7 @@ def test_the_consultations_are_seeded_once_and_each_opens_for_a_visitor() -> Non
     count = there.count()
     seed.seed_together()
     maps.refresh_maps(maps.list_consultations_to_refresh())
-    assert (there.count(), len(seed.list_demo_links())) == (count, count)
+    assert there.count() == count > 0
     for check in (check_delphi, check_opinions, check_dots, check_consent, check_reports):
         check()
     check_pages(Territory.objects.get(name=seed.BASIN_NAME))

@@ -8,6 +8,7 @@ from django import template
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.printing import content
 from boucle.before.plans.printing.content import PlanContent
@@ -35,7 +36,8 @@ def _list_short_documents(plan: Plan, section: Section | None, *, is_staff: bool
     yield _build_plan_link(plan, is_staff=is_staff, note="PDF")
     for role in content.list_roles(plan, section, is_staff=is_staff):
         yield DocumentLink(_format_pack_title(role), _get_pack_url(plan, role, is_staff=is_staff), "PDF")
-    if section is not None and (is_staff or section.contribution.is_public):
+    is_in_plan = section is not None and section.contribution.state in presets.ACTIVE_STATES
+    if section is not None and is_in_plan and (is_staff or section.contribution.is_public):
         yield DocumentLink(_("This section as a reflex sheet"), _get_section_pdf_url(section, is_staff=is_staff), "PDF")
     url = reverse("plans:papers", args=[plan.slug]) if is_staff else ""
     yield DocumentLink(_("Directory of alert"), url, _("staff only"))

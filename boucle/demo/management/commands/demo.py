@@ -6,10 +6,9 @@ from typing import Any
 from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
-from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.demo import crisis_room, liege_basin, seed
+from boucle.demo import liege_basin, seed, villeurbanne
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.running.actions import bootstrap
 from boucle.foundation.running.actions.schema import create_tables
@@ -36,6 +35,7 @@ class Command(BaseCommand):
         if tilefile.get_basemap() is None:
             loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda step, done, whole: None)
         seed.seed_together(progress=self.stdout.write)
+        villeurbanne.seed_cycle(progress=self.stdout.write)
         liege_basin.seed_all(progress=self.stdout.write)
         while jobs.process_outbox():
             pass
@@ -51,16 +51,5 @@ class Command(BaseCommand):
         seed.seed_fiches(progress=self.stdout.write)
 
     def print_introduction(self, host: str, port: int) -> None:
-        self.stdout.write(f"\nBoucle: http://{host}:{port}/")
-        self.stdout.write(_("Accounts (password: %(password)s):") % {"password": seed.PASSWORD})
-        for member in (*seed.MEMBERS, *liege_basin.MEMBERS, *crisis_room.MEMBERS):
-            self.stdout.write(f"  {member.email}  {member.name}")
-        self.stdout.write(_("Mail stays here: %(address)s") % {"address": f"http://{host}:{port}/mailbox/"})
-        self.stdout.write(_("A plan, and an exercise that is open (sign in to follow it):"))
-        for page in liege_basin.list_demo_links():
-            self.stdout.write(f"  http://{host}:{port}{page.path}  {page.title}")
-        self.stdout.write(_("Consultations (the code opens a participant's own page):"))
-        for link in seed.list_demo_links():
-            code = f"  http://{host}:{port}{reverse('consultations:take_part', args=[link.code])}" if link.code else ""
-            self.stdout.write(f"  http://{host}:{port}/c/{link.reference}/  {link.title}{code}")
-        self.stdout.write("")
+        self.stdout.write("\n" + _("Open %(address)s and choose a role.") % {"address": f"http://{host}:{port}/"})
+        self.stdout.write(_("Mail stays here: %(address)s") % {"address": f"http://{host}:{port}/mailbox/"} + "\n\n")

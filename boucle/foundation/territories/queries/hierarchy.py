@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models.functions import Lower
 
 from boucle.foundation.core import fast_select
 from boucle.foundation.territories.engine import codes
@@ -60,7 +61,7 @@ def _is_printable_ascii(text: str) -> bool:
 
 
 def list_open_territories() -> QuerySet[Territory]:
-    return Territory.objects.open().order_by("name", "code")
+    return Territory.objects.open().order_by(Lower("name"), "code")
 
 
 def get_postal_codes(territory_ids: Iterable[int]) -> dict[int, list[str]]:

@@ -1,0 +1,8 @@
+"""Routes of the demo."""
+
+from django.urls import path
+
+from boucle.demo import views
+
+app_name = "demo"
+urlpatterns = [path("demo/<slug:role>/", views.try_role, name="try")]

@@ -1,0 +1,32 @@
+"""One-click sign-in to the demo's accounts."""
+
+from django.conf import settings
+from django.contrib import auth
+from django.http import Http404, HttpRequest, HttpResponse
+from django.shortcuts import redirect
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt, csrf_protect
+from django.views.decorators.http import require_POST
+
+from boucle.demo import roles
+from boucle.foundation.core.shortcuts import or_404
+
+
+@never_cache
+@csrf_exempt  # checked by `_switch_role`, so that outside the demo every request gets a 404
+def try_role(request: HttpRequest, role: str) -> HttpResponse:
+    """Sign in to a demo account, or out for the resident; 404 outside the demo."""
+    if not settings.BOUCLE["DEMO"] or role not in roles.ROLES:
+        raise Http404
+    return _switch_role(request, role)
+
+
+@require_POST
+@csrf_protect
+def _switch_role(request: HttpRequest, role: str) -> HttpResponse:
+    flood, member = or_404(roles.find_flood()), roles.ROLES[role].member
+    if member is None:
+        auth.logout(request)
+    else:
+        auth.login(request, or_404(roles.find_account(member)))
+    return redirect(roles.build_landing_url(role, flood))

@@ -1,0 +1,29 @@
+"""Seed the whole cycle in Villeurbanne: a plan, an exercise, a lesson that changes the plan, a flood and a workshop."""
+
+from collections.abc import Callable
+
+from django.db import transaction
+from django.utils import translation
+
+from boucle.demo import lessons, seed
+from boucle.demo.villeurbanne import context, flood, plan
+from boucle.foundation.accounts.models import User
+from boucle.foundation.territories.addresses import actions as addresses_actions
+from boucle.foundation.territories.models import Territory
+
+
+@transaction.atomic
+def seed_cycle(progress: Callable[[str], object] = lambda sentence: None) -> None:
+    """Seed the cycle once. The Lyon basin must be seeded."""
+    if User.objects.filter(email=context.MAYOR.email).exists():
+        return
+    progress("Villeurbanne…")
+    basin, town = Territory.objects.get(name=seed.BASIN_NAME), Territory.objects.get(code=context.CODE)
+    mayor, dispatcher, facilitator = (seed.create_member(each, basin, {town.code: town}) for each in context.MEMBERS)
+    addresses_actions.load_addresses(paths=[context.DATA_DIR / "addresses.csv"])
+    with translation.override("fr"):
+        scenario = plan.seed_plan(town, mayor)
+        plan.seed_past_exercise(scenario, mayor)
+        lessons.seed_lessons(plan=scenario.plan, users=(mayor, mayor), path=context.DATA_DIR / "learning.json")
+        flood.seed_crisis(scenario, mayor, dispatcher)
+        flood.seed_open_workshop(basin, facilitator)

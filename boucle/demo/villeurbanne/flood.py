@@ -1,0 +1,82 @@
+"""Seed the flood under way in Villeurbanne, and a workshop that is waiting for its facilitator."""
+
+from datetime import datetime, timedelta
+from typing import Any
+
+from boucle.before.plans.models import Refuge, Scenario
+from boucle.demo.villeurbanne import plan
+from boucle.demo.villeurbanne.context import load_data
+from boucle.during.watch import actions as watch_actions
+from boucle.during.watch.enums import ZoneKind
+from boucle.during.watch.models import Room
+from boucle.during.watch.shelters.actions import opening, register
+from boucle.during.watch.signals.actions import calls
+from boucle.during.watch.workspace import queries as workspace_queries
+from boucle.during.watch.workspace.actions import start
+from boucle.during.watch.zones import actions as zones_actions
+from boucle.during.watch.zones import engine
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories.models import Territory
+from boucle.together.workshops.cards.actions import cards
+from boucle.together.workshops.people import actions as people_actions
+from boucle.together.workshops.steps.actions import workshop as workshop_actions
+
+STARTED_MINUTES_AGO, SHELTER_MINUTES_AGO = 80, 40
+
+
+def seed_crisis(scenario: Scenario, mayor: User, dispatcher: User) -> None:
+    content = load_data("flood")
+    with clock.freeze(_minutes_ago(STARTED_MINUTES_AGO)):
+        room = _start_crisis(scenario, mayor, content)
+    for zone in content["zones"]:
+        _seed_zone(room, mayor, zone)
+    with clock.freeze(_minutes_ago(SHELTER_MINUTES_AGO)):
+        refuge = Refuge.objects.get(section__plan=scenario.plan)
+        shelter = opening.open_refuge(room=room, user=mayor, refuge=refuge)[0]
+        households = [register.HouseholdDraft(*household) for household in content["households"]]
+        register.check_in(shelter=shelter, user=mayor, drafts=households, form_key=ids.uuid7())
+    for number, call in enumerate(content["calls"]):
+        caller = {"name": "Personne inventée", "phone": f"+3363998021{number}", "is_urgent": False}
+        with clock.freeze(_minutes_ago(call["ago"])):
+            calls.record_call(room=room, user=dispatcher, form_data=call | caller, is_logged=True)
+    plan.finish_tasks_due(room.situation, mayor, before=clock.now())
+
+
+def _minutes_ago(minutes: int) -> datetime:
+    return clock.now() - timedelta(minutes=minutes)
+
+
+def _start_crisis(scenario: Scenario, mayor: User, content: dict[str, Any]) -> Room:
+    town = scenario.plan.territory
+    other = workspace_queries.find_same_crisis(town, Nature.REAL, scenario)  # a visitor may have started one
+    draft = start.CrisisDraft(
+        content["name"],
+        Nature.REAL,
+        ids.uuid7(),
+        scenario,
+        phone=content["phone"],
+        distinct_from=other.pk if other else None,
+    )
+    return watch_actions.get_or_create_room(start.start_crisis(territory=town, user=mayor, draft=draft))
+
+
+def _seed_zone(room: Room, user: User, zone: dict[str, Any]) -> None:
+    shape = engine.load_shape(zone["shape"])
+    draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind(zone["kind"]), zone["where"], shape=shape, is_drawn=True)
+    with clock.freeze(_minutes_ago(zone["ago"])):
+        zones_actions.create_zone(room=room, user=user, draft=draft, is_public=True)
+
+
+def seed_open_workshop(territory: Territory, facilitator: User) -> None:
+    content = load_data("flood")["workshop"]
+    fields = {name: content[name] for name in ("title", "text", "where")}
+    workshop = workshop_actions.create_workshop(
+        territory=territory, user=facilitator, chain="innovation", held_at=clock.now(), **fields
+    )
+    workshop = workshop_actions.go_to_step(workshop=workshop, user=facilitator, number=1)
+    step = workshop.steps.get(number=1)
+    for nickname, text in content["cards"]:
+        author = people_actions.join_workshop(workshop=workshop, nickname=nickname)[0]
+        cards.create_card(step=step, text=text, author=author)

@@ -1,0 +1,64 @@
+"""Seed Villeurbanne's plan from an interview, and the exercise that tested it."""
+
+from datetime import datetime, timedelta
+
+from boucle.before.plans import actions
+from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.enums import Hazard, MilestoneType
+from boucle.before.plans.interview import actions as interview_actions
+from boucle.before.plans.models import Plan, Scenario
+from boucle.before.plans.sections import actions as sections_actions
+from boucle.commons.moderation.actions import close
+from boucle.demo.plans.context import days_ago
+from boucle.demo.villeurbanne.context import load_data
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.models import Territory
+
+ADOPTED_DAYS_AGO, EXERCISE_DAYS_AGO = 90, 45
+EXERCISE_NAME = "Exercice inondation"
+EXERCISE_DURATION = timedelta(hours=3)
+
+
+def seed_plan(town: Territory, mayor: User) -> Scenario:
+    """Create, publish and adopt the plan and its DICRIM, and return the flood scenario."""
+    with clock.freeze(days_ago(ADOPTED_DAYS_AGO)):
+        for step, data in load_data("interview").items():
+            interview_actions.save_step(territory=town, user=mayor, step=step, data=data)
+        plan = interview_actions.create_plans(territory=town, user=mayor)
+        for each in Plan.objects.filter(territory=town, pk__gte=plan.pk):
+            actions.open_to_public(plan=each, user=mayor)
+            for section in each.sections.select_related("contribution").order_by("pk"):
+                sections_actions.publish_section(section=section, user=mayor)
+        actions.add_milestone(plan=plan, user=mayor, type=MilestoneType.ADOPTED, on=clock.today())
+    return Scenario.objects.select_related("plan__territory", "template").get(plan=plan, hazard=Hazard.FLOOD)
+
+
+def seed_past_exercise(scenario: Scenario, mayor: User) -> None:
+    start = days_ago(EXERCISE_DAYS_AGO)
+    with clock.freeze(start):
+        activation = activations.activate_scenario(
+            scenario=scenario,
+            user=mayor,
+            nature=Nature.EXERCISE,
+            name=EXERCISE_NAME,
+            end_review_on=clock.today() + timedelta(days=1),
+        )
+    end, tasks = start + EXERCISE_DURATION, Task.objects.open().filter(situation=activation.situation)
+    finish_tasks_due(activation.situation, mayor, before=end)
+    with clock.freeze(end):
+        dropped = list(tasks.values_list("pk", flat=True))
+        activations.end_activation(activation=activation, user=mayor, dropped=dropped, reason="Fin de l’exercice.")
+        close.close_situation(situation=activation.situation, by=mayor)
+
+
+def finish_tasks_due(situation: Situation, user: User, *, before: datetime) -> None:
+    """Finish each open task at its deadline."""
+    for task in Task.objects.open().filter(situation=situation, due_at__lt=before).order_by("due_at", "pk"):
+        assert task.due_at is not None
+        with clock.freeze(task.due_at):
+            tasks_actions.finish_task(task=task, by=user)
