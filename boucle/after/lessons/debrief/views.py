@@ -15,7 +15,7 @@ from boucle.before.plans.activation.views.activations import build_debrief_conte
 from boucle.before.plans.models import Activation, Debrief
 from boucle.during.watch.board.debrief import build_delay_context
 from boucle.during.watch.models import Room, SituationReport
-from boucle.during.watch.reports import sections
+from boucle.during.watch.reports import citations, sections
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads
@@ -60,9 +60,10 @@ def _build_initial(room: Room, activation: Activation | None) -> dict[str, str]:
     """Prefill `expected` with the plan's tasks and `happened` with the signed reports. A text too long stays empty."""
     tasks = activation.situation.tasks.exclude(origin=None).order_by("id") if activation else ()
     reports = SituationReport.objects.filter(room=room).exclude(signed_at=None).order_by("number")
+    happened = "\n\n".join(filter(None, (sections.load_texts(each)["changed"].text for each in reports)))
     texts = {
         "expected": "\n".join(f"- {task.title} ({task.role})" for task in tasks),
-        "happened": "\n\n".join(filter(None, (sections.load_texts(each)["changed"].text for each in reports))),
+        "happened": citations.mark_outdated(room, happened),
     }
     return {name: text for name, text in texts.items() if len(text) <= MAX_INITIAL_LENGTH}
 

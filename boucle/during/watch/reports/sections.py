@@ -14,6 +14,7 @@ from boucle.during.watch.reports import engine
 from boucle.foundation.core import text as core_text
 
 MAX_TEXT_LENGTH = 4000
+CITATION = re.compile(r"\((?:line|ligne) (?P<number>[0-9]{1,9})\)(?P<note> \[)?")
 
 
 @dataclass(frozen=True)
@@ -110,4 +111,4 @@ def quote_entry(entry: LogEntry) -> str:
 
 
 def is_entry_cited(number: int, text: str) -> bool:
-    return re.search(rf"\((?:line|ligne) {number}\)", text) is not None
+    return any(int(found["number"]) == number for found in CITATION.finditer(text))

@@ -1,8 +1,9 @@
 """Create a draft report from the last one, edit it and submit it for signature."""
 
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
+from typing import Any
 
 from django.db import transaction
 from django.urls import reverse
@@ -12,7 +13,7 @@ from boucle.during.watch import actions, rules
 from boucle.during.watch.alerts import approvers
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import Room, SituationReport
-from boucle.during.watch.reports import engine, figures, queries, sections
+from boucle.during.watch.reports import citations, engine, figures, queries, sections
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
@@ -59,7 +60,7 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
         to_at=now,
         figures=figures.serialize_figures(figures.compute_figures(locked, user, since, now, evacuated)),
         evacuated=evacuated,
-        sentences=sections.serialize_texts(sections.carry_over_texts(last)) if last else {},
+        sentences=serialize_checked(locked, sections.carry_over_texts(last)) if last else {},
         severity=last.severity if last else CapSeverity.UNKNOWN,
         confidence=last.confidence if last else CapCertainty.UNKNOWN,
         next_at=_estimate_next_report_time(last, now),
@@ -104,7 +105,7 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
         title = sections.BY_NAME[too_long[0]].title
         raise NotAllowedError(_("“%(title)s” becomes too long: shorten it first.") % {"title": title})
     now = clock.now()
-    locked.sentences = sections.serialize_texts(section_texts)
+    locked.sentences = serialize_checked(locked.room, section_texts)
     locked.severity, locked.confidence, locked.next_at = draft.severity, draft.confidence, draft.next_at
     _set_evacuated(locked, draft.evacuated)
     locked.written_by_id = sections.find_main_writer(section_texts, user.pk)
@@ -113,6 +114,13 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
     if draft.is_ready:
         _request_signature(locked)
     return conflicts
+
+
+def serialize_checked(room: Room, section_texts: Mapping[str, sections.SectionText]) -> dict[str, dict[str, Any]]:
+    """Serialize the texts with their outdated citations marked."""
+    return sections.serialize_texts(
+        {name: replace(each, text=citations.mark_outdated(room, each.text)) for name, each in section_texts.items()}
+    )
 
 
 def _set_evacuated(report: SituationReport, count: int | None) -> None:

@@ -9,7 +9,7 @@ from django.db.models import Min, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.classification.classifier import Classification
-from boucle.during.watch.enums import CLAIM_DURATION, MessageCategory, Origin, Urgency, VerificationLevel
+from boucle.during.watch.enums import CLAIM_DURATION, MessageCategory, Origin, Priority, Urgency, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Check, Message, Signal
 from boucle.during.watch.signals.queue import MAX_SHOWN, UNREAD_ORDER
@@ -58,7 +58,9 @@ def reopen_denied(signal: Signal) -> None:
     )
     signal.rung = VerificationLevel.REPORTED
     text = _("To check again, new information after the denial: “%(title)s”.") % {"title": signal.title}
-    entries.create_entry(room=signal.room, draft=entries.EntryDraft(text, signal=signal))
+    # Once the denial is public, the next report and handover must mention the doubt.
+    priority = Priority.URGENT if signal.notices.exists() else Priority.NORMAL
+    entries.create_entry(room=signal.room, draft=entries.EntryDraft(text, signal=signal, priority=priority))
     notices_actions.invalidate_public_pages(signal)
     notifications.cancel_unsent(signal)
 

@@ -1,0 +1,67 @@
+"""A report or a debrief never repeats, without a warning, a statement that is no longer trusted."""
+
+import pytest
+from django.urls import reverse
+
+from boucle.during.watch.enums import Origin
+from boucle.during.watch.log.actions import annotations, entries
+from boucle.during.watch.reports import citations, queries
+from boucle.during.watch.reports.actions import drafts
+from tests import scenes
+from tests.during.watch.test_attention import receive
+from tests.during.watch.test_contradictions import publish_denial
+from tests.during.watch.test_reports import read, sign
+from tests.factories import watch
+
+WARNING = "[remis en cause depuis, ne plus s’y fier]"
+
+
+@scenes.scene
+def crew() -> watch.Crew:
+    return watch.crew()
+
+
+def contradict(crew):
+    receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
+
+
+def quote_all(crew):
+    report = drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+    lines = [entry.number for entry in queries.list_suggested_entries(report)]
+    drafts.update_draft(report=report, user=crew.phone, draft=drafts.ReportDraft(lines=lines, is_ready=True))
+    return report
+
+
+def test_a_reopened_denial_is_quoted_with_a_warning_and_with_its_reopening(crew):
+    publish_denial(crew)
+    contradict(crew)
+    text = read(quote_all(crew))["changed"].text
+    denial, *later = text[text.index("Le barrage tient") :].splitlines()
+    assert denial.endswith(WARNING)
+    assert any("démenti" in line and WARNING not in line for line in later)
+
+
+@pytest.mark.parametrize("is_contradicted", [True, False])
+def test_signing_checks_the_citations_again(crew, is_contradicted):
+    publish_denial(crew)
+    report = quote_all(crew)
+    if is_contradicted:
+        contradict(crew)
+    assert read(sign(report, crew.mayor))["changed"].text.count(WARNING) == is_contradicted
+
+
+def test_the_debrief_warns_about_a_denial_reopened_after_the_last_report(crew, client):
+    publish_denial(crew)
+    sign(quote_all(crew), crew.mayor)
+    contradict(crew)
+    client.force_login(crew.mayor)
+    assert WARNING in client.get(reverse("watch:debrief", args=[crew.room.pk])).context["form"]["happened"].value()
+
+
+def test_a_struck_entry_is_marked_once(crew):
+    entry = entries.create_entry(room=crew.room, draft=entries.EntryDraft("Le pont est ouvert"), user=crew.phone)
+    annotations.strike_entry(entry=entry, user=crew.phone, role="", reason="Erreur")
+    text = f"Pont ouvert (ligne {entry.number}). Pluie (ligne 999)."
+    marked = citations.mark_outdated(crew.room, text)
+    assert marked == f"Pont ouvert (ligne {entry.number}) {WARNING}. Pluie (ligne 999)."
+    assert citations.mark_outdated(crew.room, marked) == marked
