@@ -17,6 +17,7 @@ from config.translations import insert_no_break_spaces
 def surroundings(monkeypatch: pytest.MonkeyPatch) -> None:
     """Restore the Django command attributes that the CLI overrides, and preserve the suite's logging."""
     monkeypatch.setattr("django.setup", lambda: None)
+    monkeypatch.setattr(cli, "_apply_stored_settings", lambda: None)  # these tests have no database
     monkeypatch.setattr(BaseCommand, "requires_system_checks", BaseCommand.requires_system_checks)
 
 

@@ -83,7 +83,7 @@ def play_evening(evening: Evening) -> None:
     expect(evening.mayor.locator(".spot-road, .spot-task")).to_have_count(2)
     evening.look(evening.mayor)
     follow(evening.mayor, "Débriefing")
-    expect(evening.mayor.locator("main")).to_contain_text("silence")
+    expect(evening.mayor.locator("main")).to_contain_text("longue interruption")
     evening.look(evening.mayor)
     follow(evening.mayor, "Préparer le débriefing")
     expect(evening.mayor.locator("main")).to_contain_text("Plus longue interruption de la main courante")

@@ -137,7 +137,7 @@ def test_a_referent_decides(db: None) -> None:
 
 def test_a_coordinator_has_the_full_staff_menu(db: None) -> None:
     found = list_menu_items(accounts.coordinator(contributions.commune("Bron")))
-    assert {"To decide", "Dashboard", "Situations", "People"} <= set(found)
+    assert {"To decide", "Dashboard", "Situations", "Members"} <= set(found)
 
 
 @pytest.mark.parametrize(

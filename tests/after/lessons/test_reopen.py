@@ -117,7 +117,7 @@ def test_a_reopened_lesson_cannot_close_on_its_earlier_action_and_change(place: 
         task = lessons.act(row, title="Encore", due_at=clock.now() + timedelta(days=10))
         tasks_actions.finish_task(task=task, by=lessons.manager(row), evidence="Essayé.")
         Lesson.objects.filter(pk=row.pk).update(changed_on=None)
-        with pytest.raises(NotAllowedError, match="ce qui a changé"):
+        with pytest.raises(NotAllowedError, match="d’abord le changement"):
             changes.mark_done(lesson=row, user=lessons.manager(row))
         lessons.change(row, words="Une prise")  # that of the first cycle, repeated
         changes.mark_done(lesson=row, user=lessons.manager(row))

@@ -70,7 +70,7 @@ def test_changes_made_since_the_lesson_are_offered_newest_first(client: Client) 
 def test_editing_a_closed_lesson_shows_the_previous_text(client: Client) -> None:
     row = lessons.lesson(Stage.VERIFIED)
     user = lessons.manager(row)
-    with pytest.raises(NotAllowedError, match="terminé"):
+    with pytest.raises(NotAllowedError, match="est clos"):
         steps_lessons.revise_lesson(lesson=row, user=user, content={"happened": "Il n’est rien arrivé."})
     content = {"happened": "Il s’est vidé en 65 minutes."}
     steps_lessons.revise_lesson(lesson=row, user=user, content=content, why="La mesure était fausse.")

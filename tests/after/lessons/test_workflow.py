@@ -131,7 +131,7 @@ def test_a_lesson_is_not_done_while_an_action_is_open_or_nothing_changed() -> No
 def test_a_lesson_is_not_done_before_a_change_is_recorded() -> None:
     row = lessons.lesson(Stage.UNDER_WAY)
     tasks_actions.finish_task(task=Task.objects.get(origin=row.pk), by=lessons.manager(row))
-    with pytest.raises(NotAllowedError, match="ce qui a changé"):
+    with pytest.raises(NotAllowedError, match="d’abord le changement"):
         changes.mark_done(lesson=row, user=lessons.manager(row))
 
 

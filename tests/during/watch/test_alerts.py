@@ -55,7 +55,7 @@ def test_somebody_else_approves_and_the_log_has_it(crew: Crew) -> None:
     for user in (crew.phone, crew.outsider):
         with pytest.raises(PermissionDenied):
             publication.approve_alert(alert=alert, user=user)
-    with pytest.raises(NotAllowedError, match="quelqu’un d’autre"):
+    with pytest.raises(NotAllowedError, match="par une autre personne"):
         publication.approve_alert(alert=alert, user=crew.press)
     sent = publication.approve_alert(alert=alert, user=crew.mayor, role="Mayor")
     assert publication.approve_alert(alert=alert, user=crew.mayor) == sent  # pressed twice

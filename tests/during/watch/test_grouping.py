@@ -54,7 +54,7 @@ def test_duplicates_confirm_nothing_even_if_short_or_their_original_is_gone(crew
         if Message.objects.get(pk=copy.pk).signal != original.signal:
             membership.merge_signals(signal=original.signal, other=copy.signal, user=crew.checker)
     membership.delete_messages([original])
-    with pytest.raises(NotAllowedError, match="voix"):
+    with pytest.raises(NotAllowedError, match="deuxième source"):
         evidence = verification_actions.Evidence([copy.pk for copy in copies])
         verification_actions.confirm_signal(signal=original.signal, user=crew.checker, evidence=evidence)
 

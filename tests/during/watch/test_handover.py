@@ -51,7 +51,7 @@ def test_a_shift_finds_what_is_open_and_nothing_that_is_settled(crew: Crew) -> N
     found = queries.load_handover(crew.room)
     assert (found.decisions, found.promises, found.questions) == ([decision], [promise], [question])
     assert found.urgent == [urgent]
-    assert found.summary == "1 décision, 1 promesse, 1 question"
+    assert found.summary == "1 décision, 1 engagement, 1 question"
 
 
 def test_an_entry_settled_by_mistake_is_reopened(crew: Crew) -> None:
@@ -92,7 +92,7 @@ def test_whoever_takes_over_gets_the_role_and_it_is_logged_once(crew: Crew) -> N
         client.post(handover_url(crew), {"place": "phone", "seat": str(seat.pk)})
     line = crew.room.entries.first()
     assert line is not None and line.number == 2
-    assert line.text == "Relève, phone. Encore ouvert à ce moment\N{NO-BREAK SPACE}: 1 promesse."
+    assert line.text == "Relève, phone. Encore ouvert à ce moment\N{NO-BREAK SPACE}: 1 engagement."
     assert {one.user: one.role for one in watch_queries.list_seats(crew.room)} == {
         crew.press: "phone",
         crew.checker: "checker",
@@ -122,6 +122,6 @@ def test_the_page_is_for_the_crew_and_has_a_fixed_number_of_queries(
     client.get(handover_url(crew))
     with django_assert_max_num_queries(41):
         page = client.get(handover_url(crew)).content.decode()
-    assert "Rappeler 11" in page and "12 promesses, 12 lignes à pointer" in page
+    assert "Rappeler 11" in page and "12 engagements, 12 lignes à pointer" in page
     client.force_login(crew.outsider)
     assert client.get(handover_url(crew)).status_code == 403

@@ -241,7 +241,7 @@ def test_two_shifts_hand_over_on_a_telephone(page: Page, live_server: LiveServer
     page.get_by_role("button", name="Je prends la relève : phone").click()
     expect(page.get_by_role("listitem").filter(has_text="phone, Checker")).to_contain_text("vous")
     entry = LogEntry.objects.order_by("number").last()
-    assert entry is not None and "1 promesse, 1 question" in entry.text
+    assert entry is not None and "1 engagement, 1 question" in entry.text
 
 
 def test_an_entry_of_a_closed_page_is_sent_later_and_corrected_for_clock_skew(

@@ -66,7 +66,7 @@ def link(
 def test_the_email_states_who_what_and_where(link: str, mailbox: Mailbox) -> None:
     message = mailbox.messages[0]
     assert message["To"] == ADDRESS
-    assert message["Subject"] == "[Boucle] Invitation à rejoindre l’équipe (Bron)"
+    assert message["Subject"].strip() == "[Boucle] Invitation à rejoindre l’équipe (Bron)"
     text = mailbox.text()
     assert "Coordination du Grand Lyon vous invite à rejoindre son équipe sur Boucle" in text
     assert "Référent ou référente, Bron, Trouver de l’eau" in text

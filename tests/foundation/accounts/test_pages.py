@@ -44,7 +44,7 @@ def test_my_space_shows_my_scopes(bron: Territory, themes: Themes) -> None:
 
 def test_a_stranger_has_a_space_with_nothing_in_it(db: None) -> None:
     page = signed_in(accounts.stranger()).get("/account/").content.decode()
-    assert "Aucune fiche" in page and "Mon absence" not in page
+    assert "Rien encore" in page and "Mon absence" not in page
 
 
 def test_my_space_in_english(bron: Territory) -> None:

@@ -174,7 +174,7 @@ def test_the_commands_report_what_they_did(tmp_path: Path, settings: Settings) -
     output = StringIO()
     call_command("backup", tmp_path / "copy.tar.gz", stdout=output)
     whole, private = output.getvalue().splitlines()
-    assert re.fullmatch(rf"La copie .* entière\s: {tmp_path}/copy.tar.gz \(\d+,\d Mo, \d+ lignes\)", whole)
+    assert re.fullmatch(rf"Sauvegarde vérifiée et complète\s: {tmp_path}/copy.tar.gz \(\d+,\d Mo, \d+ lignes\)", whole)
     assert private.endswith("conservez-la en lieu sûr.")
     with pytest.raises(CommandError, match="--yes"):
         call_command("restore", tmp_path / "copy.tar.gz")

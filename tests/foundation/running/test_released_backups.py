@@ -18,6 +18,7 @@ from django.apps import apps
 from django.db import DatabaseError, connection, transaction
 from pytest_django import Settings
 
+from boucle.before.plans.models import Measure
 from boucle.during.exchange.models import Match, Need
 from boucle.during.watch.models import LogEntry, Message, PublicAlert, SituationReport, Strike
 from boucle.foundation.lifecycle.models import Contribution
@@ -87,6 +88,7 @@ def check_restored(restored: restore.RestoreResult) -> None:
     """Check that every row is present, the hash chains are valid and the schema is current."""
     rows = restored.manifest["rows"]
     found = counts(list(rows))
+    found["plans_measure"] -= Measure.objects.exclude(card=None).count()  # derived from action cards by a migration
     assert {table: found[table] for table in rows if table not in ADDED} == {
         table: count for table, count in rows.items() if table not in ADDED
     }

@@ -44,7 +44,7 @@ def test_a_village_is_alerted_without_borders(
     page = client.get(f"/t/{rochefort.slug}/alerts/").text
     assert "Évacuez" in page and ("par précaution" in page) == is_uncertain
     client.force_login(accounts.referent(rochefort))
-    assert "ne sont pas chargés" in client.get(reverse("watch:sources", args=[rochefort.slug])).text
+    assert "ne sont pas chargées" in client.get(reverse("watch:sources", args=[rochefort.slug])).text
 
 
 def test_loading_borders_reveals_an_alert_in_force(rochefort: Territory, server: Web) -> None:
