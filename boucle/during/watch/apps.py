@@ -35,6 +35,7 @@ class WatchConfig(AppConfig):
         events.danger_reported.connect(receivers.log_danger)
         events.everybody_called.connect(evidence.note_calls)
         danger_noted.connect(dispatch.ingest_task_note)
+        task_changed.connect(dispatch.ingest_rescue_outcome)
         unsolicited_received.connect(sms.ingest_sms)
         task_changed.connect(receivers.log_task_step)
         task_changed.connect(workspace_tasks.cancel_unsent_if_refused)

@@ -48,6 +48,20 @@ def test_a_witness_in_other_words_reopens_the_denied_rumour(crew):
     assert (seen, seen.rung) == (denial.signal, VerificationLevel.REPORTED)
 
 
+@pytest.mark.parametrize(
+    ("text", "level"),
+    [
+        ("Au secours, je suis coincé sur mon toit depuis que le barrage déborde", VerificationLevel.REPORTED),
+        ("Au secours, ma mère ne respire plus", VerificationLevel.DENIED),
+    ],
+)
+def test_an_emergency_grouped_elsewhere_reopens_the_denial_that_it_resembles(crew, text, level):
+    rumour = publish_denial(crew).signal
+    assert receive(crew, text, Origin.RESIDENT, place="3 chemin des Vignes") != rumour
+    rumour.refresh_from_db()
+    assert rumour.rung == level
+
+
 @pytest.mark.parametrize(("text", "must_choose"), [("Barrage débordé", True), ("La retenue passe par-dessus", False)])
 def test_publishing_offers_to_withdraw_a_denial_about_another_signal(crew, client, text, must_choose):
     other = receive(crew, "Vu depuis le belvédère", Origin.FIELD)

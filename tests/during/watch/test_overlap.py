@@ -2,14 +2,15 @@
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from boucle.commons.moderation.queries import situation_facts
 from boucle.during.exchange import actions as exchange_actions
-from boucle.during.watch.enums import VerificationLevel
+from boucle.during.watch.enums import Origin, VerificationLevel
 from boucle.during.watch.models import Signal
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.reports import figures
-from boucle.during.watch.signals.actions import triage
+from boucle.during.watch.signals.actions import dispatch, triage
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -17,6 +18,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
+from tests.during.watch.test_attention import receive
 from tests.factories import accounts, contributions, exchange, situations, watch
 
 TRAPPED = "Mon père est bloqué dans sa cave"
@@ -155,6 +157,20 @@ def test_a_task_that_cannot_be_done_stays_open_and_alerts_the_room(crew, client)
     assert (task.standing, task.steps.count()) == ("to_do", 3)
     [group] = list_open_items(user=crew.mayor, situation=situation)[:1]
     assert (group.urgent_count, Signal.objects.get().messages_count) == (1, 1)
+
+
+def test_the_closing_note_of_a_rescue_is_an_unread_message_of_its_emergency(crew, client):
+    now, note = clock.now(), "Volets fermés, je suis reparti"
+    contact = Contact.objects.create(purpose="directory", email="a@example.org", consent_at=now, keep_until=now.date())
+    signal = receive(crew, "Ma mère est coincée au rez-de-chaussée, son lit flotte. " * 3, Origin.RESIDENT)
+    task = dispatch.create_task(signal=signal, user=crew.mayor, title=signal.title, role="Travaux")
+    tasks_actions.assign_to_contact(tasks=[task], contact=contact)
+    for _attempt in range(2):
+        client.post(build_contact_path(contact), {"task": task.pk, "do": "finish", "evidence": note})
+    assert Signal.objects.get().messages.get(origin=Origin.FIELD, is_unread=True).text.startswith(note)
+    assert note in signal.entries.first().text[:120]
+    client.force_login(crew.mayor)
+    assert f"<q>{note}</q>" in client.get(reverse("watch:signal", args=[crew.room.pk, signal.pk])).text
 
 
 def test_an_alarming_note_on_a_task_becomes_one_urgent_signal(crew, client):

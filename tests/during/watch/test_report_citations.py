@@ -7,9 +7,10 @@ from boucle.during.watch.enums import Origin
 from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.reports import citations, queries
 from boucle.during.watch.reports.actions import drafts
+from boucle.during.watch.verification import actions as verification_actions
 from tests import scenes
 from tests.during.watch.test_attention import receive
-from tests.during.watch.test_contradictions import publish_denial
+from tests.during.watch.test_contradictions import SEEN, publish_denial
 from tests.during.watch.test_reports import read, sign
 from tests.factories import watch
 
@@ -65,3 +66,11 @@ def test_a_struck_entry_is_marked_once(crew):
     marked = citations.mark_outdated(crew.room, text)
     assert marked == f"Pont ouvert (ligne {entry.number}) {WARNING}. Pluie (ligne 999)."
     assert citations.mark_outdated(crew.room, marked) == marked
+
+
+def test_a_confirmed_fact_is_offered_even_if_no_notice_was_published(crew):
+    signal = receive(crew, "Brèche dans la digue", Origin.FIELD)
+    verification_actions.claim_signal(signal=signal, user=crew.mayor)
+    verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=SEEN)
+    [line] = read(quote_all(crew))["changed"].text.splitlines()
+    assert line.startswith("- Confirmé") and "Brèche dans la digue" in line

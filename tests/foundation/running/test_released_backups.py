@@ -69,6 +69,7 @@ def counts(tables: list[str]) -> dict[str, int]:
         for table in tables:
             cursor.execute(f'SELECT count(*) FROM "{table}"')
             found[table] = cursor.fetchone()[0]
+    found["plans_measure"] -= Measure.objects.exclude(card=None).count()  # derived from action cards by a migration
     return found
 
 
@@ -88,7 +89,6 @@ def check_restored(restored: restore.RestoreResult) -> None:
     """Check that every row is present, the hash chains are valid and the schema is current."""
     rows = restored.manifest["rows"]
     found = counts(list(rows))
-    found["plans_measure"] -= Measure.objects.exclude(card=None).count()  # derived from action cards by a migration
     assert {table: found[table] for table in rows if table not in ADDED} == {
         table: count for table, count in rows.items() if table not in ADDED
     }

@@ -14,7 +14,7 @@ def index_phones(apps: Any, schema_editor: Any) -> None:
         for digits in accumulate(re.findall(r"[0-9]+", each or ""))
         if len(digits) >= 8
     }
-    model.objects.bulk_create((model(person_id=pk, key=key) for pk, key in keys), batch_size=400)
+    model.objects.bulk_create((model(person_id=pk, key=key) for pk, key in sorted(keys)), batch_size=400)
 
 
 class Migration(migrations.Migration):

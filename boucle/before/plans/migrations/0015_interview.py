@@ -18,7 +18,7 @@ def create_card_measures(apps, schema_editor):
             role=card.role,
             discipline=card.discipline,
         )
-        for card in apps.get_model("plans", "Card").objects.using(alias).exclude(role="")
+        for card in apps.get_model("plans", "Card").objects.using(alias).exclude(role="").order_by("pk")
         for position, step in enumerate(map(str, card.steps), start=1)
         if step
     )

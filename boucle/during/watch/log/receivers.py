@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions
@@ -12,6 +13,8 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
+
+MAX_TITLE_BEFORE_NOTE = 60
 
 
 def log_danger(*, situation: Situation | None, summary: str, **kwargs: Any) -> None:
@@ -35,7 +38,9 @@ def log_task_step(*, task: Task, source: str, user: User | None, note: str, **kw
     """Log a task's new status or assignee. After closing, only the tasks of a signal are still logged."""
     if task.situation is None:
         return
-    text = _format_task_step(task, source) % {"title": task.title, "note": note, "to": task.owner or task.role}
+    # Lists show only the start of an entry, and the note matters more than the title.
+    title = Truncator(task.title).chars(MAX_TITLE_BEFORE_NOTE) if note else task.title
+    text = _format_task_step(task, source) % {"title": title, "note": note, "to": task.owner or task.role}
     signal = Signal.objects.filter(tasks=task, merged_into=None).select_related("room").first()
     if signal is None and task.situation.is_closed:
         return

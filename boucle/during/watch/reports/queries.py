@@ -4,11 +4,11 @@ from dataclasses import dataclass
 from datetime import datetime
 from uuid import UUID
 
-from django.db.models import Case, Q, QuerySet, When
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
 
 from boucle.during.watch import queries
-from boucle.during.watch.enums import Direction, EntryKind, Priority
-from boucle.during.watch.models import LogEntry, Room, Seat, SituationReport
+from boucle.during.watch.enums import Direction, EntryKind, Priority, VerificationLevel
+from boucle.during.watch.models import Check, LogEntry, Room, Seat, SituationReport
 from boucle.during.watch.reports import sections
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
@@ -78,10 +78,12 @@ def format_member(room: Room, user: User, at: datetime) -> str:
 def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
     """Return the period's log entries that the report does not quote yet, in order.
 
-    If there are too many, decisions, urgent entries and publications are kept before members' other notes.
+    If there are too many, decisions, urgent entries, confirmations and publications are kept before other notes.
     """
     full_text = "\n".join(each.text for each in sections.load_texts(report).values())
     is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT) | Q(direction=Direction.OUT)
+    later_checks = Check.objects.filter(signal=OuterRef("signal"), at__gt=OuterRef("written_at"))
+    is_notable |= Q(signal__rung=VerificationLevel.CONFIRMED, written_by__isnull=False) & ~Exists(later_checks)
     is_note = Q(written_by__isnull=False, signal=None, recipient="")
     rows = report.room.entries.filter(is_notable | is_note, written_at__gt=report.from_at, strike=None)
     rows = rows.order_by(Case(When(is_notable, then=0), default=1), "-number")[: MAX_SUGGESTED_ENTRIES * 5]

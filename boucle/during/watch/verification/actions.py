@@ -14,7 +14,7 @@ from boucle.during.watch import actions
 from boucle.during.watch.enums import CLAIM_DURATION, FirstHand, Origin, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
-from boucle.during.watch.models import Check, Notice, PublicAlert, Room, Signal, Zone
+from boucle.during.watch.models import Check, Message, Notice, PublicAlert, Room, Signal, Zone
 from boucle.during.watch.signals.actions import attention, source_counts
 from boucle.during.watch.verification import locks, notifications, queries, rules
 from boucle.during.watch.verification.notices import actions as notices_actions
@@ -186,6 +186,12 @@ def reopen_contradicted_denials(alert: PublicAlert) -> None:
 def reopen_denials_of_zone(zone: Zone) -> None:
     """Reopen the denied signals that a published zone contradicts. Runs in the caller's transaction."""
     _reopen_similar(contradictions.list_zone_denials(zone))
+
+
+def reopen_denials_of_messages(room: Room, messages: Collection[Message]) -> None:
+    """Reopen the denied signals that these messages resemble, even if they were grouped elsewhere."""
+    if messages:
+        _reopen_similar(contradictions.list_message_denials(room, messages))
 
 
 def _reopen_similar(denials: dict[Notice, bool]) -> None:

@@ -16,6 +16,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
@@ -66,3 +67,17 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
         is_urgent=True,
     )
     ingest.ingest_messages(room=actions.get_or_create_room(task.situation), drafts=[draft])
+
+
+def ingest_rescue_outcome(*, task: Task, user: User | None, note: str, **kwargs: Any) -> None:
+    """Add a field team's closing note to the emergency as an unread message: "done" may mean that nobody was found."""
+    if not (task.is_rescue and task.standing == TaskStatus.DONE and note and user is None):
+        return
+    for signal in task.signals.filter(ended_at=None, merged_into=None).select_related("room__situation__territory"):
+        draft = ingest.MessageDraft(
+            text=f"{note}\n({task.role})",
+            origin=Origin.FIELD,
+            external_id=f"task:{uuid5(task.uid, note)}",  # as in `ingest_task_note`, so that it is stored once
+            signal_id=signal.pk,
+        )
+        ingest.ingest_messages(room=signal.room, drafts=[draft])

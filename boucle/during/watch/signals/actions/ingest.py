@@ -18,6 +18,7 @@ from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.signals.actions import attention, indexing, source_counts
 from boucle.during.watch.signals.engine.grouping import SignalIndex
 from boucle.during.watch.signals.engine.tokenizer import TextFeatures
+from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.models import Contact, Contribution
@@ -45,6 +46,7 @@ class MessageDraft:
     contact: Contact | None = None
     photo: bytes | None = None
     is_urgent: bool = False  # declared by the sender or the agent
+    signal_id: int | None = None  # None: group by similarity
 
 
 @dataclass(frozen=True)
@@ -140,11 +142,16 @@ def _create_messages(room: Room, items: list[AnalysedDraft]) -> list[Message]:
         room, ((message.signal, item.features) for message, item in zip(messages, items, strict=True))
     )
     source_counts.recount_sources({signal.pk: signal for signal in signals.values()})
+    verification_actions.reopen_denials_of_messages(
+        room, [each for each in messages if each.is_urgent and each.origin in DIRECT_ORIGINS]
+    )
     live_actions.broadcast(room.channel, what="signal", id=messages[-1].signal_id, count=len(messages))
     return messages
 
 
 def _assign_signal(candidates: SignalIndex, number: int, item: AnalysedDraft) -> Placement:
+    if item.draft.signal_id is not None:
+        return Placement(item.draft.signal_id, None, is_news=True)
     found = candidates.find_match(item.features)
     signal, duplicate_of = (found.signal, found.duplicate_of) if found else (-number, None)
     # Only a message that adds no word counts as a repost, since a single new word may matter.

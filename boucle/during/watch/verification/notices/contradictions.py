@@ -1,10 +1,12 @@
 """Find the public notices that a signal's verdict or an alert may contradict."""
 
+from collections.abc import Collection
+
 from django.db.models import Q, QuerySet
 
 from boucle.during.watch import rules
 from boucle.during.watch.enums import CapMessageType, VerificationLevel
-from boucle.during.watch.models import Notice, PublicAlert, Signal, Zone
+from boucle.during.watch.models import Message, Notice, PublicAlert, Room, Signal, Zone
 from boucle.during.watch.signals import suggestions
 from boucle.during.watch.signals.engine import tokenizer
 from boucle.foundation.accounts.models import User
@@ -25,7 +27,8 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
     similar = suggestions.list_similar_signals(signal) if notices else []
     found = {
         notice: notice.signal in similar
-        or _count_shared(signal.title, notice.said or notice.contribution.title) >= MIN_SHARED_TOKENS
+        or _count_shared(f"{signal.title} {signal.place}", notice.said or notice.contribution.title)
+        >= MIN_SHARED_TOKENS
         for notice in notices
         if notice.signal and (user is None or rules.can_publish(notice.signal.room, user))
     }
@@ -56,6 +59,13 @@ def list_zone_denials(zone: Zone) -> dict[Notice, bool]:
         or any(fold(street) in fold(words) for street in zone.streets)
         for each, words in texts.items()
     }
+
+
+def list_message_denials(room: Room, messages: Collection[Message]) -> dict[Notice, bool]:
+    """Map each public denial in the room's territory to whether one of the messages resembles it."""
+    denials = _select_overlapping(room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
+    texts = [f"{message.text} {message.place}" for message in messages]
+    return {each: any(_count_shared(text, each.said) >= MIN_SHARED_TOKENS for text in texts) for each in denials}
 
 
 def _resembles(denial: Notice, alert: PublicAlert) -> bool:
