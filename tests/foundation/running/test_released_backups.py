@@ -82,6 +82,9 @@ def dump_rows() -> dict[str, list[Any]]:
             tuple(bytes(value) if isinstance(value, memoryview) else value for value in row)
             for row in model._base_manager.order_by("pk").values_list(*names)
         ]
+    # A migration adds rows here, and their ids follow each backup's own sequence.
+    derived = set(Measure.objects.exclude(card=None).values_list("pk", flat=True))
+    content["plans_measure"] = [row[1:] if row[0] in derived else row for row in content["plans_measure"]]
     return content
 
 
