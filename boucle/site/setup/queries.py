@@ -109,7 +109,7 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
             "exercise",
             _("First exercise"),
             _("Play a scenario. No alert is sent to residents."),
-            reverse("watch:start", args=slug),
+            reverse("watch:start", args=slug, query={"nature": Nature.EXERCISE.value}),
             bool(counts["exercises"]),
         ),
     ]

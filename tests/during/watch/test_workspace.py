@@ -197,3 +197,10 @@ def test_a_second_crisis_has_its_own_hazard_and_shows_what_waits_in_the_first(cr
     room_id = int(re.search(r"\d+", room)[0])
     assert "dans une autre crise" in client.get(reverse("watch:signals", args=[room_id])).text
     assert initial_data.build_blank_initial(Room.objects.get(pk=room_id))["event"] == "industry"
+
+
+@pytest.mark.parametrize(("query", "checked"), [("", []), ("?nature=exercise", ["exercise"])])
+def test_a_link_can_preselect_an_exercise(crew, query, checked):
+    url = reverse("watch:start", args=[crew.room.situation.territory.slug])
+    form = client_for(accounts.coordinator(crew.room.situation.territory)).get(url + query).context["form"]
+    assert [each.data["value"] for each in form["nature"] if each.data["selected"]] == checked

@@ -22,7 +22,7 @@ def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
         form_actions.get_post_data(request),
         territory=territory,
         scenarios=queries.list_scenarios(territory, user),
-        initial={"event": request.GET.get("event", "")},
+        initial={name: request.GET.get(name, "") for name in ("event", "nature")},
     )
     same, status = None, form_actions.get_form_status(form)
     if form.is_valid():
