@@ -169,3 +169,13 @@ def test_an_administrator_names_another_but_keeps_their_own_role(user, admin):
     admin.post("/setup/administrators/", {"member": colleague.pk, "grant": "1"})
     assert admin.post("/setup/administrators/", {"member": user.pk}).status_code == 404
     assert set(User.objects.filter(is_staff=True)) == {user, colleague}
+
+
+def test_confirming_the_password_reopens_the_settings(user):
+    user.set_password(PASSWORD)
+    user.save()
+    with clock.freeze(clock.now() - timedelta(hours=2)):
+        admin = client_for(user)
+    confirmation = admin.get("/setup/backups/").url
+    admin.post(confirmation, {"password": PASSWORD})
+    assert admin.get("/setup/backups/").status_code == 200

@@ -44,7 +44,7 @@ def set_first_password(request: HttpRequest) -> Any:
 
 
 def _is_recent(request: HttpRequest) -> bool:
-    confirmations = [record["at"] for record in get_authentication_records(request)]
+    confirmations = [record["at"] for record in get_authentication_records(request, request.user)]
     times = [request.session.get(current_user.SIGNED_IN_AT, 0), *confirmations]
     limit = RECENT + TYPING_ALLOWANCE if request.method == "POST" else RECENT
     return bool(clock.now().timestamp() - max(times) <= limit.total_seconds())
