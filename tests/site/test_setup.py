@@ -111,7 +111,7 @@ def test_the_environment_wins_and_its_password_cannot_be_sent_elsewhere(admin, m
 @pytest.fixture
 def smtp():
     class Inbox(list):
-        async def handle_DATA(self, server, session, envelope):  # noqa: N802
+        async def handle_DATA(self, server, session, envelope):  # noqa: N802  # aiosmtpd sets the name
             self.append(envelope)
             return "250 OK"
 

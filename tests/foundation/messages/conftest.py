@@ -50,7 +50,7 @@ class SmtpHandler:
             envelope.rcpt_tos.append(address)
         return self.answer
 
-    async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:  # noqa: N802
+    async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:  # noqa: N802  # aiosmtpd sets the name
         await asyncio.sleep(self.thinks)
         if not self.to_mail.startswith("250"):
             return self.to_mail

@@ -45,7 +45,7 @@ class Provider:
         envelope.rcpt_tos.append(address)
         return "250 OK"
 
-    async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:  # noqa: N802
+    async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:  # noqa: N802  # aiosmtpd sets the name
         self.taken.append(envelope)
         return "250 2.0.0 Ok: queued as 4Wn2"
 
