@@ -128,3 +128,12 @@ def test_strangers_see_no_campaign(caller):
     stranger.force_login(accounts.user())
     paths = [f"/neighbours/calls/{Campaign.objects.get().pk}/", f"/neighbours/call/{find('Odile').pk}/"]
     assert [stranger.get(path).status_code for path in paths] == [403, 403]
+
+
+def test_one_missed_call_to_somebody_on_oxygen_notifies_staff(caller):
+    Callee.objects.filter(pk=find("Marie").pk).update(known="Sous OXYGÈNE la nuit")
+    for name in ("Marie", "Odile"):
+        record(caller, name, "again")
+    [item] = exchange.items("welfare_call", unattended=True)
+    assert item.key == f"welfare_call:{find('Marie').pk}" and "haut risque" in item.status
+    assert find("Marie").due_at <= clock.now() + timedelta(minutes=15) < find("Odile").due_at

@@ -128,6 +128,7 @@ def test_by_default_an_alert_a_closed_road_and_a_task_stay(crew: Crew, mayor: Cl
     close_by_page(mayor, situation)
     home = Client().get("/t/bron/").text
     assert test_alerts.LOUD in home and ROAD in home
+    assert "J’ai besoin d’aide" in home and 'href="tel:112"' in home
     assert test_alerts.LOUD in Client().get(url(situation, "public")).text
     listing = Client().get(reverse("watch:notices", args=["bron"]))
     assert [row.title for _number, row, _own in listing.context["rows"]] == [ROAD] and not listing.context["changes"]

@@ -147,7 +147,8 @@ def test_a_denial_that_comes_true_after_closing_is_taken_back(crew, client, is_d
     assert len(list_open_items(user=crew.mayor, kind="disputed_denial")) == is_disputed_at_closing
     actions.confirm_signal(signal=signal or receive(crew, witness), user=crew.mayor, evidence=SEEN)
     page = client.get(reverse("watch:notice", args=[denial.contribution.reference]))
-    assert page.context["is_wrong"] and "encore valable" not in page.text + client.get("/t/bron/checked/").text
+    assert page.context["is_wrong"] or "maintenant confirmé" in page.text
+    assert "encore valable" not in page.text + client.get("/t/bron/checked/").text
 
 
 def test_a_published_zone_reopens_the_denial_that_it_contradicts(crew, client):
@@ -159,3 +160,19 @@ def test_a_published_zone_reopens_the_denial_that_it_contradicts(crew, client):
     zone = {"kind": "flood", "streets": "quai Bas", "publish": 1, "form_key": uuid4()}
     client.post(reverse("watch:map", args=[crew.room.pk]), zone)
     assert Signal.objects.get(pk=denial.signal_id).rung == VerificationLevel.REPORTED
+
+
+def test_a_confirmed_rumour_keeps_a_public_warning_until_its_new_notice(crew, client):
+    signal = publish_denial(crew).signal
+    receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
+    actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
+    home = Client().get("/t/bron/").text
+    assert "maintenant confirmé" in home and "Le barrage tient" not in home
+    assert len(list_open_items(situation=crew.room.situation, kind="disputed_denial")) == 1
+    client.force_login(crew.mayor)
+    url = reverse("watch:write_notice", args=[crew.room.pk, signal.pk])
+    title = client.get(url).context["form"]["title"].value()
+    assert client.post(url, {"title": title, "topic": "flood"}).status_code == 302
+    assert [(each.contribution.title, each.is_denial) for each in Notice.objects.published()] == [
+        ("Le barrage a débordé", False)
+    ]

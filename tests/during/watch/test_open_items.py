@@ -239,3 +239,11 @@ def test_each_new_emergency_is_texted_to_staff_up_to_a_limit_that_the_last_sms_a
     assert sms.transliterate(f"URGENT. {crew.room.situation.name}. Signaux à traiter : 1.") in first
     assert "noie" not in first
     assert "sans SMS" in last and "sans SMS" not in first
+
+
+def test_only_the_last_reminder_is_sent_after_a_mail_outage(crew):
+    receive(crew.room, DROWNING)
+    for minutes in (0, 11, 32):
+        with clock.freeze(clock.now() + timedelta(minutes=minutes)):
+            assert escalation.escalate_items() == 1
+    assert OutgoingEmail.objects.filter(user=crew.mayor, template="open_items").count() == 1

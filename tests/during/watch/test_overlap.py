@@ -186,3 +186,13 @@ def test_an_alarming_note_on_a_task_becomes_one_urgent_signal(crew, client):
         assert "appelez le 112 maintenant" in client.post(build_contact_path(contact), data, follow=True).text
     [group] = list_open_items(user=crew.mayor)
     assert (group.urgent_count, Signal.objects.get().messages_count) == (1, 1)
+
+
+def test_a_resident_chooses_between_two_crises_of_one_commune(crew):
+    commune = crew.room.situation.territory
+    assert 'name="crisis"' not in Client().get(f"/t/{commune.slug}/report/").text
+    newest = situations.situation(commune, by=crew.mayor)
+    assert Client().get(f"/t/{commune.slug}/report/").text.count('name="crisis"') == 2
+    report(commune.slug, crisis=crew.room.pk)
+    report(commune.slug, crisis="closed meanwhile", text="Fumée noire sur le dépôt de pneus")
+    assert list(Signal.objects.order_by("pk").values_list("room", flat=True)) == [crew.room.pk, newest.pk]

@@ -74,3 +74,21 @@ def test_a_confirmed_fact_is_offered_even_if_no_notice_was_published(crew):
     verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=SEEN)
     [line] = read(quote_all(crew))["changed"].text.splitlines()
     assert line.startswith("- Confirmé") and "Brèche dans la digue" in line
+
+
+def test_a_signed_report_warns_about_a_denial_reopened_later(crew, client):
+    publish_denial(crew)
+    report = sign(quote_all(crew), crew.mayor)
+    contradict(crew)
+    client.force_login(crew.mayor)
+    assert WARNING in client.get(reverse("watch:report", args=[crew.room.pk, report.uid])).text
+
+
+def test_the_signer_reads_the_figures_that_will_be_signed(crew, client):
+    publish_denial(crew)
+    report = quote_all(crew)
+    receive(crew, "Au secours, ma mère ne respire plus", Origin.RESIDENT)
+    client.force_login(crew.mayor)
+    shown = client.get(reverse("watch:report", args=[crew.room.pk, report.uid])).context["report"].figures
+    signed = sign(report, crew.mayor).figures
+    assert [each["value"] for each in shown] == [each["value"] for each in signed]

@@ -24,7 +24,7 @@ from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.territories.models import Territory
 
 CLAIM_DURATION = timedelta(minutes=20)
-RETRY_DELAY = timedelta(hours=1)
+RETRY_DELAY, LIFE_SUPPORT_RETRY_DELAY = timedelta(hours=1), timedelta(minutes=15)
 VISIT_DELAY = timedelta(hours=2)  # for people without a phone
 MAX_NOTE_LENGTH = 2000
 
@@ -134,6 +134,8 @@ def record_call(
         _apply_outcome(locked, outcome, is_unanswered=is_unanswered)
     locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
     locked.due_at = now + (timedelta(hours=hours) or RETRY_DELAY)
+    if is_unanswered and locked.is_on_life_support:
+        locked.due_at, locked.attention_at = now + LIFE_SUPPORT_RETRY_DELAY, locked.attention_at or now
     locked.taken_by = locked.taken_until = None
     locked.save()
     if locked.outcome == Outcome.FINE:

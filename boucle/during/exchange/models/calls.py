@@ -7,7 +7,9 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import SAFE_OUTCOMES, Access, Outcome
+from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -128,9 +130,15 @@ class Callee(models.Model):
         return self.outcome == Outcome.EMERGENCY or self.unanswered >= MAX_UNANSWERED
 
     @property
+    def is_on_life_support(self) -> bool:
+        return text_rules.mentions_life_support(fold(self.known))
+
+    @property
     def status(self) -> str:
         if self.unanswered >= MAX_UNANSWERED and self.outcome != Outcome.EMERGENCY:
             return _("%(number)d unanswered calls: visit needed") % {"number": self.unanswered}
+        if self.unanswered and self.outcome == Outcome.AGAIN and self.is_on_life_support:
+            return _("no answer from a person at high risk: consider a visit")
         return self.get_outcome_display()
 
 

@@ -109,8 +109,10 @@ def _build_disputed_denial_source() -> ItemSource:
         rows=disputed.select_related("contribution", "signal").order_by("pk"),
         build=lambda notice: OpenItem(
             key=f"disputed_denial:{notice.pk}",
-            title=notice.contribution.title,
-            status=_("still shown to the public"),
+            title=notice.said,
+            status=_("confirmed since, notice to publish")
+            if notice.signal.rung == VerificationLevel.CONFIRMED
+            else _("denial suspended, to check again"),
             url=reverse("watch:signal", args=[notice.signal.room_id, notice.signal_id]),
             territory_id=notice.contribution.territory_id,
             situation_id=notice.signal.room_id,

@@ -210,3 +210,10 @@ class Notice(models.Model):
     def is_disputed(self) -> bool:
         """Whether this notice is a denial, and its signal is no longer marked as denied."""
         return self.is_denial and self.signal is not None and self.signal.rung != VerificationLevel.DENIED
+
+    @property
+    def warning(self) -> str:
+        """The text that the public reads instead of a disputed denial."""
+        if self.signal is not None and self.signal.rung == VerificationLevel.CONFIRMED:
+            return _("We denied this, but it is now confirmed. Stay careful and follow the instructions.")
+        return _("We denied this, but it may now be true: new reports have come in. Stay careful while we check again.")

@@ -1,12 +1,20 @@
 """Mark the quoted log entries that can no longer be relied on."""
 
+from dataclasses import replace
+
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import Channel, Direction
-from boucle.during.watch.models import Check, Room
+from boucle.during.watch.models import Check, Room, SituationReport
 from boucle.during.watch.reports import sections
 from boucle.during.watch.verification.queries import DECIDED_LEVELS
+
+
+def load_checked_texts(report: SituationReport) -> dict[str, sections.SectionText]:
+    """Return a report's texts with the citations that are outdated now, even if that happened after its signature."""
+    texts = sections.load_texts(report)
+    return {name: replace(each, text=mark_outdated(report.room, each.text)) for name, each in texts.items()}
 
 
 def mark_outdated(room: Room, text: str) -> str:

@@ -119,9 +119,7 @@ def _decide_signal(
     _check_evidence(locked, level, evidence, origin_by_message)
     if level == VerificationLevel.DENIED:
         attention.check_all_seen(locked)
-        notices_actions.invalidate_public_pages(locked)
-    elif locked.notices.filter(is_denial=True).exists():  # it was denied, then reopened by new information
-        notices_actions.retract_notices(signal=locked, user=user, role=role)
+    notices_actions.invalidate_public_pages(locked)
     attention.mark_read(locked)
     locked.holder = locked.held_until = None
     _set_level(locked, level, user=user, role=role, note=evidence.words, messages=sorted(origin_by_message))

@@ -110,6 +110,13 @@ def _notify_staff(due: list[DueItem]) -> None:
             },
         )
         escalation.emails.set(emails[user] for user in recipients[item.key])
+    _cancel_replaced_emails()
+
+
+def _cancel_replaced_emails() -> None:
+    """Cancel the queued reminders that later ones replace, so that they do not all arrive after a mail outage."""
+    current = Escalation.emails.through.objects.values("outgoingemail")
+    messages_actions.cancel_emails(OutgoingEmail.objects.filter(template=Template.OPEN_ITEMS).exclude(pk__in=current))
 
 
 def _list_recipients(territory_id: int, is_reminder: bool) -> list[User]:

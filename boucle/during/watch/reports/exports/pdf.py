@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import queries
 from boucle.during.watch.models import SituationReport
-from boucle.during.watch.reports import figures, sections
+from boucle.during.watch.reports import citations, figures, sections
 from boucle.during.watch.reports import queries as reports_queries
 from boucle.during.watch.reports.exports import edxl
 from boucle.foundation.documents import engine as documents_engine
@@ -21,7 +21,7 @@ TEMPLATE = Path(__file__).parents[2] / "templates" / "watch" / "reports" / "repo
 def export_pdf(report: SituationReport) -> bytes:
     room, last = report.room, reports_queries.find_last_signed(report.room, report)
     rows = figures.compare_figures(report, last)
-    section_texts = sections.load_texts(report)
+    section_texts = citations.load_checked_texts(report)
     content: dict[str, Any] = {
         "language": (get_language() or "fr")[:2],
         "title": edxl.format_title(report) if report.number else _("Draft of a situation report"),

@@ -16,7 +16,7 @@ from boucle.during.watch import rules
 from boucle.during.watch.alerts import approvers
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import SituationReport
-from boucle.during.watch.reports import figures, queries, sections
+from boucle.during.watch.reports import citations, figures, queries, sections
 from boucle.during.watch.reports.actions import drafts, emails, signatures
 from boucle.during.watch.reports.exports import edxl, pdf
 from boucle.during.watch.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
@@ -77,6 +77,8 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
     inside = get_room_context(request, number)
     report = _get_report_or_404(inside, uid)
     is_signed = report.signed_at is not None
+    if not is_signed and not inside.room.situation.is_closed:
+        drafts.recount(report, inside.user)  # signing recounts too, so the signer must not read older figures
     context = {
         **build_report_context(report),
         "awaited": None if is_signed else queries.get_pending_step(report),
@@ -97,7 +99,7 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
 def build_report_context(report: SituationReport) -> dict[str, Any]:
     last = queries.find_last_signed(report.room, report)
     before = sections.load_texts(last) if last else {}
-    section_texts = sections.load_texts(report)
+    section_texts = citations.load_checked_texts(report)
     rows = figures.compare_figures(report, last)
     shown = [
         {

@@ -44,14 +44,16 @@ def submit_observation(
     form_key: UUID | None = None,
     follow: Callable[[str], str],
     home: Territory | None = None,
+    crisis: str = "",
     is_urgent: bool = False,
 ) -> lifecycle_actions.ProposalResult:
     """Store a report and send it to the crisis room. Raises NotAllowedError if no room can take it.
 
     `author` identifies a repeat author who left no phone or email. `follow` builds the private page's path from a
-    secret. `home` is the territory where the form was opened.
+    secret. `home` is the territory where the form was opened. `crisis` is the situation id that the author chose.
     """
-    situation = find_matching_situation(territory, content) or find_receiving_situation(territory, home or territory)
+    situation = find_matching_situation(territory, content, crisis)
+    situation = situation or find_receiving_situation(territory, home or territory)
     if situation is None:
         raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
     with transaction.atomic():
@@ -89,8 +91,8 @@ def find_receiving_situation(territory: Territory, home: Territory) -> Situation
     return ordered.select_related("territory").first()
 
 
-def find_matching_situation(territory: Territory, content: dict[str, Any]) -> Situation | None:
-    """If several situations cover the territory, return the one that already has a signal similar to this report."""
+def find_matching_situation(territory: Territory, content: dict[str, Any], chosen: str = "") -> Situation | None:
+    """If several situations cover the territory, return the one with a similar signal, or else the chosen one."""
     running = Situation.objects.running().public().filter(territory__inward__inside=territory)
     if len(running) < 2:
         return None
@@ -101,7 +103,8 @@ def find_matching_situation(territory: Territory, content: dict[str, Any]) -> Si
         candidates = similarity_index.load_candidates(actions.get_or_create_room(situation), [features])
         if match := candidates.find_match(features):
             scores[situation] = match.score
-    return max(scores, key=scores.__getitem__, default=None)
+    default = next((each for each in running if str(each.pk) == chosen), None)
+    return max(scores, key=scores.__getitem__, default=default)
 
 
 def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:

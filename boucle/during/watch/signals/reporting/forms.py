@@ -125,6 +125,17 @@ class ReportForm(ObservationForm, HelpRequestForm):
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
 
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        running = situations_queries.list_overlapping(self.home)
+        if len(running) > 1:
+            # Any value is accepted, because a crisis may close while the form is open.
+            self.fields["crisis"] = forms.CharField(
+                label=_("Which event is it about?"),
+                required=False,
+                widget=forms.RadioSelect(choices=[(str(each.pk), each.name) for each in running]),
+            )
+
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
         if (

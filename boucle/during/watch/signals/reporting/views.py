@@ -138,6 +138,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
             form_key=form.cleaned_data["key"],
             follow=PAGES.build_private_path,
             home=place,
+            crisis=form.cleaned_data.get("crisis", ""),
             is_urgent=form.may_be_in_danger,
         )
 

@@ -43,6 +43,8 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     if locked.rung not in verification_queries.DECIDED_LEVELS:
         raise NotAllowedError(verification_rules.get_unverified_error())
     cleaned = _clean_content(locked, content)
+    if locked.rung == VerificationLevel.CONFIRMED and locked.notices.published().filter(is_denial=True).exists():
+        retract_notices(signal=locked, user=user, role=role)
     current = find_correctable_notice(locked)
     if current is not None:
         _correct_notice(current, cleaned, user)
@@ -80,9 +82,11 @@ def _round_degrees(degrees: float | None) -> float | None:
 def find_correctable_notice(signal: Signal) -> Notice | None:
     """Return the signal's latest notice if it can still be corrected, meaning that it is published or expired.
 
-    A retracted notice cannot be corrected.
+    A retracted notice cannot be corrected, nor can the denial of a signal that has since been confirmed.
     """
     notice = signal.notices.select_related("contribution__territory").order_by("-pk").first()
+    if notice is not None and notice.is_denial and signal.rung == VerificationLevel.CONFIRMED:
+        return None
     if notice is None or notice.contribution.state == State.PUBLISHED:
         return notice
     last = notice.contribution.transitions.order_by("-number").first()

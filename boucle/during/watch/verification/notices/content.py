@@ -52,7 +52,7 @@ def get_search_text(contribution: Contribution) -> str:
 def build_full_text(contribution: Contribution) -> str:
     notice = contribution.notice
     if notice.is_disputed:
-        return _("We denied this, but it may now be true: new reports have come in. Stay careful while we check again.")
+        return notice.warning
     rumour = _("What is said, and false: “%(said)s”.") % {"said": notice.said} if notice.is_denial else ""
     return "\n\n".join(part for part in (rumour, contribution.text) if part)
 

@@ -7,7 +7,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.watch.enums import Topic, Urgency, VerificationLevel
+from boucle.during.watch.enums import MessageCategory, Topic, Urgency, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.verification.notices.actions import DECIMALS
@@ -45,7 +45,7 @@ def _build_contradiction_field(other: Notice, *, is_required: bool) -> forms.Cho
 
 
 class NoticeForm(AddressChoiceForm, PlaceForm):
-    """Form for a public notice. Only a rumour's wording and the street are prefilled, and not for an emergency."""
+    """Form for a public notice. Nothing that a person in danger wrote is prefilled."""
 
     said = LineField(
         label=gettext_lazy("What is said, and false"),
@@ -153,7 +153,9 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
         if is_impersonal and not named and not personal_data.find_personal_data(street):
             initial["address"] = street
         if signal.rung == VerificationLevel.CONFIRMED:
-            return initial
+            denial = signal.notices.filter(is_denial=True).order_by("-pk").first()
+            return {**initial, "title": denial.said if denial else ""}
+        is_impersonal |= signal.reading == MessageCategory.RUMOUR
         is_impersonal &= not personal_data.find_personal_data(signal.title)
         return {**initial, "since": None, "said": signal.title if is_impersonal else ""}
     row, place = notice.contribution, notice.contribution.territory

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.commons.maps.queries import static_map
+from boucle.during.watch.enums import Topic
 from boucle.during.watch.models import Notice
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import Reason, State, Verb
@@ -40,8 +41,13 @@ def list_latest(territory: Territory, limit: int) -> list[Notice]:
         contribution__kind="notice",
         contribution__nature__in=PUBLIC_NATURES,
     )
-    latest = here.select_related("contribution__territory").order_by("-contribution__verified_at", "-pk")
+    latest = here.select_related("contribution__territory", "zone").order_by("-contribution__verified_at", "-pk")
     return list(latest[:limit])
+
+
+def is_closure(notice: Notice) -> bool:
+    """Return whether the notice announces a closed road, or a flooded or evacuated zone."""
+    return not notice.is_denial and (notice.topic == Topic.ROAD or hasattr(notice, "zone"))
 
 
 @dataclass(frozen=True)
