@@ -19,6 +19,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.sms import jobs as sms_jobs
+from boucle.foundation.sms.models import IncomingSms
 from tests.factories import plan_active, plan_entries, plans
 from tests.foundation.sms.helpers import reply, send
 
@@ -174,6 +175,25 @@ def test_a_failing_gateway_puts_people_on_the_call_list_and_an_ended_activation_
     plan_active.ended(activation)
     gateway.failure = None
     assert work(gateway, minutes=10) == []
+
+
+def test_the_end_stands_down_those_who_did_not_decline_and_their_ok_is_no_signal(gateway, mailoutbox):
+    activation = activate()
+    work(gateway)
+    reply("Non", HOLDER)
+    work(gateway)
+    plan_active.ended(activation)
+    assert work(gateway) == [DEPUTY] and "plus à vous déplacer" in gateway.sent[0][1]
+    assert [each.to for each in mailoutbox if "Levée" in each.subject] == [["adjointe@example.org"]]
+    assert call_out.read_reply(message=IncomingSms(number=DEPUTY, text="Ok"))
+    assert not call_out.read_reply(message=IncomingSms(number=DEPUTY, text="Je suis bloquée par l’eau"))
+
+
+def test_the_end_of_an_exercise_does_not_send_home_those_called_for_a_real_crisis(gateway):
+    exercise = plan_active.activation(activate().scenario, nature=Nature.EXERCISE)
+    work(gateway)
+    plan_active.ended(exercise)
+    assert work(gateway) == [HOLDER, SECOND_PHONE] and "continue pour la crise réelle" in gateway.sent[0][1]
 
 
 def test_a_future_start_delays_the_sms_and_a_planned_event_sends_none(gateway):

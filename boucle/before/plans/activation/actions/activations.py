@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import actions, rules
 from boucle.before.plans.activation import queries
 from boucle.before.plans.activation import rules as activation_rules
-from boucle.before.plans.activation.actions import call_out
+from boucle.before.plans.activation.actions import call_out, stand_down
 from boucle.before.plans.activation.actions.alerts import alert_people
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.models import Activation, Debrief, Inject, Measure, Recipient, Scenario
@@ -246,6 +246,7 @@ def end_activation(
     # If cancelled before its start, it ends at its start time.
     locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
     locked.save(update_fields=["ended_at", "ended_by"])
+    stand_down.send_stand_down(activation=locked, user=user)
     if locked.plan and locked.situation.nature in MILESTONE_NATURES and locked.started_at <= clock.now():
         day = timezone.localdate(locked.started_at)
         actions.add_milestone(
@@ -256,6 +257,8 @@ def end_activation(
 
 def resume_activation(*, situation: Situation) -> None:
     """Mark a reopened situation's activation as running again, without alerting anybody."""
+    for activation in Activation.objects.filter(situation=situation):
+        stand_down.cancel_unsent(activation)
     Activation.objects.filter(situation=situation).update(ended_at=None, ended_by=None, plays_alone=False)
 
 

@@ -29,11 +29,16 @@ from boucle.foundation.tasks import queries as tasks_queries
 
 ANSWER_SIGNER = tokens.TokenSigner("boucle.plans.call-out")
 CALL_OUT_PERIOD = timedelta(hours=12)  # after this, call-out SMS are not sent and replies are ignored
+STAND_DOWN_BATCH = "stand-down:"
 IS_REAL = Q(activation__situation__nature__in=PUBLIC_NATURES)
 
 
 def build_answer_path(recipient: Recipient) -> str:
     return reverse("plans:call_out", args=[ANSWER_SIGNER.sign(recipient.pk)])
+
+
+def list_mobiles(recipient: Recipient, country: str) -> list[str]:
+    return list(filter(phones.is_mobile, phones.list_numbers(recipient.phone, country)))
 
 
 def arrange_deputies(listed: Sequence[tuple[ListedPerson, Recipient]], *, at: datetime) -> None:
@@ -63,21 +68,19 @@ def arrange_deputies(listed: Sequence[tuple[ListedPerson, Recipient]], *, at: da
             recipient.answer = CallOutAnswer.OFF_DUTY
 
 
-def _select_running() -> QuerySet[Activation]:
+def select_running() -> QuerySet[Activation]:
     return Activation.objects.filter(ended_at=None, situation__closed_at=None)
 
 
 def advance_call_outs() -> int:
-    recent = (
-        _select_running().filter(recipients__call_at__range=(clock.now() - CALL_OUT_PERIOD, clock.now())).distinct()
-    )
+    recent = select_running().filter(recipients__call_at__range=(clock.now() - CALL_OUT_PERIOD, clock.now())).distinct()
     return sum(advance_call_out(activation) for activation in recent if any(_iter_due(_load_recipients(activation))))
 
 
 @transaction.atomic
 def advance_call_out(activation: Activation) -> int:
     """Send the call-out to the recipients and deputies who are now due, and return how many were called."""
-    if not _select_running().select_for_update(of=("self",)).filter(pk=activation.pk).exists():
+    if not select_running().select_for_update(of=("self",)).filter(pk=activation.pk).exists():
         return 0
     recipients, count = _load_recipients(activation), 0
     with translation.override(settings.LANGUAGE_CODE):
@@ -109,7 +112,7 @@ def _iter_due(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Recipien
 def _call(recipient: Recipient, replaced: Recipient | None) -> None:
     activation, now = recipient.activation, clock.now()
     territory = activation.situation.territory
-    mobiles = list(filter(phones.is_mobile, phones.list_numbers(recipient.phone, territory.country)))
+    mobiles = list_mobiles(recipient, territory.country)
     message = _format_call(recipient, replaced, mobiles)
     key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}"
     if replaced is not None:
@@ -187,10 +190,11 @@ def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     called = _select_called([message.number])
     newest_first = called.order_by("-sms__sent_at")
     latest = newest_first.filter(IS_REAL).first() or newest_first.first()
-    if latest is None:
-        return False
-    same_person = called.filter(activation=latest.activation_id).distinct()  # one person may hold two functions
     reply = replies.parse_reply(message.text)
+    if latest is None:
+        is_acknowledgement = reply == replies.Reply(True) or replies.is_courtesy(message.text)
+        return is_acknowledgement and _get_last_batch(message.number).startswith(STAND_DOWN_BATCH)
+    same_person = called.filter(activation=latest.activation_id).distinct()  # one person may hold two functions
     if reply is None and replies.is_courtesy(message.text):
         return True
     if reply is None:
@@ -199,7 +203,7 @@ def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
             reply=text.clean_line(message.text)[:200], **voided
         )
         return False
-    if reply == replies.Reply(True) and not _is_last_sms_a_call_out(message.number):
+    if reply == replies.Reply(True) and not _get_last_batch(message.number).startswith("activated:"):
         return False  # a bare "OK" may acknowledge an alert that came after it
     for recipient in same_person:
         record_answer(recipient=recipient, is_coming=reply.is_coming, minutes=reply.minutes)
@@ -208,13 +212,13 @@ def read_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
 
 def _select_called(numbers: list[str]) -> QuerySet[Recipient]:
     return Recipient.objects.filter(
-        activation__in=_select_running(), sms__number__in=numbers, sms__sent_at__gt=clock.now() - CALL_OUT_PERIOD
+        activation__in=select_running(), sms__number__in=numbers, sms__sent_at__gt=clock.now() - CALL_OUT_PERIOD
     )
 
 
-def _is_last_sms_a_call_out(number: str) -> bool:
+def _get_last_batch(number: str) -> str:
     last = OutgoingSms.objects.filter(number=number, sent_at__isnull=False).order_by("sent_at").last()
-    return last is not None and last.batch.startswith("activated:")
+    return last.batch if last else ""
 
 
 def cancel_unsent(activation: Activation) -> None:

@@ -1,0 +1,88 @@
+"""Tell the people who were called out that the crisis cell is stood down."""
+
+from django.conf import settings
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation.actions import call_out
+from boucle.before.plans.enums import CallOutAnswer
+from boucle.before.plans.models import Activation, Recipient
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.events import action_recorded
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue
+from boucle.foundation.sms.enums import Priority
+
+
+def send_stand_down(*, activation: Activation, user: User) -> None:
+    """Queue an SMS and an email for each person who got the call-out and did not decline it, except `user`."""
+    called = Recipient.objects.exclude(call_at=None).select_related("user", "contact", "email", "activation__situation")
+    expected = called.exclude(answer__in=(CallOutAnswer.UNAVAILABLE, CallOutAnswer.OFF_DUTY))
+    own = expected.filter(activation=activation).exclude(user=user).prefetch_related("sms")
+    recipients = [each for each in own if each.is_notified]
+    if not recipients:
+        return
+    elsewhere = list(expected.filter(call_out.IS_REAL, activation__in=call_out.select_running()))
+    with translation.override(settings.LANGUAGE_CODE):
+        unreached = [each for each in recipients if not _notify(each, activation, elsewhere)]
+        entry = _("Stand-down message queued for the crisis cell. Recipients: %(count)d.")
+        lines = [entry % {"count": len(recipients) - len(unreached)}]
+        if unreached:
+            lines.append(_("To tell by phone: %(people)s.") % {"people": ", ".join(map(str, unreached))})
+    action_recorded.send(sender=None, situation=activation.situation, text=" ".join(lines), user=user)
+
+
+def cancel_unsent(activation: Activation) -> None:
+    if activation.ended_at is not None:
+        enqueue.cancel_batch(batch=_get_batch(activation))
+        messages_actions.cancel_unsent(prefix=f"{_get_batch(activation)}:")
+
+
+def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipient]) -> bool:
+    """Queue one person's messages. Return False if they have neither a usable mobile nor an email address."""
+    situation, batch = activation.situation, _get_batch(activation)
+    prefix = "" if situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
+    subject = prefix + _("Crisis cell stood down: %(situation)s.") % {"situation": situation.name}
+    own = _list_identifiers(recipient, situation.territory.country)
+    other = next((each for each in elsewhere if own & _list_identifiers(each, situation.territory.country)), None)
+    message = f"{subject} " + (
+        _("You are still needed for the real crisis: %(situation)s.") % {"situation": other.activation.situation.name}
+        if other
+        else _("You no longer need to come.")
+    )
+    mobiles = call_out.list_mobiles(recipient, situation.territory.country) if sms_queries.has_gateway() else []
+    if mobiles:
+        enqueue.enqueue_many(
+            batch=batch,
+            numbers=mobiles,
+            text=message,
+            territory=situation.territory,
+            priority=Priority.CALL_OUT,
+            expires_at=clock.now() + call_out.CALL_OUT_PERIOD,
+        )
+    if recipient.user is None and not (recipient.contact and recipient.contact.email):
+        return bool(mobiles)
+    messages_actions.enqueue_email(
+        template=Template.PRERENDERED,
+        dedupe=f"{batch}:{recipient.pk}",
+        user=recipient.user,
+        contact=None if recipient.user else recipient.contact,
+        once={"subject": subject, "text": message},
+    )
+    return True
+
+
+def _list_identifiers(recipient: Recipient, country: str) -> set[str]:
+    """Return the mobile numbers and email addresses by which a person is recognised in another call-out."""
+    emails = (each.email.casefold() for each in (recipient.user, recipient.contact) if each and each.email)
+    return {*emails, *call_out.list_mobiles(recipient, country)}
+
+
+def _get_batch(activation: Activation) -> str:
+    """Return a name that includes the end time, because a reopened crisis ends again."""
+    assert activation.ended_at is not None
+    return f"{call_out.STAND_DOWN_BATCH}{activation.pk}:{activation.ended_at.timestamp():.0f}"
