@@ -15,6 +15,7 @@ from boucle.during.exchange.models import RegisteredPerson
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.exchange.register.parser import ListedPerson
 from boucle.during.watch import actions
+from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.board import debrief
 from boucle.during.watch.closure.actions import situation as closure
 from boucle.during.watch.enums import Urgency
@@ -30,7 +31,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.tasks.models import Task
 from tests import scenes
-from tests.during.watch.test_alerts import send
+from tests.during.watch.test_alerts import send, write
 from tests.factories import accounts, contributions, plan_entries, plans, situations, territories, watch
 from tests.factories.lesson_pages import client_for
 
@@ -266,6 +267,23 @@ def test_an_alert_that_names_a_closed_shelter_is_corrected_and_staff_are_asked_t
     mayor.post(f"{url}settings/", {"departing": 0})
     assert "N’EST PLUS VALABLE" in Client().get("/").text
     assert "Gymnase" in list_open_items(kind="log_entry")[0].items[0].title
+
+
+def test_a_full_shelter_is_pointed_out_to_the_approver_or_else_raises_a_question_until_the_alert_ends(crew, mayor):
+    url = open_typed(mayor, crew.room)
+    Shelter.objects.update(capacity=1)
+    sent, draft = send(crew), write(crew)
+    PublicAlert.objects.update(texts=[{**sent.texts[0], "steps": ["Allez au gymnase."]}])
+    PublicAlert.objects.filter(pk=sent.pk).update(texts=[{**sent.texts[0], "headline": "Tous au GYMNASE"}])
+    arrive(mayor, url, "Roy")
+    assert "complet" in list_open_items(kind="log_entry")[0].items[0].title
+    decide = reverse("watch:decide_alert", args=[crew.room.pk, draft.pk])
+    form = {"seen": draft.written_at.isoformat(), "override_reason": "Seul en mairie"}
+    page = mayor.post(decide, form, follow=True)
+    assert "Alerte non publiée" in page.text and "Cette alerte cite" in page.text
+    assert mayor.post(decide, {**form, "shelter": Shelter.objects.get().pk}, follow=True).context["alert"].sent_at
+    publication.cancel_alert(alert=PublicAlert.objects.get(pk=sent.pk), user=crew.mayor, reason="Décrue")
+    assert list_open_items(kind="log_entry") == []
 
 
 def test_the_first_screen_names_a_second_crisis_below_the_alert(crew):

@@ -13,7 +13,7 @@ from django.utils.translation import ngettext
 from boucle.during.watch.alerts.engine import areas, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
-from boucle.during.watch.shelters.queries import list_closed_shelter_names
+from boucle.during.watch.shelters.queries import list_closures
 from boucle.foundation.core import clock
 from boucle.foundation.sms import queries as sms_queries
 
@@ -97,7 +97,9 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
     place = alert.room.situation.territory
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL
-    closed_names = list_closed_shelter_names(place) if is_real and not is_over else ()
+    closures = list_closures(place) if is_real and not is_over else ()
+    # An alert written after a closure may be announcing it, and its approver is warned.
+    closed_names = [name for name, closed_at in closures if closed_at >= alert.written_at]
     end, today = timezone.localtime(alert.expires_at), clock.today()
     return [
         AlertText(

@@ -11,8 +11,9 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.entries import presets
 from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.models import Scenario
+from boucle.during.watch.alerts import queries
 from boucle.during.watch.alerts.engine import areas, phrases
-from boucle.during.watch.enums import CapCertainty, CapSeverity, CapUrgency
+from boucle.during.watch.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency
 from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, ids
@@ -129,8 +130,11 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
 def build_default_headline(
     event: str, streets: Sequence[str], communes: Sequence[Territory], place: Territory, language: str
 ) -> str:
-    where = ", ".join(streets[:3] or sorted(each.name for each in communes)[:3]) or place.name
-    return phrases.join_with_colon(event, where, language)[:MAX_HEADLINE_LENGTH]
+    return phrases.join_with_colon(event, _format_place(streets, communes, place), language)[:MAX_HEADLINE_LENGTH]
+
+
+def _format_place(streets: Sequence[str], communes: Sequence[Territory], place: Territory) -> str:
+    return ", ".join(streets[:3] or sorted(each.name for each in communes)[:3]) or place.name
 
 
 def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
@@ -157,25 +161,33 @@ def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
     }
 
 
-def build_all_clear_text(text: dict[str, Any]) -> dict[str, Any]:
-    language = text["language"]
-    headline = phrases.join_with_colon(phrases.get_phrase("over", language), text["headline"], language)[
-        :MAX_HEADLINE_LENGTH
-    ]
-    return {
-        **text,
-        "headline": headline,
-        "description": "",
-        "steps": phrases.list_step_labels([phrases.ALL_CLEAR], language),
-    }
+def build_all_clear_texts(alert: PublicAlert) -> list[dict[str, Any]]:
+    """Build the texts that end an alert. They name its event and place, because its headline may say "Evacuate".
+
+    The headline is quoted only if another alert of the same event stays in force, so that the two can be told apart.
+    """
+    place, communes = alert.room.situation.territory, list(alert.communes.all())
+    others = (
+        each for each in queries.list_current(place) if each.pk != alert.pk and each.type != CapMessageType.CANCEL
+    )
+    is_ambiguous = any(each.event == alert.event for each in others)
+    texts = []
+    for text in alert.texts:
+        language = text["language"]
+        subject = f"{text['event']} ({_format_place(alert.streets, communes, place)})"
+        subject = f'"{text["headline"]}"' if is_ambiguous else subject
+        headline = phrases.join_with_colon(phrases.get_phrase("over", language), subject, language)
+        steps = phrases.list_step_labels([phrases.ALL_CLEAR], language)
+        changes = {"headline": headline[:MAX_HEADLINE_LENGTH], "description": "", "steps": steps}
+        texts.append({key: value for key, value in text.items() if key != "lacks_headline"} | changes)
+    return texts
 
 
 def build_cancel_initial(alert: PublicAlert) -> dict[str, Any]:
     previous = build_edit_initial(alert)
     fields = {name: value for name, value in previous.items() if not name.startswith(("headline", "steps", "desc"))}
-    for text in alert.texts:
-        suffix = "" if text is alert.texts[0] else f"_{text['language']}"
-        fields[f"headline{suffix}"] = build_all_clear_text(text)["headline"]
+    for index, text in enumerate(build_all_clear_texts(alert)):
+        fields[f"headline_{text['language']}" if index else "headline"] = text["headline"]
     return fields | {
         "uid": ids.uuid7(),
         "seen": "",

@@ -2,7 +2,7 @@
 
 import re
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID, uuid5
 
@@ -72,10 +72,11 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
 
 
 @cache_by_revision
-def list_closed_shelter_names(territory: Territory) -> tuple[str, ...]:
-    """Return the names of the closed shelters of real crises. A name that an open shelter also has is left out."""
+def list_closures(territory: Territory) -> tuple[tuple[str, datetime], ...]:
+    """Return the name and closing time of real crises' closed shelters, unless an open shelter has the same name."""
     rows = list(select_real_shelters(territory).values_list("name", "closed_at"))
-    return tuple({name for name, closed_at in rows if closed_at} - {name for name, closed_at in rows if not closed_at})
+    still_open = {name for name, closed_at in rows if not closed_at}
+    return tuple((name, closed_at) for name, closed_at in rows if closed_at and name not in still_open)
 
 
 def select_shelters(room: Room) -> QuerySet[Shelter]:

@@ -3,7 +3,8 @@
 A subscriber is left out only if their address shows that they are outside the alert's area.
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import NamedTuple
@@ -37,6 +38,7 @@ class Recipient(NamedTuple):
     address: str
     lat: float | None
     lon: float | None
+    name: str
 
 
 class Area:
@@ -111,6 +113,26 @@ class Audience:
         return found if found and not found.untranslated_steps else next(iter(self.texts.values()))
 
 
+class Callees:
+    """The people on a call list. Two names that share a number are two people; a subscription without a name is not."""
+
+    def __init__(self, listed: Iterable[tuple[str, str]] = ()) -> None:
+        self._names: dict[str, set[str]] = defaultdict(set)  # by number
+        for number, name in listed:
+            self._add(number, name)
+
+    def add_new(self, recipients: Iterable[Recipient]) -> list[Recipient]:
+        """Add the recipients, and return those who were not listed yet."""
+        named_first = sorted(recipients, key=lambda each: not each.name)
+        return [each for each in named_first if self._add(each.destination, each.name)]
+
+    def _add(self, number: str, name: str) -> bool:
+        known, key = self._names[number], " ".join(sorted(text.tokenize(name)))
+        is_new = key not in known if key else not known
+        known.add(key)
+        return is_new
+
+
 def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:
     """Return the next chunk of the whole site's subscribers, and the id to resume from (None after the last chunk).
 
@@ -146,19 +168,21 @@ def preview_audience(alert: PublicAlert) -> Preview:
     preview = Preview(
         sms_queries.has_gateway(), sms_queries.get_blocking_error(), streets=dict.fromkeys(alert.streets, 0)
     )
-    seen = set(OptOut.objects.values_list("number", flat=True))
+    seen, callees = set(OptOut.objects.values_list("number", flat=True)), Callees()
     after: int | None = 0
     while after is not None:
         recipients, after = load_subscribers(after)
+        to_call = []
         for recipient in recipients:
             if not audience.includes(recipient):
                 preview.dropped += any(area.includes(recipient) for area in audience.earlier_areas[:1])
-            elif (
-                recipient.destination not in seen
-                or get_channel(recipient, has_gateway=preview.has_gateway) == AlertChannel.CALL
-            ):
+            elif get_channel(recipient, has_gateway=preview.has_gateway) == AlertChannel.CALL:
+                to_call.append(recipient)
+            elif recipient.destination not in seen:
                 seen.add(recipient.destination)
                 _count_recipient(preview, audience, recipient)
+        for recipient in callees.add_new(to_call):
+            _count_recipient(preview, audience, recipient)
     return preview
 
 

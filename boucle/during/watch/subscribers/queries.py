@@ -101,10 +101,11 @@ def select_subscribers(territory: Territory, search: str = "") -> QuerySet[Alert
 
 
 def count_reachable(subscribers: QuerySet[AlertSubscriber]) -> tuple[dict[str, int], int]:
-    """Return the number of reachable subscribers by channel, and the number of subscribers who replied STOP."""
+    """Count the distinct numbers, addresses and devices by channel, and the numbers that replied STOP."""
     has_opted_out = Q(channel=AlertChannel.SMS, destination__in=OptOut.objects.values("number"))
-    counts = subscribers.exclude(has_opted_out).order_by().values_list("channel").annotate(Count("pk"))
-    return dict(counts), subscribers.filter(has_opted_out).count()
+    distinct = Count("destination", distinct=True)
+    counts = subscribers.exclude(has_opted_out).order_by().values_list("channel").annotate(distinct)
+    return dict(counts), subscribers.filter(has_opted_out).aggregate(count=distinct)["count"]
 
 
 def annotate_opt_outs(subscribers: QuerySet[AlertSubscriber]) -> QuerySet[AlertSubscriber]:

@@ -158,6 +158,31 @@ def test_the_end_of_an_alert_replaces_what_has_not_left(crew, residents, gateway
     assert "ne la transmettez plus" in read(client, alert, "calls/")
 
 
+def test_the_end_of_an_alert_does_not_repeat_an_order_given_in_its_headline(crew, gateway):
+    subscribe(crew, NEAR)
+    alert = send(crew)
+    alert.texts[0]["headline"] = "Évacuez le quartier"
+    publication.cancel_alert(alert=alert, user=crew.mayor, reason="Décrue")
+    work()
+    [(_number, text)] = gateway.sent
+    assert "vacuez" not in text and "Fin" in text and "Inondation" in text
+
+
+def test_somebody_subscribed_twice_is_counted_and_phoned_once(crew):
+    for name, address in (
+        ("", "1 rue Haute"),
+        ("Odette Essai", "2 rue Basse"),
+        ("ESSAI Odette", ""),
+        ("Jean", "Bourg"),
+    ):
+        subscribe(crew, LANDLINE, AlertChannel.CALL, name=name, address=address)
+    alert = send(crew)
+    work()
+    assert audience.preview_audience(alert).channels["call"] == 2
+    assert [call.subscriber.name for call in alert.calls.all()] == ["Odette Essai", "Jean"]
+    assert queries.count_reachable(AlertSubscriber.objects.all()) == ({"call": 1}, 0)
+
+
 def test_an_expired_alert_is_not_emailed_late(crew):
     subscribe(crew, "resident@example.org", AlertChannel.EMAIL)
     alert = send(crew)

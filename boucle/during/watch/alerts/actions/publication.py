@@ -4,7 +4,7 @@ An update or a cancellation is a new alert that follows the previous one. Every 
 updates of one alert cannot both be approved.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -16,7 +16,8 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
-from boucle.during.watch.alerts import approvers, initial_data, queries
+from boucle.during.watch.alerts import approvers, initial_data, named_shelters, queries
+from boucle.during.watch.alerts.actions import shelter_changes
 from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.enums import (
     CapCertainty,
@@ -113,12 +114,19 @@ def discard_alert(*, alert: PublicAlert, user: User) -> None:
 
 @transaction.atomic
 def approve_alert(
-    *, alert: PublicAlert, user: User, role: str = "", seen: datetime | None = None, override_reason: str = ""
+    *,
+    alert: PublicAlert,
+    user: User,
+    role: str = "",
+    seen: datetime | None = None,
+    override_reason: str = "",
+    accepted_shelter_ids: Collection[int] = (),
 ) -> PublicAlert:
     """Approve a draft alert, which publishes it except in an exercise.
 
     A user who approves their own draft must give an `override_reason`, which is logged. Raises NotAllowedError if that
-    reason is missing, if the draft changed since the page was opened, or if it has expired.
+    reason is missing, if the draft changed since the page was opened, if it has expired, or if it names a full or
+    closed shelter that is not in `accepted_shelter_ids`.
     """
     rules.check_publish(alert.room, user)
     sent = PublicAlert.objects.filter(pk=alert.pk, sent_at__isnull=False).first()
@@ -131,6 +139,7 @@ def approve_alert(
         raise NotAllowedError(_("This alert would be over already. Change its end first."))
     if locked.follows is not None:
         _check_is_latest(locked.follows)
+    _check_shelters(locked, accepted_shelter_ids)
     locked.status = _get_cap_status(locked.room)
     locked.approved_by, locked.sent_at = user, now
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
@@ -149,7 +158,7 @@ def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
     """Publish a standard all-clear (a CAP Cancel) for the alert, without a second approver. `reason` is logged."""
     draft = AlertDraft(
         uid=ids.uuid7(),
-        texts=[initial_data.build_all_clear_text(text) for text in alert.texts],
+        texts=initial_data.build_all_clear_texts(alert),
         begins_at=clock.now(),
         expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
         event=phrases.find_event_code(alert.event),
@@ -202,6 +211,8 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
         is_follow_up=True,
     )
     entries.create_entry(room=alert.room, draft=draft, user=user, role=role)
+    if alert.follows is not None:
+        shelter_changes.settle_questions(alert.follows)
     if alert.type == CapMessageType.ALERT:
         evidence.note_act(situation_id=alert.room_id, act=Act.ALERT, text=draft.text)
 
@@ -277,6 +288,12 @@ def _check_is_latest(followed: PublicAlert) -> None:
         raise NotAllowedError(_("Only an alert that is sent can be updated or ended."))
     if followed.followed_by.filter(sent_at__isnull=False).exists():
         raise NotAllowedError(_("This alert has been updated or ended meanwhile: go on from the latest one."))
+
+
+def _check_shelters(alert: PublicAlert, accepted_ids: Collection[int]) -> None:
+    if names := [each.name for each in named_shelters.list_unavailable(alert) if each.pk not in accepted_ids]:
+        error = _("Not published: this alert names a shelter that is full or closed (%(names)s). Read it again.")
+        raise NotAllowedError(error % {"names": ", ".join(names)})
 
 
 def _check_expiry(draft: AlertDraft, now: datetime) -> None:

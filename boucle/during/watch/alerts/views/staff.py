@@ -8,7 +8,7 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.during.watch.alerts import approvers, display, exports, initial_data, queries
+from boucle.during.watch.alerts import approvers, display, exports, initial_data, named_shelters, queries
 from boucle.during.watch.alerts.actions import publication
 from boucle.during.watch.alerts.forms import AlertForm
 from boucle.during.watch.models import PublicAlert
@@ -104,6 +104,7 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
     }
     if alert.sent_at is None:
         context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)
+        context["unavailable_shelters"] = named_shelters.list_unavailable(alert)
         context["audience"] = None if alert.is_silent else audience.preview_audience(alert)
     else:
         context["delivery"] = subscribers_queries.load_delivery(alert)
@@ -127,8 +128,14 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         raise Http404 from error
 
     def approve() -> None:
-        reason = request.POST.get("override_reason", "")
-        publication.approve_alert(alert=alert, user=ctx.user, role=ctx.role, seen=seen, override_reason=reason)
+        publication.approve_alert(
+            alert=alert,
+            user=ctx.user,
+            role=ctx.role,
+            seen=seen,
+            override_reason=request.POST.get("override_reason", ""),
+            accepted_shelter_ids=[parse_int(each, 0) for each in request.POST.getlist("shelter")],
+        )
 
     published = _("Published on this site. This page shows who is being reached. Boucle sounds no siren.")
     form_actions.run_with_message(

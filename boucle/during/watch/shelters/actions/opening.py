@@ -9,14 +9,11 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.models import Refuge
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch import actions, rules
-from boucle.during.watch.alerts import queries as alerts_queries
-from boucle.during.watch.enums import EntryKind, Priority
-from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import PublicAlert, Room, Shelter
+from boucle.during.watch.alerts.actions import shelter_changes
+from boucle.during.watch.models import Room, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
 from boucle.during.watch.shelters.actions import publication, register
-from boucle.during.watch.subscribers.actions import dispatch
 from boucle.during.watch.workspace.actions import evidence
 from boucle.during.watch.workspace.engine import Act
 from boucle.foundation.accounts.models import User
@@ -123,13 +120,7 @@ def _assign_commune(shelter: Shelter) -> None:
 def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
     publication.sync_fiche(shelter)
     register.log(shelter, text, user, is_published=not is_exercise(shelter.room))
-    for alert in _list_alerts_naming(shelter):
-        dispatch.rewrite_unsent(alert)
-
-
-def _list_alerts_naming(shelter: Shelter) -> list[PublicAlert]:
-    current = [] if is_exercise(shelter.room) else alerts_queries.list_current(shelter.territory)
-    return [alert for alert in current if any(shelter.name in step for step in alert.texts[0]["steps"])]
+    shelter_changes.review_alerts(shelter)
 
 
 @transaction.atomic
@@ -180,22 +171,6 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
     locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
     locked.save()
     _publish_and_log(locked, " ".join(sentences), user)
-    _ask_for_alert_update(locked, user)
-
-
-def _ask_for_alert_update(shelter: Shelter, user: User) -> None:
-    """Log an urgent question, which stays an open item, for each alert in force that names the closed shelter."""
-    for alert in _list_alerts_naming(shelter):
-        if rules.can_publish(alert.room, user):
-            text = _("The alert “%(headline)s” still sends people to %(name)s, which has closed: update it.")
-            draft = entries.EntryDraft(
-                text % {"headline": alert.texts[0]["headline"], "name": shelter.name},
-                kind=EntryKind.QUESTION,
-                priority=Priority.URGENT,
-                due_at=clock.now(),
-                is_follow_up=True,
-            )
-            entries.create_entry(room=alert.room, draft=draft, user=user)
 
 
 @transaction.atomic

@@ -14,7 +14,14 @@ from boucle.during.watch.alerts.display import AlertText
 from boucle.during.watch.enums import AlertChannel, CapMessageType, CapStatus
 from boucle.during.watch.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
 from boucle.during.watch.subscribers import queries
-from boucle.during.watch.subscribers.audience import CHUNK_SIZE, Audience, Recipient, get_channel, load_subscribers
+from boucle.during.watch.subscribers.audience import (
+    CHUNK_SIZE,
+    Audience,
+    Callees,
+    Recipient,
+    get_channel,
+    load_subscribers,
+)
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.messages.enums import Template
@@ -93,6 +100,9 @@ def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[R
     groups: dict[tuple[str, str], list[Recipient]] = defaultdict(list)
     for recipient in recipients:
         groups[get_channel(recipient, has_gateway=has_gateway), recipient.language].append(recipient)
+    _add_calls(
+        alert, [each for (channel, _), group in groups.items() if channel == AlertChannel.CALL for each in group]
+    )
     for (channel, language), group in groups.items():
         text = audience.get_text(language)
         if channel == AlertChannel.SMS:
@@ -108,14 +118,35 @@ def _queue_recipients(alert: PublicAlert, audience: Audience, recipients: list[R
                 (_build_email(alert, text, each) for each in group), ignore_conflicts=True
             )
         elif channel == AlertChannel.PUSH:
-            AlertPush.objects.bulk_create(
-                AlertPush(alert=alert, subscriber_id=each.id, next_at=clock.now()) for each in group
-            )
-        else:
-            AlertCall.objects.bulk_create(
-                (AlertCall(alert=alert, subscriber_id=each.id) for each in group), ignore_conflicts=True
-            )
+            _add_pushes(alert, group)
     wakeup.wake_workers()
+
+
+def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
+    """Put people on the alert's call list, each once, and return how many were added."""
+    count = 0
+    for start in range(0, len(recipients), CHUNK_SIZE):
+        chunk = recipients[start : start + CHUNK_SIZE]
+        listed = AlertSubscriber.objects.filter(
+            destination__in=[each.destination for each in chunk], calls__alert=alert
+        )
+        new = Callees(listed.values_list("destination", "name")).add_new(chunk)
+        AlertCall.objects.bulk_create(
+            (AlertCall(alert=alert, subscriber_id=each.id) for each in new), ignore_conflicts=True
+        )
+        count += len(new)
+    return count
+
+
+def _add_pushes(alert: PublicAlert, recipients: list[Recipient]) -> None:
+    """Queue one notification per device, even if it subscribed in several territories."""
+    ids = {each.destination: each.id for each in recipients}
+    queued = set(alert.pushes.filter(subscriber__destination__in=ids).values_list("subscriber__destination", flat=True))
+    AlertPush.objects.bulk_create(
+        AlertPush(alert=alert, subscriber_id=pk, next_at=clock.now())
+        for device, pk in ids.items()
+        if device not in queued
+    )
 
 
 def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> OutgoingEmail:
@@ -171,17 +202,13 @@ def _update_call_list(alert: PublicAlert) -> int:
     if sms_queries.get_blocking_error():
         is_unreached |= Q(status=Status.QUEUED, created_at__lt=clock.now() - MAX_PENDING)
     unreached = messages.filter(is_unreached).values("number")
-    # Several households may share a number, and each gets its own entry.
     subscribers = AlertSubscriber.objects.filter(destination__in=unreached, confirmed_at__isnull=False)
     unlisted = subscribers.exclude(pk__in=alert.calls.values("subscriber"))
     rows = list(map(Recipient._make, unlisted.values_list(*Recipient._fields)))
-    new = [each.id for each in filter(Audience(alert).includes, rows)] if rows else []
-    AlertCall.objects.bulk_create(
-        (AlertCall(alert=alert, subscriber_id=pk) for pk in new), ignore_conflicts=True, batch_size=CHUNK_SIZE
-    )
+    added = _add_calls(alert, list(filter(Audience(alert).includes, rows))) if rows else 0
     reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED)).values("number")
     needless = alert.calls.filter(is_reached=False, subscriber__destination__in=reached)
-    return len(new) + (needless.delete()[0] if needless.exists() else 0)
+    return added + (needless.delete()[0] if needless.exists() else 0)
 
 
 def stop_expired() -> int:

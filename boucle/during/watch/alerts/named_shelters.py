@@ -1,0 +1,34 @@
+"""Find the full or closed shelters that an alert sends people to."""
+
+from boucle.during.watch.enums import CapMessageType
+from boucle.during.watch.models import PublicAlert, Shelter
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.shelters import queries as shelters_queries
+from boucle.foundation.core.text import tokenize
+
+
+def list_unavailable(alert: PublicAlert) -> list[Shelter]:
+    return [each for each in list_named(alert) if each.closed_at or each.is_full]
+
+
+def list_named(alert: PublicAlert) -> list[Shelter]:
+    """Return the shelters whose name is in the alert, ignoring case, accents and punctuation."""
+    if alert.type == CapMessageType.CANCEL:
+        return []
+    room = alert.room
+    shelters = (
+        room.shelters.all() if is_exercise(room) else shelters_queries.select_real_shelters(room.situation.territory)
+    )
+    parts = (part for text in alert.texts for part in (text["headline"], *text["steps"], text.get("description", "")))
+    words, named = "|".join(map(_normalize, parts)), []
+    # Each match is consumed, so that "Gymnase Nord" is not also read as "Gymnase", nor an open shelter as an old one.
+    for shelter in sorted(shelters, key=lambda each: (-len(_normalize(each.name)), bool(each.closed_at), -each.pk)):
+        name = _normalize(shelter.name)
+        if name.strip() and name in words:
+            named.append(shelter)
+            words = words.replace(name, " | ")
+    return named
+
+
+def _normalize(text: str) -> str:
+    return f" {' '.join(tokenize(text))} "
