@@ -23,7 +23,7 @@ from benchmarks import ground, lists, web
 BOARDS = 50
 SHELTERS, HOUSEHOLDS, HOUSEHOLD_SIZE = 20, 125, 2  # 5,000 people
 WRITE_INTERVALS = (4.0, 0.5)  # seconds: separate changes, then a burst
-POLL_INTERVAL, RELOAD_PAUSE = 0.5, 2.0  # seconds, as in the page's scripts
+POLL_INTERVAL, RELOAD_PAUSE = 0.5, 1.0  # seconds, as in the page's scripts
 DRAIN_SECONDS = 6  # for the last change to arrive
 MAX_P99_MS = 1000  # for a change to reach a board
 MAX_BURST_P99_MS = 5000  # for the whole board, during a burst

@@ -53,7 +53,7 @@ def start_and_protect(page):
     page.get_by_label("Numéro de la commune").fill("04 65 71 00 00")
     press(page, "Déclencher et rappeler")
     page.get_by_label("Nouvelle entrée").fill("Le quai est sous l’eau")
-    press(page, "Enregistrer")
+    page.get_by_label("Nouvelle entrée").press("Enter")
     press(page, "Gymnase Léo-Lagrange")
     follow(page, "Carte opérationnelle")
     page.locator("#zone-form [name=kind]").first.check()
@@ -67,8 +67,17 @@ def start_and_protect(page):
     page.locator("[name=approve]").click()
 
 
-def call_report_and_debrief(page):
+def take_an_urgent_call(page):
     follow(page, "Vue d’ensemble")
+    page.get_by_text("Saisir un appel").click()
+    page.locator(".quick-call textarea").fill("Ma mère est coincée dans la cave, l’eau monte")
+    page.locator(".quick-call button").first.click()
+    follow(page, "Vue d’ensemble")
+    for name in ("Ma mère est coincée", "Alerte en cours", "cellule disponibles", "Alerter la population"):
+        expect(page.get_by_role("link", name=name).first).to_be_in_viewport(ratio=1)
+
+
+def call_report_and_debrief(page):
     press(page, "Appeler les personnes vulnérables")
     press(page, "Tout va bien")
     follow(page, "Vue d’ensemble")
@@ -97,6 +106,7 @@ def test_the_night_takes_few_screens_and_residents_get_help_on_the_first(browser
             for name in ("J’ai besoin d’aide", "Lieux ouverts", "Signaler un problème", "04 65 71 00 00"):
                 expect(resident.get_by_role("link", name=name).first).to_be_in_viewport(ratio=1)
             expect(resident.locator(".shelter")).to_contain_text("Gymnase Léo-Lagrange")
+        take_an_urgent_call(page)
         call_report_and_debrief(page)
         expect(page.get_by_text("Le gymnase a ouvert en dix minutes.").first).to_be_visible()
     assert len(screens) + 1 <= MAX_SCREENS, screens  # the closing page has two steps

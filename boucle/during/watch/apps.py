@@ -41,10 +41,21 @@ class WatchConfig(AppConfig):
         task_changed.connect(workspace_tasks.cancel_unsent_if_refused)
         task_ended.connect(workspace_tasks.notify_cancellation)
         action_recorded.connect(receivers.log_action)
+        _register_overview_updates()
         _register_background_tasks()
         _register_source_tasks()
         _register_escalation_tasks()
         _register_alert_sending()
+
+
+def _register_overview_updates() -> None:
+    from django.db.models.signals import post_save
+
+    from boucle.during.exchange.models import Callee, Need
+    from boucle.during.watch.board import actions
+
+    post_save.connect(actions.announce_need, sender=Need)
+    post_save.connect(actions.announce_callee, sender=Callee)
 
 
 def _register_background_tasks() -> None:

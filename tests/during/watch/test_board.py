@@ -6,6 +6,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from boucle.during.watch.actions import take_seat
 from boucle.during.watch.enums import EntryKind, Origin, Topic, VerificationLevel
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
@@ -16,7 +17,7 @@ from boucle.foundation.core import clock, fragment_cache
 from boucle.foundation.lifecycle.rules import ForbiddenError
 from boucle.foundation.live import queries as live_queries
 from tests import scenes
-from tests.factories import watch
+from tests.factories import exchange, watch
 from tests.factories.watch import Crew
 
 
@@ -98,6 +99,21 @@ def test_walls_share_one_rendering_until_it_expires(client: Client, crew: Crew, 
             assert client.get(reverse("watch:board", args=[crew.room.pk]) + "?part=1").content.decode() == first
     with clock.freeze(clock.now() + timedelta(seconds=fragment_cache.MAX_AGE_SECONDS)):
         assert "Cave inondée" in read_board(client, crew, "?part=1")
+
+
+def test_a_request_for_help_is_announced_to_open_overviews(crew: Crew, django_capture_on_commit_callbacks) -> None:
+    before = live_queries.get_last_event_number(crew.room.channel)
+    with django_capture_on_commit_callbacks(execute=True):
+        exchange.need(crew.room.situation.territory)
+    assert live_queries.get_last_event_number(crew.room.channel) > before
+
+
+def test_a_role_is_taken_over_without_leaving_the_overview(client: Client, crew: Crew) -> None:
+    seat = take_seat(room=crew.room, user=crew.press, role="Standard")
+    url = reverse("watch:handover", args=[crew.room.pk]) + "?back=overview"
+    assert url in read_board(client, crew)
+    assert client.post(url, {"place": "Standard", "seat": seat.pk}).url == reverse("watch:board", args=[crew.room.pk])
+    assert crew.room.seats.get(role="Standard", until=None) != seat
 
 
 def test_a_room_is_closed_to_others(client: Client, crew: Crew) -> None:

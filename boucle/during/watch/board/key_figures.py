@@ -64,6 +64,8 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     shelters = list(shelters_queries.select_shelters(room).filter(Q(closed_at=None) | Q(occupancy__gt=0)))
     capacities = [each.capacity or 0 for each in shelters if each.closed_at is None]
     present, url = sum(each.occupancy for each in shelters), reverse("watch:shelters", args=[room.pk])
+    if len(shelters) == 1:
+        url = reverse("watch:shelter", args=[shelters[0].room_id, shelters[0].pk])
     total = sum(capacities) if capacities and all(capacities) else None
     return [KeyFigure(present, total, _("people checked in at shelters"), url)] if shelters else []
 

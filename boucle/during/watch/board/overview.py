@@ -1,16 +1,17 @@
-"""Dashboard data: changes in the last hour, the latest log entries, the next report."""
+"""Dashboard data: changes in the last hour, the latest log entries, alerts in force, the next report."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Count, QuerySet
+from django.db.models import Count, Exists, QuerySet
 from django.urls import reverse
 from django.utils.translation import ngettext
 
-from boucle.during.watch.enums import VerificationLevel
-from boucle.during.watch.models import Check, LogEntry, Room
+from boucle.during.watch.alerts.queries import SENT_SUCCESSORS
+from boucle.during.watch.enums import CapMessageType, VerificationLevel
+from boucle.during.watch.models import Check, LogEntry, PublicAlert, Room
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
@@ -61,6 +62,11 @@ def list_changes(room: Room) -> list[Change]:
 
 def list_latest_entries(room: Room) -> QuerySet[LogEntry]:
     return room.entries.filter(strike=None).order_by("-number")[:MAX_ENTRIES]
+
+
+def list_alerts_in_force(room: Room) -> QuerySet[PublicAlert]:
+    current = room.alerts.filter(~Exists(SENT_SUCCESSORS), sent_at__isnull=False, expires_at__gt=clock.now())
+    return current.exclude(type=CapMessageType.CANCEL)
 
 
 def get_next_report_time(room: Room) -> datetime | None:

@@ -10,14 +10,18 @@ from django.views.decorators.http import require_safe
 
 from boucle.during.watch import queries
 from boucle.during.watch.board import key_figures, overview, places
+from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.open_items.queries import list_open_items
 from boucle.during.watch.open_items.views import build_real_crisis_warning
 from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.signals.forms import CallForm
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.during.watch.sources.gauges import queries as gauges_queries
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, fragment_cache, ids
+
+MAX_EMERGENCIES_ON_TOP = 2  # what a phone's first screen holds
 
 
 @require_safe
@@ -33,20 +37,28 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         if is_exercise(room):  # depends on the reader's rights, so it is not in the shared part
             html = render_to_string("watch/open_items/real_crisis.html", build_real_crisis_warning(ctx.user)) + html
         return HttpResponse(html)
-    shortcuts = {"entry_key": ids.uuid7(), "first_steps": key_figures.get_first_steps(room)}
+    call_form = CallForm()
+    del call_form.fields["text"].widget.attrs["autofocus"]
+    shortcuts = {
+        "entry_key": ids.uuid7(),
+        "call_form": call_form,
+        "first_steps": key_figures.get_first_steps(room),
+        "seat_places": [each for each in handover_queries.list_role_seats(room) if each.seats != [ctx.seat]],
+    }
     return render_room(request, ctx, "watch/board/board.html", _build_context(ctx) | shortcuts)
 
 
 def _render_live_fragment(ctx: RoomContext) -> str:
     """Render the part that all readers share: whoever may enter a room sees every theme of its territory."""
     context = {**_build_context(ctx), "page_date": clock.now(), "after": ctx.last_event_id}
-    return render_to_string("watch/board/live.html", context)
+    return render_to_string("watch/board/fragment.html", context)
 
 
 def _build_context(ctx: RoomContext) -> dict[str, Any]:
     room = ctx.room
     territory = room.situation.territory
     shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
+    groups = list_open_items(situation=room.situation)
     return {
         "room": room,
         "warnings": sources_queries.list_alerts_in_force(territory),
@@ -55,7 +67,11 @@ def _build_context(ctx: RoomContext) -> dict[str, Any]:
         "seats": queries.list_seats(room),
         "figures": key_figures.list_key_figures(room),
         "changes": overview.list_changes(room),
-        "groups": list_open_items(situation=room.situation),
+        "groups": groups,
+        "open_count": sum(group.count for group in groups),
+        "urgent_count": sum(group.urgent_count for group in groups),
+        "emergencies": [item for group in groups for item in group.items if item.is_urgent][:MAX_EMERGENCIES_ON_TOP],
+        "alerts": overview.list_alerts_in_force(room),
         "is_exercise": queries.is_exercise(room),
         "lines": list(overview.list_latest_entries(room)),
         "next_report": overview.get_next_report_time(room),

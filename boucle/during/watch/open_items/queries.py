@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from itertools import compress
 from typing import Any
 from urllib.parse import urlencode
 
@@ -21,6 +22,7 @@ from boucle.during.watch.subscribers import open_items as subscribers_open_items
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
+from boucle.foundation.core.counts import exist_together
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -101,13 +103,12 @@ def list_open_items(
     if territory_ids == []:
         return []
     found = []
-    for source in _list_sources():
-        if kind in ("", source.kind):
-            rows = _select_rows(source, situation, territory_ids)
-            counts = _count_rows(rows, source, situation)
-            if counts["all"]:
-                shown = rows[offset : offset + max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))]
-                found.append((source, counts, [source.build(row) for row in shown]))
+    for source in _list_nonempty_sources(kind):
+        rows = _select_rows(source, situation, territory_ids)
+        counts = _count_rows(rows, source, situation)
+        if counts["all"]:
+            shown = rows[offset : offset + max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))]
+            found.append((source, counts, [source.build(row) for row in shown]))
     escalations = _load_escalations([item for _source, _counts, items in found for item in items])
     groups = [
         ItemGroup(
@@ -124,6 +125,14 @@ def list_open_items(
         for source, counts, items in found
     ]
     return sorted(groups, key=lambda group: not group.urgent_count)
+
+
+def _list_nonempty_sources(kind: str) -> list[ItemSource]:
+    """Skip the kinds that have no item on the whole site: most have none, and counting one takes milliseconds."""
+    candidates = _list_sources()
+    if kind:
+        return [source for source in candidates if source.kind == kind]
+    return list(compress(candidates, exist_together([source.rows for source in candidates])))
 
 
 def _count_rows(rows: QuerySet[Any], source: ItemSource, situation: Situation | None) -> dict[str, int]:

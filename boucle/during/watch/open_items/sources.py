@@ -147,12 +147,12 @@ def _build_log_entry_source() -> ItemSource:
 
 
 def _build_log_entry_item(entry: LogEntry) -> OpenItem:
-    # The only questions without an author are alert renewal reminders. Notify staff before their deadline.
-    is_renewal = entry.written_by_id is None and entry.kind == EntryKind.QUESTION
+    # The only questions without an author are about alerts in force. Notify staff before their deadline.
+    is_about_alert = entry.written_by_id is None and entry.kind == EntryKind.QUESTION
     return OpenItem(
         key=f"log_entry:{entry.pk}",
         title=Truncator(entry.text).chars(MAX_TITLE),
-        status=_("expiry of a public alert, to renew or confirm") if is_renewal else entry.get_kind_display(),
+        status=_("public alert to update, renew or end") if is_about_alert else entry.get_kind_display(),
         url=reverse("watch:line", args=[entry.room_id, entry.number]),
         territory_id=entry.room.situation.territory_id,
         situation_id=entry.room_id,
@@ -160,5 +160,5 @@ def _build_log_entry_item(entry: LogEntry) -> OpenItem:
         due_at=entry.due_at,
         is_urgent=entry.priority == Priority.URGENT,
         owner=entry.role,
-        unattended_since=if_past(entry.due_at) or (entry.written_at if is_renewal else None),
+        unattended_since=if_past(entry.due_at) or (entry.written_at if is_about_alert else None),
     )

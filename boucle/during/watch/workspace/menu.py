@@ -165,7 +165,8 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
         ]
         if links:
             is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
-            menu.append(NavLink(section.label, links[0].url, is_current, count, links if links[1:] else ()))
+            children = [link for link in links if link.label != section.label] if links[1:] else []
+            menu.append(NavLink(section.label, links[0].url, is_current, count, children))
     return Workspace(situation, menu)
 
 

@@ -18,7 +18,7 @@ def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     inside = get_room_context(request, number)
     if request.method == "POST":
         _handle_takeover(request, inside)
-        return redirect("watch:handover", number)
+        return redirect("watch:board" if request.GET.get("back") == "overview" else "watch:handover", number)
     places = queries.list_role_seats(inside.room)
     context = {"handover": queries.load_handover(inside.room), "places": places}
     return render_room(request, inside, "watch/handover/handover.html", context)

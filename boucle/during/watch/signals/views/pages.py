@@ -149,7 +149,7 @@ def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
     if form_actions.run_form_action(form, write):
         signal = Signal.objects.get(pk=created[0].signal_id)
         messages.success(request, _format_call_feedback(signal))
-        return redirect("watch:call", number)
+        return redirect("watch:board" if request.GET.get("back") == "overview" else "watch:call", number)
     latest = inside.room.messages.filter(origin__in=(Origin.PHONE, Origin.FIELD)).select_related("signal")
     context = {"form": form, "latest": latest.defer("photo").order_by("-id")[:5]}
     return render_room(request, inside, "watch/signals/call.html", context, status=form_actions.get_form_status(form))

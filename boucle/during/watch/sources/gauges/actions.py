@@ -7,6 +7,7 @@ from django.db import transaction
 from django.db.models import Max
 
 from boucle.before.plans.triggers import actions as triggers_actions
+from boucle.during.watch.board import actions as board_actions
 from boucle.during.watch.enums import SourceType
 from boucle.during.watch.models import GaugeReading, Source
 from boucle.during.watch.sources.gauges import queries
@@ -34,6 +35,8 @@ def save_heights(*, source: Source, heights: Mapping[datetime, int]) -> str:
     GaugeReading.objects.bulk_create(
         readings, update_conflicts=True, unique_fields=["source", "measured_at"], update_fields=["height_mm"]
     )
+    if readings:
+        board_actions.announce_change(lambda: source.territory_id)
     return "" if any(now - each.measured_at <= queries.MAX_AGE for each in readings) else "outdated"
 
 

@@ -2,7 +2,7 @@
 "use strict";
 (() => {
   const board = document.querySelector("#board");
-  const PAUSE = 2000; // milliseconds between reloads while events keep coming
+  const PAUSE = 1000; // milliseconds between reloads while events keep coming
   const MOST = 12, LONGEST = 160;
   let heard = []; // lines that the next answer may not have yet
   let timer = 0;
@@ -23,7 +23,10 @@
     if (told.what === "strike") heard = heard.filter(line => line.number !== told.number);
     if (!timer) catchUp();
   });
-  board.addEventListener("live:refreshed", () => heard.forEach(showLine));
+  board.addEventListener("live:refreshed", () => {
+    document.querySelector("#state").replaceChildren(board.querySelector("#next-state").content);
+    heard.forEach(showLine);
+  });
 
   function showLine(line) {
     const list = board.querySelector("#latest");

@@ -1,0 +1,34 @@
+"""Tell open overviews about the changes that write nothing to the log."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.db import transaction
+
+from boucle.during.exchange.models import Callee, Need
+from boucle.during.watch.models import Room
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.territories.queries import match_containing, match_within
+
+
+def announce_need(*, instance: Need, **kwargs: Any) -> None:
+    announce_change(lambda: instance.contribution.territory_id)
+
+
+def announce_callee(*, instance: Callee, **kwargs: Any) -> None:
+    announce_change(lambda: instance.campaign.territory_id)
+
+
+def announce_change(get_territory_id: Callable[[], int]) -> None:
+    """Refresh the overviews of the running crises that overlap a territory.
+
+    It waits for the commit, so that it holds no lock and can neither delay nor fail a request for help.
+    """
+
+    def broadcast() -> None:
+        territory_id, path = get_territory_id(), "situation__territory"
+        overlaps = match_containing(territory_id, path) | match_within([territory_id], path)
+        for room in Room.objects.filter(overlaps, situation__closed_at=None):
+            live_actions.broadcast(room.channel, what="overview")
+
+    transaction.on_commit(broadcast, robust=True)
