@@ -100,16 +100,20 @@ class Impact:
         )
 
     @cached_property
-    def subscribers(self) -> Group[int]:
+    def subscribers(self) -> Group[str]:
+        """Return each number, email address or device once: it is inside if any of its addresses is."""
         related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
         rows = AlertSubscriber.objects.filter(related, confirmed_at__isnull=False).order_by()
-        verdicts: list[tuple[int, bool | None]] = []
+        verdicts: list[tuple[str, bool | None]] = []
         if self.is_drawn and self.area is not None and not self.is_outage:  # faster to test all points at once
-            ids, lons, lats = np.array(list(rows.exclude(lat=None).values_list("pk", "lon", "lat"))).reshape(-1, 3).T
-            verdicts += zip(ids.astype(int).tolist(), shapely.contains_xy(self.area, lons, lats).tolist(), strict=True)
+            located = list(rows.exclude(lat=None).values_list("destination", "lon", "lat"))
+            are_inside = shapely.contains_xy(self.area, np.array([row[1:] for row in located]).reshape(-1, 2)).tolist()
+            verdicts += zip((row[0] for row in located), are_inside, strict=True)
             rows = rows.filter(lat=None)
-        rest = rows.values_list("pk", "address", "territory", "lat", "lon")
-        return _split(verdicts + [(row[0], self._test(*row[1:])) for row in rest])
+        rest = rows.values_list("destination", "address", "territory", "lat", "lon")
+        verdicts += [(row[0], self._test(*row[1:])) for row in rest]
+        inside_last = sorted(verdicts, key=lambda each: (False, None, True).index(each[1]))
+        return _split(dict(inside_last).items())
 
     @cached_property
     def _locator(self) -> address_base.Locator:
