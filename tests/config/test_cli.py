@@ -1,6 +1,7 @@
 """The `boucle` command: its error output."""
 
 import os
+import signal
 import subprocess
 import sys
 from importlib import metadata
@@ -8,7 +9,9 @@ from pathlib import Path
 
 import pytest
 from django.core.management import BaseCommand
+from pytest_django import Settings
 
+from boucle.foundation.running.backups import archive
 from config import cli
 from config.translations import insert_no_break_spaces
 
@@ -37,6 +40,25 @@ def test_django_errors_are_passed_through(monkeypatch: pytest.MonkeyPatch, capsy
     monkeypatch.setattr("sys.argv", ["boucle", "help", "--commands"])
     cli.main()
     assert "undelivered" in capsys.readouterr().out.splitlines()
+
+
+def test_a_restore_stopped_by_sigterm_leaves_no_copy_of_secrets(
+    monkeypatch: pytest.MonkeyPatch, settings: Settings, tmp_path: Path
+) -> None:
+    def extract_then_stop(source: Path, folder: Path) -> None:
+        (folder / archive.KEY_FILE).write_text("secret")
+        assert callable(signal.getsignal(signal.SIGTERM))  # or the signal would end the test run
+        signal.raise_signal(signal.SIGTERM)
+
+    settings.DATA = tmp_path
+    monkeypatch.setattr(archive, "extract_and_verify", extract_then_stop)
+    handlers = {each: signal.signal(each, signal.SIG_DFL) for each in (signal.SIGTERM, signal.SIGHUP)}
+    try:
+        assert get_exit_code(monkeypatch, "restore", "backup.tar.gz", "--yes") == 128 + signal.SIGTERM
+    finally:
+        for each, handler in handlers.items():
+            signal.signal(each, handler)
+    assert not list(tmp_path.iterdir())
 
 
 def test_a_non_numeric_setting_is_reported_by_name(tmp_path: Path) -> None:
