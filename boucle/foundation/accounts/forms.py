@@ -30,7 +30,7 @@ class ProfileForm(PhoneForm):
     field_order = ("name", "phone")
     name = forms.CharField(
         label=_("Name shown to your colleagues"),
-        help_text=_("Your name, or your duty: “Transport referent, Bron”. The public never sees it."),
+        help_text=_("Your first name and surname. The public never sees them."),
         max_length=80,
         error_messages={"required": _("Write the name under which your colleagues know you.")},
         widget=forms.TextInput(attrs={"autocomplete": "name"}),
@@ -141,6 +141,9 @@ class InviteForm(PhoneForm, RightsForm):
     def __init__(self, *args: Any, user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         self.user = user
+        rights = self.fields["rights"]
+        rights.required, rights.initial = False, []
+        rights.help_text = _("Nothing ticked: a coordinator gets all your rights, and a referent the first two.")
 
     def clean_territory(self) -> Territory:
         query = text.clean_line(self.cleaned_data["territory"])
@@ -169,11 +172,13 @@ class InviteForm(PhoneForm, RightsForm):
 
     def build_offer(self) -> rules.ScopeOffer:
         data = self.cleaned_data
+        usual = Right if data["post"] == Post.COORDINATOR else (Right.SEE, Right.DECIDE)
+        held = (each for each in usual if rules.can(self.user, each, territory_id=data["territory"].pk, theme_id=None))
         return rules.ScopeOffer(
             data["territory"],
             data["theme"],
             Post(data["post"]),
-            frozenset(data["rights"]),
+            frozenset(data["rights"] or held),
             data["is_deputy"],
         )
 

@@ -42,6 +42,13 @@ def invite(client: Client, **changes: object) -> tuple[int, str]:
     return answer.status_code, answer.content.decode()
 
 
+@pytest.mark.parametrize(("post", "has_every_right"), [("coordinator", True), ("referent", False)])
+def test_rights_left_unticked_follow_the_post(metropole: Territory, post: str, has_every_right: bool) -> None:
+    invite(signed_in(accounts.coordinator(metropole)), post=post, rights=[])
+    rights = Invitation.objects.values_list("can_see", "can_decide", "can_edit", "can_export").get()
+    assert rights == (True, True, has_every_right, has_every_right)
+
+
 def link_in(text: str) -> str:
     found = re.search(r"http://\S+(/account/invitation/\S+)", text)
     assert found

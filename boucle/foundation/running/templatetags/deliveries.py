@@ -13,6 +13,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
+from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
@@ -22,10 +23,18 @@ QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
 
 
 @register.inclusion_tag("running/mail_outage.html")
-def mail_outage() -> dict[str, bool]:
-    """Show a warning if emails are delayed, because the mail server is down or the worker is behind."""
+def mail_outage(otherwise: str = "") -> dict[str, object]:
+    """Show a warning if emails are delayed or no mail server is set up, and else the notice `otherwise`."""
     stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
-    return {"is_down": OutgoingEmail.objects.filter(stuck).exists()}
+    return {"is_down": OutgoingEmail.objects.filter(stuck).exists() or _lacks_mail_server(), "otherwise": otherwise}
+
+
+def _lacks_mail_server() -> bool:
+    """Return whether the mail server is still the default one, and has never accepted an email."""
+    if settings.WAITING_MAIL != QUEUE_BACKEND or settings.EMAIL_HOST != "localhost":
+        return False
+    is_chosen = stored_settings.is_locked("BOUCLE_SMTP_HOST") or "BOUCLE_SMTP_HOST" in stored_settings.load()
+    return not is_chosen and not OutgoingEmail.objects.exclude(sent_at=None).exists()
 
 
 @register.inclusion_tag("running/sms_outage.html")
@@ -38,17 +47,17 @@ def sms_outage() -> dict[str, object]:
 def invitation_deliveries(
     invitations: Iterable[Invitation], user: User
 ) -> list[tuple[Invitation, OutgoingEmail | None, str]]:
-    """List each invitation with its email and, if that email failed, a link that the inviter can pass on."""
+    """List each invitation with its email and, if that email cannot leave, a link that the inviter can pass on."""
     addresses = [invitation.email for invitation in invitations]
     queued = list(
         OutgoingEmail.objects.filter(template=Template.PRERENDERED, contact__email__in=addresses).select_related(
             "contact"
         )
     )
-    rows = []
+    rows, lacks_server = [], _lacks_mail_server()
     for invitation in invitations:
         email = _find_invitation_email(invitation, queued)
-        has_failed = email is None or email.delivery_state == DeliveryState.FAILED
+        has_failed = lacks_server or email is None or email.delivery_state == DeliveryState.FAILED
         link = (
             accounts_queries.build_fallback_link(invitation)
             if has_failed and invitation.invited_by_id == user.pk
