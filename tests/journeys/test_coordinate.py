@@ -92,7 +92,7 @@ def close(page: Page, place: Territory, made: Situation) -> None:
     page.get_by_role("button", name="Voir le récapitulatif").click()
     expect(page.locator(".counts")).to_contain_text("fiches archivées")
     assert not Situation.objects.get(pk=made.pk).is_closed
-    page.get_by_role("button", name="Clore la situation").click()
+    page.get_by_role("button", name="Clôturer la situation").click()
     page.get_by_role("link", name="Site public").click()
     expect(page.get_by_role("heading", level=1)).to_have_text(made.name)
     expect(page.locator(".lede")).to_contain_text("close et archivée")

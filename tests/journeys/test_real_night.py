@@ -85,7 +85,7 @@ def call_report_and_debrief(page):
     page.locator("main textarea").first.fill("La crue est étale.")
     page.locator("button[value=ready]").click()
     press(page, "Signer")
-    follow(page, "Vue d’ensemble", "Fin de crise")
+    follow(page, "Vue d’ensemble", "Clôture")
     press(page, "Voir le récapitulatif")
     page.locator("button[value=close]").click()
     expect(page.get_by_label("Que s’est-il passé")).to_have_value("La crue est étale.")

@@ -56,7 +56,7 @@ class MemberField(forms.EmailField):
 class PlanForm(forms.Form):
     name = LineField(
         label=pgettext_lazy("plan", "Name"),
-        help_text=gettext_lazy("As people say it: “Plan communal de sauvegarde de Bron”."),
+        help_text=gettext_lazy("Its official title, followed by the name of the commune."),
         max_length=120,
         error_messages={"required": gettext_lazy("Give the plan a name.")},
     )

@@ -100,7 +100,7 @@ class SettingsForm(forms.Form):
 class IdentityForm(SettingsForm):
     extra_fields = ("logo", "removes_logo")
 
-    name = _line(gettext_lazy("Name of the site"), gettext_lazy("For example: Ville de Bron."), max_length=40)
+    name = _line(gettext_lazy("Name of the site"), gettext_lazy("Usually the name of the commune."), max_length=40)
     logo = ImageField(
         label=gettext_lazy("Logo"), help_text=gettext_lazy("PNG or JPEG."), required=False, max_side=LOGO_PIXELS
     )
@@ -177,7 +177,7 @@ class EmailForm(SettingsForm):
     smtp_user = _line(gettext_lazy("User name"), gettext_lazy("Usually the full email address."))
     smtp_password = SecretField(label=gettext_lazy("Password of the mailbox"))
     mail_from = _line(
-        gettext_lazy("Sender"), gettext_lazy("An email address, or: Mairie de Bron <crise@bron.fr>"), required=True
+        gettext_lazy("Sender"), gettext_lazy("An email address, or: Name of the commune <address>"), required=True
     )
 
     def clean_mail_from(self) -> str:

@@ -155,7 +155,7 @@ def test_a_member_with_only_a_landline_is_to_be_phoned_rather_than_silent(gatewa
         [source] = open_items.list_item_sources()
         assert [source.build(row).status[:9] for row in source.rows] == ["à appeler"]
         page = get_board(activation).text
-    assert "aucun SMS n’a pu être envoyé" in page and "sans réponse depuis" not in page
+    assert "non prévenu par SMS" in page and "sans réponse depuis" not in page
 
 
 def test_a_bare_ok_after_another_sms_does_not_answer_the_call_out(gateway):

@@ -1,5 +1,6 @@
 """The interview that drafts a plan, the review of its model text, and action cards as tasks."""
 
+import re
 from collections import Counter
 from datetime import timedelta
 from typing import Any
@@ -121,8 +122,9 @@ def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
         sections = content.load_plan_content(pcs, is_staff=True).sections
         return sum("non relu" in parts.build_section_part(placed).marks for placed in sections)
 
-    assert set(get_verdicts(pcs).values()) == {"missing"} and count_printed_marks() == pcs.sections.count()
-    assert "en attente de relecture" in coverage.list_coverage(pcs)[0].figure.headline
+    assert (
+        set(get_verdicts(pcs).values()) == {"unreviewed", "missing"} and count_printed_marks() == pcs.sections.count()
+    )
     whole = content.load_plan_content(pcs, is_staff=True)
     assert "non relu" in documents.build_pack_document(whole, packs.build_pack(whole, "Maire")).state
     review(pcs, "Moyens matériels", seen="99")
@@ -137,6 +139,20 @@ def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
         "partial",
     ]
     assert count_printed_marks() == pcs.sections.count() - 2
+
+
+def test_coverage_figures_agree_and_add_up_in_the_headline_the_table_and_each_chapter(pcs: Plan) -> None:
+    def read(label: str) -> tuple[list[int], int]:
+        covered, total, *others = map(int, re.findall(r"\d+", label))
+        return [each for each in (covered, *others) if each], total
+
+    pcs.sections.filter(content="cards").update(reviewed_on=clock.today() - timedelta(days=400))
+    pcs.sections.filter(content__in=["means", "directory"]).update(reviewed_on=clock.today())
+    found = coverage.list_coverage(pcs)[0]
+    assert all(found.counts.values())
+    labels = [*(chapter.label for chapter in found.chapters), found.figure.headline]
+    for label, (_title, *cells) in zip(labels, found.figure.table.rows, strict=True):
+        assert read(label) == ([each for each in cells if each], sum(cells))
 
 
 def test_an_approved_private_section_dates_the_print_and_falls_due_for_review(pcs: Plan) -> None:
@@ -161,6 +177,19 @@ def test_a_drafted_scenario_gives_tasks_that_the_workspace_recognises(pcs: Plan)
     assert acts == dict.fromkeys(workspace_engine.Act, 1)
     assert {trigger.phenomenon for trigger in activation.scenario.triggers.all()} == {"rain", "flood"}
     assert activation.recipients.get(contact__name="Anne Roy").roles == ["Maire", "Soutien à la population"]
+
+
+def test_the_printed_call_order_lists_each_person_once_and_names_missing_numbers(pcs: Plan) -> None:
+    whole = content.load_plan_content(pcs, is_staff=True)
+    (directory,) = (each for each in parts.list_all_entry_blocks(whole.sections) if each.kind == "directory")
+    assert [(each.rank, each.function.count("·") + 1) for each in directory.chain] == [("1", 2), ("2", 4)]
+    assert directory.others[-1].phones == ("Numéro non renseigné",)
+
+
+def test_a_model_alert_has_translations_until_it_is_edited(pcs: Plan) -> None:
+    for text in Message.objects.values_list("text", flat=True):
+        assert set(model_text.translate_alert(text)) == {"nl", "de", "en"}
+        assert not model_text.translate_alert(f"{text} Partez.")
 
 
 def test_editing_a_card_changes_the_tasks_of_its_scenarios(pcs: Plan) -> None:
@@ -196,6 +225,7 @@ def import_old_plan(place: Territory, user: User) -> Plan:
     chapters = [
         Chapter(name, blocks=[Table([row.split("|") for row in rows.split(";")])]) for name, rows in tables.items()
     ]
+    chapters += [Chapter("Poste de commandement"), Chapter("Feux de forêt")]
     original = add_attachment(plan=None, user=user, name="pcs.docx", content=b"original")
     return import_plan(
         territory=place, user=user, name="PCS", original=original, preview=Preview(chapters, []), contents=list(tables)
@@ -208,7 +238,7 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None
     dates = {"invited_at": now, "expires_at": now + timedelta(days=1)}
     Invitation.objects.create(territory=place, email="luc@exemple.fr", phone="0639980002", invited_by=user, **dates)
     assert "Compléter le plan" in client.get(f"/plans/{plan.slug}/").text
-    typed, pages, fields = {"risks": {"hazards": ["heat"]}, "places": {"meeting": "Mairie"}}, "", set()
+    typed, pages, fields = {"risks": {"hazards": ["heat"]}, "contacts": {"vulnerable": "12"}}, "", set()
     for step in ("risks", "team", "roles", "places", "equipment", "contacts"):
         page = client.get(f"/t/{place.slug}/plans/interview/")
         defaults = {field.name: field.value() for field in page.context["form"] if field.value()}
@@ -216,6 +246,10 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None
         response = answer(client, place, step, **defaults | typed.get(step, {}))
     assert response["Location"] == f"/plans/{plan.slug}/" and Plan.objects.count() == 2
     assert "Gymnase" in pages and fields & {"stock1", "stock2", "power", "water"} == {"stock1", "water"}
+    command = plan.sections.get(parent__contribution__title="Poste de commandement")
+    assert "voir « Poste de commandement »" in command.contribution.text
+    assert not plan.sections.filter(staff_texts__isnull=False).exists()  # no table is kept twice
+    assert "Aucun contenu" not in client.get(f"/s/{command.parent.contribution.reference}/").text
     assert plan.regimes.get().code == "pcs" and plan.scenarios.count() == 2
     assert plan.sections.filter(content__in=["directory", "refuges", "means"]).count() == 3
     assert sorted(Refuge.objects.values_list("name", "is_open")) == [("Gymnase", False), ("Gymnase", True)]

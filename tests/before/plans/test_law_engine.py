@@ -65,8 +65,8 @@ def test_a_point_has_the_verdict_of_its_best_answer(answers: list[Answer], verdi
 def test_points_are_counted_by_verdict() -> None:
     answers = [whole(), Answer("b", "s", False), Answer("c", "s", True, PAST), Answer("elsewhere", "s", True)]
     found = engine.evaluate_checklist(checklist("a", "b", "c", "d", "e"), answers, TODAY)
-    assert found.counts == {Verdict.COVERED: 1, Verdict.PARTIAL: 1, Verdict.LATE: 1, Verdict.MISSING: 2}
-    assert [found.chapters[0].count(verdict) for verdict in Verdict] == [1, 1, 1, 2]
+    assert found.counts == {"covered": 1, "partial": 1, "late": 1, "unreviewed": 0, "missing": 2}
+    assert [found.chapters[0].count(verdict) for verdict in Verdict] == [1, 1, 1, 0, 2]
     assert [len(line.answers) for line in found.lines] == [1, 1, 1, 0, 0]
 
 
@@ -248,7 +248,7 @@ def test_each_point_has_its_square_and_eleven_need_a_second_line() -> None:
     drawn = ElementTree.fromstring(figure.render_svg("k", image, "title", "description"))
     assert [len(drawn.findall(f"./{tag}")) for tag in ("rect", "line", "svg", "text")] == [8 + 2 + 1 + 1, 1, 1, 4]
     assert max(float(rect.get("y", 0)) + 12 for rect in drawn.findall("./rect")) <= image.height
-    assert len(image.legend) == 4
+    assert len(image.legend) == 5
 
 
 def test_the_chart_is_as_high_as_the_reference() -> None:

@@ -51,7 +51,9 @@ def tag_a_section(page: Page) -> None:
     page.get_by_label("Qui alerte qui, dans quel ordre").select_option("en partie")
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_role("status")).to_contain_text("la liste compte cette section")
-    expect(page.get_by_text("0 point sur 38 est couvert, 35 manquent")).to_be_visible()  # the directory is still empty
+    expect(
+        page.get_by_text("0 point sur 38 est couvert, 3 en partie, 35 manquent")
+    ).to_be_visible()  # the directory is still empty
 
 
 def write_a_date(page: Page) -> None:

@@ -71,11 +71,11 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     )
     late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     page = read(plan)
-    assert "1 point sur 38 est couvert, 35 manquent, 1 est à revoir" in page
+    assert "1 point sur 38 est couvert, 1 en partie, 1 à revoir, 35 manquent" in page
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
-    assert "1 sur 9, 7 manquent" in page and "0 sur 4, 3 manquent, 1 est à revoir" in page
+    assert "1 sur 9, 1 en partie, 7 manquent" in page and "0 sur 4, 1 à revoir, 3 manquent" in page
     english = read(plan, language="en")
-    assert "1 of 38 points is covered, 35 are missing, 1 is late" in english
+    assert "1 of 38 points is covered, 1 in part, 1 overdue for review, 35 are missing" in english
     assert "Contacts of the services in the field" in english
 
 
@@ -109,7 +109,7 @@ def test_the_public_learns_that_a_draft_exists_and_not_its_title(plan: Plan) -> 
     plan_law_factories.tagged(plans_factories.draft(plan, title="Secret de brouillon"), "contacts-operational")
     page = read(plan)
     assert "Secret de brouillon" not in page and "une section en préparation" in page
-    assert "0 point sur 38 est couvert, 37 manquent" in page
+    assert "0 point sur 38 est couvert, 1 en partie, 37 manquent" in page
     assert "Secret de brouillon" in read(plan, client_for(plans_factories.manager(plan)))
 
 
@@ -341,9 +341,9 @@ def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
         ("contacts-operational", False),
         ("risks-overview", True),
     ]
-    assert "0 point sur 38 est couvert, 36 manquent" in read(plan)  # its list is empty
+    assert "0 point sur 38 est couvert, 2 en partie, 36 manquent" in read(plan)  # its list is empty
     plan_entries.entry(section)
-    assert "2 points sur 38 sont couverts, 35 manquent" in read(plan)  # one of them without a tag
+    assert "2 points sur 38 sont couverts, 1 en partie, 35 manquent" in read(plan)  # one of them without a tag
     client.post(points_url(section), {"pgui-contacts-operational": ""})
     assert not section.points.exists()
 
@@ -352,7 +352,7 @@ def test_what_is_empty_or_was_never_dated_is_not_covered_whatever_was_ticked() -
     plan = plan_law_factories.plan_with_checklist()
     empty = plan_law_factories.tagged(plans_factories.section(plan, text=""), "discipline-d3")
     plan_law_factories.tagged(plans_factories.section(plan), "living-exercise", "discipline-d4")
-    assert "1 point sur 38 est couvert, 36 manquent" in read(plan)
+    assert "1 point sur 38 est couvert, 1 en partie, 36 manquent" in read(plan)
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, clock.today())
     assert "2 points sur 38 sont couverts, 36 manquent" in read(plan)
     sections_actions.add_measure(
@@ -425,8 +425,8 @@ def test_what_a_section_answers_is_listed_in_two_queries(
     plan: Plan, django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     section = plan_law_factories.tagged(plans_factories.section(plan), "risks-overview", part=("alert-procedure",))
-    with django_assert_num_queries(2):
-        found = coverage.list_section_points(section)
+    with django_assert_num_queries(3):
+        found = coverage.list_section_points(coverage.list_coverage(plan), section)
     assert [(each.title, each.is_partial) for each in found] == [
         ("Qui alerte qui, dans quel ordre", True),
         ("Aperçu des risques", False),
@@ -443,8 +443,11 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     section = plan_law_factories.tagged(plans_factories.section(plan), "risks-overview", part=("alert-procedure",))
     with django_assert_num_queries(3):
         of_plan = render_to_string("plans/law/covered.html", {"plan": plan})
-    assert "1 point sur 38 est couvert, 36 manquent" in of_plan and "Obligations légales couvertes" not in of_plan
-    with django_assert_num_queries(5):
+    assert (
+        "1 point sur 38 est couvert, 1 en partie, 36 manquent" in of_plan
+        and "Obligations légales couvertes" not in of_plan
+    )
+    with django_assert_num_queries(3):
         of_section = render_to_string("plans/law/covered.html", {"plan": plan, "section": section})
     assert "Qui alerte qui, dans quel ordre (en partie)" in of_section and points_url(section) not in of_section
     written = render_to_string("plans/law/covered.html", {"plan": plan, "section": section, "may_write": True})

@@ -62,4 +62,4 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
 def _format_status(recipient: Any) -> str:
     if recipient.reply:
         return _("reply to be clarified by phone")
-    return _("has not answered the call-out") if recipient.was_texted else _("to be phoned: no SMS could be sent")
+    return _("has not answered the call-out") if recipient.was_texted else _("to be phoned: not notified by SMS")

@@ -189,7 +189,7 @@ class CardForm(EntryForm):
         "title": gettext_lazy("Give the card a title."),
         "role": gettext_lazy("Say whose card it is."),
     }
-    help_texts = {"trigger": gettext_lazy("“As soon as the prefecture announces the cut.”")}
+    help_texts = {"trigger": gettext_lazy("“As soon as the power cut is announced.”")}
     steps = forms.CharField(
         widget=forms.Textarea(attrs={"rows": 10}),
         help_text=gettext_lazy(

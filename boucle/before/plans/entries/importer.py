@@ -35,6 +35,7 @@ class ImportedRow:
     outcome: Outcome
     sentence: str = ""
     is_outside_plan: bool = False  # the row's commune is not in the plan, as happens with national files
+    has_altered_cell: bool = False
 
 
 @dataclass
@@ -170,7 +171,11 @@ class RowImporter:
         is_duplicate = key in self.seen
         self.seen.add(key)
         outcome = Outcome.KNOWN if is_duplicate else Outcome.IMPORTED
-        report.rows.append(ImportedRow(row.line, title, outcome, "" if is_duplicate else " ".join(parsed.notes)))
+        sentence, is_altered = (
+            "" if is_duplicate else " ".join(parsed.notes),
+            len(parsed.notes) > parsed.has_inferred_type,
+        )
+        report.rows.append(ImportedRow(row.line, title, outcome, sentence, has_altered_cell=is_altered))
         if is_duplicate:
             return None
         self.deputies.append(parsed.deputy_of)

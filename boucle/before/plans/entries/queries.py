@@ -60,8 +60,16 @@ class EntryGroup:
 
 @dataclass(frozen=True)
 class CallChainLink:
+    """A person to call. Somebody who holds several roles is listed once, at the first."""
+
+    number: int
     row: EntryRow
-    deputies: list[EntryRow]
+    deputies: list[EntryRow] = field(default_factory=list)
+    other_roles: list[EntryRow] = field(default_factory=list)
+
+    @property
+    def rows(self) -> list[EntryRow]:
+        return [self.row, *self.other_roles, *self.deputies]
 
 
 @dataclass(frozen=True)
@@ -163,13 +171,29 @@ def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
     deputies_by_id: dict[int, list[EntryRow]] = {}
     for row in people:
         deputies_by_id.setdefault(getattr(row.entry, "stands_in_for_id", None) or 0, []).append(row)
-    chain = [
-        CallChainLink(row, list(_list_deputies(row, deputies_by_id, {row.entry.pk})))
-        for row in people
-        if _get_rank(row)
-    ]
-    seen = {row.entry.pk for link in chain for row in [link.row, *link.deputies]}
+    chain: list[CallChainLink] = []
+    by_holder: dict[object, CallChainLink] = {}
+    merged = 0
+    for row in people:
+        if rank := _get_rank(row):
+            link = CallChainLink(rank - merged, row, list(_list_deputies(row, deputies_by_id, {row.entry.pk})))
+            first = link if link.deputies else by_holder.get(_get_holder(row), link)
+            if first is link:
+                chain.append(link)
+                by_holder.setdefault(_get_holder(row), link)
+            else:
+                first.other_roles.append(row)
+                merged += 1
+    seen = {row.entry.pk for link in chain for row in link.rows}
     return {"chain": chain, "others": [row for row in people if row.entry.pk not in seen]}
+
+
+def _get_holder(row: EntryRow) -> object:
+    """Return a key that entries share only if the same person is reached in the same way."""
+    entry, contact = row.entry, row.contact
+    if not (isinstance(entry, Person) and contact and contact.name) or entry.public_phone or entry.on_call:
+        return entry.pk
+    return contact.name, contact.phone, contact.email
 
 
 def _list_deputies(row: EntryRow, deputies_by_id: dict[int, list[EntryRow]], seen: set[int]) -> Iterator[EntryRow]:

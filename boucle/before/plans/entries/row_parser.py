@@ -27,6 +27,7 @@ class ParsedRow:
 
     data: dict[str, str]
     notes: list[str] = field(default_factory=list)
+    has_inferred_type: bool = False  # the row gives no type, and one of the notes says which was chosen
     deputy_of: str = ""
     deputy: str = ""  # the name and phone number of the person who replaces this row
 
@@ -102,6 +103,7 @@ class RowParser:
             if found:
                 label = self.choices["variety"][found][0]
                 parsed.notes.append(_("No kind that is known: taken as “%(kind)s”.") % {"kind": label})
+                parsed.has_inferred_type = not text
         parsed.data["variety"] = found or text
 
 

@@ -126,5 +126,5 @@ class _PlanBuilder:
         types.BY_CONTENT[section.content].model._default_manager.filter(section=section).update(is_open=False)
         self.result.entries += report.count(Outcome.IMPORTED)
         has_unmapped_cell = any(not columns.get(column) for row in rows for column in row.cells)
-        has_remark = report.notes or any(row.sentence for row in report.rows)
+        has_remark = report.notes or any(row.has_altered_cell for row in report.rows)
         return report.count(Outcome.IMPORTED) == len(table.rows) - 1 and not has_unmapped_cell and not has_remark

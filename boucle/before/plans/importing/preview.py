@@ -1,5 +1,6 @@
 """Read an uploaded document into chapters, and describe what importing it will do."""
 
+import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
@@ -16,6 +17,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 MAX_CHAPTERS = 1000
 MAX_TABLES = 900  # each is a field of the preview, and Django accepts 1,000 fields
 MAX_CHARACTERS = 3_000_000
+PLAN_TITLE = re.compile(r"(?i)(plan|pcs|pics|pgui|ppui|dicrim)\b.{5,110}")
 
 
 @dataclass(frozen=True)
@@ -26,6 +28,13 @@ class Preview:
     @cached_property
     def tables(self) -> list[tuple[Chapter, Table]]:
         return [(chapter, block) for chapter in self.chapters for block in chapter.blocks if isinstance(block, Table)]
+
+    @property
+    def title(self) -> str:
+        """Return the line of the cover page that names the plan, or ""."""
+        first = self.chapters[0]
+        lines = [first.title, *(block.text for block in first.blocks[:5] if isinstance(block, Paragraph))]
+        return next((line for line in lines if PLAN_TITLE.fullmatch(line) and not line.endswith(".")), "")
 
     @cached_property
     def names(self) -> set[str]:

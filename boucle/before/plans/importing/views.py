@@ -1,7 +1,5 @@
 """Import a document as a new plan: upload it, then preview and confirm."""
 
-from pathlib import PurePath
-
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
@@ -12,10 +10,12 @@ from django.views.decorators.http import require_http_methods
 from boucle.before.plans import views
 from boucle.before.plans.attachments import actions as attachments_actions
 from boucle.before.plans.importing import actions, forms, preview
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.territories.models import Territory
 
 MAX_TITLES_SHOWN = 10
 
@@ -54,7 +54,7 @@ def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponse
     if original.plan is not None:
         return redirect("plans:plan", original.plan.slug)
     found = preview.build_preview(bytes(original.content))
-    initial = {"name": PurePath(original.name).stem.replace("_", " ")}
+    initial = {"name": found.title or _build_default_name(place)}
     form = forms.ConfirmForm(form_actions.get_post_data(request), preview=found, initial=initial)
     results: list[actions.ImportResult] = []
 
@@ -73,6 +73,12 @@ def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponse
         back=reverse("plans:import_document", args=[place.slug]),
     )
     return views.render_form(request, form, page, {"place": place, "preview": found}, "import_preview")
+
+
+def _build_default_name(place: Territory) -> str:
+    if place.country not in model_text.COUNTRIES:
+        return ""
+    return str(model_text.load(place.country)["name"]).format(of_commune=model_text.prefix_with_de(place.name))
 
 
 def _report(request: HttpRequest, result: actions.ImportResult) -> None:

@@ -13,6 +13,7 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.enums import Content, Hazard, WarningLevel
 from boucle.before.plans.interview import queries
 from boucle.before.plans.interview.draft import Draft
+from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import checklists
 from boucle.before.plans.models import Inject, Interview, Measure, Person, Plan, Point, Scenario, Section, Trigger
 from boucle.before.plans.sections import actions as sections_actions
@@ -67,26 +68,39 @@ def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
 def _add_model_sections(draft: Draft, plan: Plan, model: dict[str, Any], user: User) -> None:
     """Add the model's sections. A list that the plan already has is extended instead."""
     own_ids = list(plan.sections.values_list("pk", flat=True))
+    imported = draft.imported if own_ids else ImportedPlan(draft.territory, {})
     regime = checklists.load_regimes()[model["regime"]]
     version = regime.find_version_in_force(clock.today()) or regime.versions[-1]
     actions.set_regime(plan=plan, user=user, code=regime.code, version=version.since)
     points = []
     for own in model["sections"]:
         spec = draft.shared["sections"].get(own.get("shared"), {}) | own
-        fields = {name: spec[name] for name in ("title", "text", "content", "phase") if name in spec}
-        known = draft.imported.list_entries(spec["content"]) if own_ids and "content" in spec else []
-        section = known[0].section if known else sections_actions.add_section(plan=plan, user=user, **fields)
+        known = imported.list_entries(spec["content"]) if "content" in spec else []
+        own_list = known[0].section if known else None
+        section = _add_section(plan, spec, user, imported.find_section(spec.get("topic", "")) or own_list, own_list)
         is_partial = spec.get("holds_hazards", False) and draft.has_risk_without_tasks
         points += [
             Point(section=section, regime=regime.code, code=code, is_partial=is_partial)
             for code in spec.get("points", ())
         ]
-        if section.content != Content.TEXT:
-            _fill_list(draft, section, user)
+        if "content" in spec:
+            _fill_list(draft, own_list or section, user)
         if spec.get("holds_hazards"):
             _add_scenarios(draft, section, user)
     Point.objects.bulk_create(points, ignore_conflicts=True)
     plan.sections.exclude(pk__in=own_ids).update(is_model=True)
+
+
+def _add_section(
+    plan: Plan, spec: dict[str, Any], user: User, chapter: Section | None, own_list: Section | None
+) -> Section:
+    """Add a model section, inside the imported `chapter` on the same subject if there is one."""
+    fields = {name: spec[name] for name in ("title", "text", "content", "phase") if name in spec}
+    if chapter:
+        fields |= {"parent": chapter, "title": spec["subtitle"]}
+    if own_list:
+        del fields["content"]
+    return sections_actions.add_section(plan=plan, user=user, **fields)
 
 
 def _fill_list(draft: Draft, section: Section, user: User) -> None:
@@ -120,11 +134,22 @@ def _update_imported_directory(draft: Draft, user: User) -> None:
         saved: Any = draft.imported.find_role(key)
         if key == "deputy" and mayor:
             section, fields["stands_in_for"] = mayor.section, mayor
+            if not saved and (saved := _find_own_entry(draft, contact.name)):
+                fields |= {"function": saved.function, "rank": None}
         if saved:
             saved = entries_actions.update_entry(entry=saved, user=user, fields=fields, contact=contact)
         else:
             saved = entries_actions.add_entry(section=section, user=user, model=Person, fields=fields, contact=contact)
         mayor = saved if key == "director" else mayor
+
+
+def _find_own_entry(draft: Draft, name: str) -> Person | None:
+    """Return a person's imported entry in the mayor's directory, unless it is that of a role or a deputy."""
+    roles = {draft.imported.find_role(key) for key in draft.country["roles"]}
+    mayor = draft.imported.find_role("director") or draft.imported.directory[0]
+    free = (each for each in draft.imported.directory if each not in roles and not each.stands_in_for_id)
+    own = (each for each in free if each.contact and each.contact.name == name and each.section_id == mayor.section_id)
+    return next(own, None)
 
 
 def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
@@ -137,8 +162,10 @@ def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
         fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
         text = f"**Déclenchement.** {hazard['trigger']}"
         text += f"\n\n**Consignes à la population.** {hazard['advice']}" if "advice" in hazard else ""
+        is_described = draft.imported.find_section(hazard.get("topic", ""))
+        title = f"{hazard['name']} : actions" if is_described else hazard["name"]
         section = sections_actions.add_section(
-            plan=plan, user=user, parent=parent, title=hazard["name"], text=text, phase=parent.phase, **fields
+            plan=plan, user=user, parent=parent, title=title, text=text, phase=parent.phase, **fields
         )
         measures = Measure.objects.bulk_create(
             Measure(section=section, position=position, title=title, minutes=minutes, **draft.get_role(role))

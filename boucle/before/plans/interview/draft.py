@@ -4,7 +4,7 @@ from typing import Any
 
 from django.utils import translation
 
-from boucle.before.plans.enums import Channel, Content, Hazard
+from boucle.before.plans.enums import Channel, Content, Hazard, StakeType
 from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.foundation.core import sms
@@ -13,6 +13,7 @@ from boucle.foundation.territories.models import Territory
 
 Row = dict[str, Any]  # an entry's fields; `contact` holds a name, a phone and an email
 MISSING = "[à compléter]"
+LOCAL_RISKS = "**Secteurs exposés et événements passés.**"
 
 
 class Draft:
@@ -43,12 +44,17 @@ class Draft:
         missing = ", ".join(name for name, phone in self.services.items() if not phone)
         with translation.override("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
+        risks, references = self.answers["risks"], model_text.load(self.territory.country)["references"]
+        local = risks["local"] and f"{LOCAL_RISKS} {risks['local']}"
+        post = self.imported.find_section(terms["post_topic"])
         return {
+            **{key: risks.get(key) or f"[à compléter : {hint}]" for key, (_label, hint) in references.items()},
             "of_commune": model_text.prefix_with_de(self.territory.name),
-            "meeting_place": self.answers["places"]["meeting"],
+            "meeting_place": self.answers["places"]["meeting"] or (f"voir « {post} »" if post else MISSING),
             "fallback_place": self.answers["places"]["fallback"] or MISSING,
             "missing_numbers": f"[à compléter dans la liste, puis effacer cette ligne : {missing}]" if missing else "",
-            "local_risks": self.answers["risks"]["local"],
+            "local_risks": local,
+            "past_events": local or f"{LOCAL_RISKS} [à compléter : dates et secteurs, ou « aucun événement connu »]",
             "hazards": ", ".join(hazard["name"].lower() for hazard in hazards),
             "advice": "\n\n".join(f"**{hazard['name']}.** {hazard['advice']}" for hazard in hazards),
             "channels": "\n".join(f"- {rules[code]}" for code in channels),
@@ -92,7 +98,9 @@ class Draft:
 
     def _list_sites(self) -> list[Row]:
         sites = queries.list_rows(self.answers["contacts"], "site").values()
-        return [
+        count = self.answers["contacts"].get("vulnerable")
+        register = {"name": "Registre des personnes vulnérables", "variety": StakeType.VULNERABLE, "is_open": False}
+        return ([register | {"people": count}] if count else []) + [
             {name: site[name] for name in ("name", "variety", "address")}
             | self._locate(site["address"])
             | {"is_open": False, "contact": {"phone": site["phone"]}}
@@ -125,7 +133,7 @@ class Draft:
         data = self.answers["equipment"]
         own = [
             {"name": name, "variety": variety, "quantity": quantity}
-            for index, (name, variety) in enumerate(self.shared["equipment"])
+            for index, (name, variety, _pattern) in enumerate(self.shared["equipment"])
             if (quantity := data.get(f"stock{index}"))
         ]
         return own + [row | {"quantity": None} for row in queries.list_rows(data, "means").values()]

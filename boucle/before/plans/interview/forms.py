@@ -1,5 +1,6 @@
 """The forms of the interview, one per step."""
 
+import re
 from typing import Any, ClassVar
 
 from django import forms
@@ -10,6 +11,7 @@ from django.utils.translation import gettext_lazy
 from boucle.before.plans.enums import Channel, Content, Hazard, MeansType, Ownership, StakeType
 from boucle.before.plans.interview import imported, model_text, queries
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, textarea
+from boucle.foundation.core.text import fold
 from boucle.foundation.territories.models import Territory
 
 COMMON_HAZARDS = (Hazard.STORM, Hazard.HEAT, Hazard.SNOW, Hazard.SHEDDING, Hazard.DROUGHT, Hazard.HEALTH)
@@ -91,11 +93,17 @@ class RisksForm(StepForm):
         super().__init__(data, **options)
         known = queries.list_known_risks(self.territory)
         hint = _("The national register lists these, which the plan will include: %(risks)s.")
+        plans = [(plan.slug, plan.name) for plan in imported.list_plans(self.territory)]
+        newest = imported.ImportedPlan(self.territory, {"risks": {"plan": plans[0][0]}} if plans else {})
+        described = [
+            code for code, each in model_text.load("hazards").items() if newest.find_section(each.get("topic", ""))
+        ]
+        unknown = _("No official list of this commune’s risks is loaded: the most common ones are ticked.")
         hazards = forms.MultipleChoiceField(
             label=_("Risks to prepare for"),
-            help_text=hint % {"risks": ", ".join(risk.label for risk in known)} if known else "",
+            help_text=hint % {"risks": ", ".join(risk.label for risk in known)} if known else unknown,
             choices=[(code, capfirst(Hazard(code).label)) for code in model_text.load("hazards") if code != "other"],
-            initial=[*COMMON_HAZARDS, *(risk.hazard for risk in known)],
+            initial=[*COMMON_HAZARDS, *described, *([risk.hazard for risk in known] or [Hazard.FLOOD])],
             widget=forms.CheckboxSelectMultiple,
             error_messages={"required": _("Tick at least one risk.")},
         )
@@ -106,7 +114,7 @@ class RisksForm(StepForm):
             required=False,
             widget=textarea(4),
         )
-        if plans := [(plan.slug, plan.name) for plan in imported.list_plans(self.territory)]:
+        if plans:
             plan = forms.ChoiceField(
                 label=_("Plan to complete"),
                 help_text=_("Its text and lists are kept. The questionnaire adds what is missing."),
@@ -115,6 +123,13 @@ class RisksForm(StepForm):
             )
             self.add_group("", {"plan": plan})
         self.add_group("", {"hazards": hazards, "local": local})
+        self.add_group(_("Reference documents, which the law asks for"), self._build_references())
+
+    def _build_references(self) -> dict[str, forms.Field]:
+        return {
+            key: LineField(label=label, help_text=f"{capfirst(hint)}.", max_length=300, required=False)
+            for key, (label, hint) in self.country["references"].items()
+        }
 
 
 class TeamForm(StepForm):
@@ -123,9 +138,16 @@ class TeamForm(StepForm):
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
-        for key, person in queries.list_known_people(self.territory, self.answers).items():
+        people = queries.list_known_people(self.territory, self.answers)
+        without_email = [(each["name"], each["name"]) for each in people.values() if not each["email"]]
+        for key, person in people.items():
             fields: dict[str, forms.Field] = {}
             if not person["name"]:
+                if without_email:
+                    choices = [("", _("Somebody else")), *without_email]
+                    fields[f"{key}_same"] = forms.ChoiceField(
+                        label=_("Whose address it is"), choices=choices, required=False
+                    )
                 fields[f"{key}_name"] = _build_line(_("First name and surname"), 80)
             fields[f"{key}_phone"] = PhoneField(label=_("Mobile phone"), initial=person["phone"], required=False)
             if not person["email"]:
@@ -179,6 +201,9 @@ class PlacesForm(StepForm):
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
         meeting = LineField(label=_("Where the crisis team meets"), help_text=_("Room and address."), max_length=200)
+        if post := self.imported.find_section(self.country["terms"]["post_topic"]):
+            meeting.required = False
+            meeting.help_text = _("Leave empty if the section “%(title)s” already says it.") % {"title": post}
         self.add_group("", {"meeting": meeting, "fallback": _build_line(_("Fallback location"), 200)})
         for number in range(1, 5):
             columns = {
@@ -210,19 +235,22 @@ class EquipmentForm(StepForm):
             _("Municipal equipment: quantities"),
             {
                 f"stock{index}": _build_number(name)
-                for index, (name, _type) in stock
-                if not any(imported.is_named(each, name) for each in known)
+                for index, (name, _type, pattern) in stock
+                if not any(re.search(pattern, fold(each)) for each in known)
             },
         )
-        for number in range(1, 5):
+        legends = {
+            Ownership.PRIVATE: _("Other resource %(number)d: farmer, company"),
+            Ownership.POOLED: _("Other resource %(number)d: lent by a neighbouring town or the intercommunality"),
+        }
+        for number, ownership in enumerate([*legends, Ownership.PRIVATE, Ownership.PRIVATE], start=1):
             columns = {
                 "name": _build_line(_("Equipment or service")),
                 "holder": _build_line(_("Company or organisation"), 120),
                 "variety": _build_select(_("Category"), MeansType.choices, MeansType.MACHINE),
-                "ownership": _build_select(_("Whose it is"), Ownership.choices, Ownership.PRIVATE),
+                "ownership": _build_select(_("Whose it is"), Ownership.choices, ownership),
             }
-            legend = _("Other resource %(number)d: farmer, company, neighbouring town") % {"number": number}
-            self.add_row(f"means{number}", legend, columns, is_open=False)
+            self.add_row(f"means{number}", legends[ownership] % {"number": number}, columns, is_open=number <= 2)
 
 
 class ContactsForm(StepForm):
@@ -237,6 +265,8 @@ class ContactsForm(StepForm):
             _("Useful numbers"),
             {key: PhoneField(label=label, required=False, allows_short=True) for key, label in services},
         )
+        vulnerable = _build_number(_("Number of people on the register of vulnerable people"))
+        self.add_group("", {"vulnerable": vulnerable})
         types = [choice for choice in StakeType.choices if choice[0] != StakeType.VULNERABLE]
         for number in range(1, 7):
             columns = {

@@ -12,10 +12,18 @@ from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.plans.enums import Content
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment, Person, Plan, Regime, Section
-from boucle.foundation.core.text import tokenize
+from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
 
-POWER_OPERATORS = ("Enedis", "ORES", "RESA", "Sibelga")
+# Other names under which a directory lists each service.
+SERVICE_ALIASES = {
+    "authority": ("Sous-préfecture", "Préfet", "Gouverneur"),
+    "rescue": ("SDIS", "Centre de secours", "Caserne"),
+    "police": ("Gendarmerie", "Commissariat", "Police locale"),
+    "neighbours": ("Communauté de communes", "Communauté d’agglomération", "Métropole"),
+    "water": ("Veolia", "Saur", "Suez", "SWDE", "Vivaqua", "Syndicat des eaux"),
+    "power": ("Enedis", "ERDF", "ORES", "RESA", "Sibelga"),
+}
 
 
 def list_plans(territory: Territory) -> QuerySet[Plan]:
@@ -59,6 +67,18 @@ class ImportedPlan:
         return list(entries.select_related("section", *(["contact"] if type_.has_contact else [])))
 
     @cached_property
+    def sections(self) -> list[Section]:
+        """Return the plan's own sections, chapters first."""
+        if self.plan is None:
+            return []
+        own = self.plan.sections.filter(contribution__state__in=ACTIVE_STATES).select_related("contribution")
+        return sorted(own, key=lambda section: (section.parent_id is not None, section.position))
+
+    def find_section(self, topic: str) -> Section | None:
+        """Return the first section whose title, without accents or case, matches the regular expression."""
+        return next((each for each in self.sections if topic and re.search(topic, fold(str(each)))), None)
+
+    @cached_property
     def directory(self) -> Sequence[Person]:
         return self.list_entries(Content.DIRECTORY)
 
@@ -78,9 +98,5 @@ class ImportedPlan:
         return {
             key: label
             for key, label in self.country["services"].items()
-            if not any(
-                is_named(name, alias)
-                for name in names
-                for alias in (label, *(POWER_OPERATORS if key == "power" else ()))
-            )
+            if not any(is_named(name, alias) for name in names for alias in (label, *SERVICE_ALIASES.get(key, ())))
         }

@@ -13,7 +13,7 @@ COUNTRIES = ("FR", "BE")
 
 @lru_cache
 def load(name: str) -> dict[str, Any]:
-    """Return the content of `hazards`, `shared` or a country's file."""
+    """Return the content of `hazards`, `shared`, `alert_translations` or a country's file."""
     return tomllib.loads((DATA_DIR / f"{name.lower()}.toml").read_text(encoding="utf-8"))
 
 
@@ -24,6 +24,12 @@ def fill(value: Any, terms: dict[str, str]) -> Any:
     if isinstance(value, list):
         return [fill(each, terms) for each in value]
     return value.format_map(terms).strip() if isinstance(value, str) else value
+
+
+def translate_alert(text: str) -> dict[str, str]:
+    """Return a model alert in other languages, by language code. An edited alert has no translation."""
+    sender, _colon, body = text.strip().partition(" : ")
+    return {language: f"{sender}: {each}" for language, each in load("alert_translations").get(body, {}).items()}
 
 
 def prefix_with_de(name: str) -> str:

@@ -62,7 +62,9 @@ def list_team(territory: Territory, answers: Answers) -> Team:
         key: {name: data.get(f"{key}_{name}", value) for name, value in person.items()}
         for key, person in list_known_people(territory, answers).items()
     }
-    team = _merge_duplicates(known, territory.country) | list_rows(data, PERSON_PREFIX)
+    for key, person in known.items():
+        person["name"] = data.get(f"{key}_same") or person["name"]
+    team = _merge_duplicates(known | list_rows(data, PERSON_PREFIX), territory.country)
     return {key: person | {"name": person["name"] or person["email"]} for key, person in team.items()}
 
 
@@ -82,11 +84,14 @@ def _merge_duplicates(people: Team, country: str) -> Team:
 
 
 def _is_same_person(one: dict[str, str], other: dict[str, str], country: str) -> bool:
-    """Compare names, else emails, else mobile numbers: colleagues may share a mailbox or a duty phone."""
+    """Compare names first, then emails, then mobile numbers: colleagues may share a mailbox or a duty phone."""
     if one["name"] and other["name"]:
         has_two_emails = one["email"] and other["email"] and one["email"].casefold() != other["email"].casefold()
         return not has_two_emails and set(tokenize(one["name"])) == set(tokenize(other["name"]))
     if one["email"] and other["email"]:
         return one["email"].casefold() == other["email"].casefold()
+    mailbox = set(tokenize((one["email"] or other["email"]).partition("@")[0].replace(".", " ")))
+    if len(mailbox) > 1 and mailbox == set(tokenize(one["name"] or other["name"])):
+        return True
     mobile = phones.find_mobile(one["phone"], country)
     return bool(mobile) and mobile == phones.find_mobile(other["phone"], country)

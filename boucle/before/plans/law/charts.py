@@ -11,11 +11,11 @@ from boucle.before.plans.law.regimes import Checklist
 from boucle.foundation.figures.engine.figure import Figure, Table
 
 
-def build_coverage_chart(checklist: Checklist, coverage: Coverage, awaiting_review: int = 0) -> Figure:
+def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
     rows = [
         WaffleRow(
             checklists.localize(chapter.title),
-            _format_short_chapter_label(chapter),
+            _format_covered_share(chapter),
             [line.verdict for line in chapter.lines],
         )
         for chapter in coverage.chapters
@@ -23,32 +23,30 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage, awaiting_revi
     name = checklists.localize(checklist.regime.name)
     return Figure(
         key=f"law-{checklist.regime.code}",
-        headline=_format_coverage_headline(coverage.counts, awaiting_review),
+        headline=_format_coverage_headline(coverage.counts),
         reading=_format_chart_caption(checklist, name),
         title=_("What the plan covers: %(name)s") % {"name": name},
-        description=_format_chart_description(coverage.counts),
+        description=_format_coverage_headline(coverage.counts),
         picture=WaffleChart(rows, get_verdict_labels()),
         table=_build_coverage_table(checklist, coverage),
     )
 
 
-def _format_coverage_headline(counts: Mapping[Verdict, int], awaiting_review: int) -> str:
+def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
     covered, total = counts[Verdict.COVERED], sum(counts.values())
     message = ngettext("%(n)s of %(all)s points is covered", "%(n)s of %(all)s points are covered", covered)
-    parts = [message % {"n": covered, "all": total}]
-    if awaiting_review:
-        parts.append(_("%(n)s awaiting review") % {"n": awaiting_review})
-    return ", ".join([*parts, *_format_gaps({**counts, Verdict.MISSING: counts[Verdict.MISSING] - awaiting_review})])
+    return ", ".join([message % {"n": covered, "all": total}, *_format_gaps(counts)])
 
 
 def _format_gaps(counts: Mapping[Verdict, int]) -> list[str]:
-    missing, late = counts[Verdict.MISSING], counts[Verdict.LATE]
-    parts = []
-    if missing:
-        parts.append(ngettext("%(n)s is missing", "%(n)s are missing", missing) % {"n": missing})
-    if late:
-        parts.append(ngettext("%(n)s is late", "%(n)s are late", late) % {"n": late})
-    return parts
+    """Return a phrase for each verdict other than “covered”, so that the figures add up to the total."""
+    messages = {
+        Verdict.PARTIAL: _("%(n)s in part"),
+        Verdict.LATE: _("%(n)s overdue for review"),
+        Verdict.UNREVIEWED: _("%(n)s awaiting review"),
+        Verdict.MISSING: ngettext("%(n)s is missing", "%(n)s are missing", counts[Verdict.MISSING]),
+    }
+    return [messages[verdict] % {"n": n} for verdict, n in counts.items() if n and verdict != Verdict.COVERED]
 
 
 def _format_chart_caption(checklist: Checklist, name: str) -> str:
@@ -56,17 +54,8 @@ def _format_chart_caption(checklist: Checklist, name: str) -> str:
     return _("%(name)s: %(texts)s. One square per point.") % {"name": name, "texts": texts}
 
 
-def _format_chart_description(counts: Mapping[Verdict, int]) -> str:
-    message = _("%(covered)s covered, %(partial)s in part, %(late)s late, %(missing)s missing, of %(all)s points.")
-    return message % {**{str(verdict): count for verdict, count in counts.items()}, "all": sum(counts.values())}
-
-
 def format_chapter_label(chapter: EvaluatedChapter) -> str:
     return ", ".join([_format_covered_share(chapter), *_format_gaps(_count_verdicts(chapter))])
-
-
-def _format_short_chapter_label(chapter: EvaluatedChapter) -> str:
-    return ", ".join([_format_covered_share(chapter), *_format_gaps({**_count_verdicts(chapter), Verdict.LATE: 0})])
 
 
 def _format_covered_share(chapter: EvaluatedChapter) -> str:
@@ -82,6 +71,7 @@ def get_verdict_labels() -> dict[Verdict, str]:
         Verdict.COVERED: pgettext("point of the law", "covered"),
         Verdict.PARTIAL: pgettext("point of the law", "in part"),
         Verdict.LATE: pgettext("point of the law", "to be reviewed"),
+        Verdict.UNREVIEWED: pgettext("point of the law", "awaiting review"),
         Verdict.MISSING: pgettext("point of the law", "missing"),
     }
 
@@ -91,7 +81,7 @@ def _build_coverage_table(checklist: Checklist, coverage: Coverage) -> Table:
         [checklists.localize(chapter.title), *(chapter.count(verdict) for verdict in Verdict)]
         for chapter in coverage.chapters
     ]
-    total_row: list[str | float] = [_("Whole"), *(coverage.counts[verdict] for verdict in Verdict)]
+    total_row: list[str | float] = [_("Total"), *(coverage.counts[verdict] for verdict in Verdict)]
     return Table(
         caption=_("List in force since %(day)s.") % {"day": checklists.format_date(checklist.version.since)},
         head=[
@@ -99,6 +89,7 @@ def _build_coverage_table(checklist: Checklist, coverage: Coverage) -> Table:
             pgettext("points", "Covered"),
             pgettext("points", "In part"),
             pgettext("points", "To review"),
+            pgettext("points", "Awaiting review"),
             pgettext("points", "Missing"),
         ],
         rows=[*rows, total_row],

@@ -172,7 +172,7 @@ def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
         is_empty=is_empty,
         is_late=due_on is not None and due_on < clock.today(),
     )
-    return Answer(code, cited, is_whole and section.is_approved, due_on, is_empty or section.is_unreviewed_model)
+    return Answer(code, cited, is_whole and section.is_approved, due_on, is_empty, section.is_unreviewed_model)
 
 
 def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable[DatedMilestone]) -> ChecklistCoverage:
@@ -182,9 +182,6 @@ def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable
             chosen.code, chosen.version, checklists.get_checklist_error(chosen.code, chosen.version)
         )
     coverage = engine.evaluate_checklist(checklist, answers, clock.today(), facts)
-    chapters = _list_chapters(coverage)
-    missing = [line for chapter in chapters for line in chapter.lines if line.verdict == Verdict.MISSING]
-    awaiting_review = sum(any(section.is_model for section in line.sections) for line in missing)
     newer = checklists.find_newer_version(checklist.regime, chosen.version)
     return ChecklistCoverage(
         code=chosen.code,
@@ -193,9 +190,9 @@ def _compute_coverage(chosen: Regime, answers: Iterable[Answer], facts: Iterable
         is_certain=checklist.version.certain,
         newer=newer,
         changes=regimes.compare_checklists(checklist, checklist.regime.build_checklist(newer)) if newer else None,
-        figure=charts.build_coverage_chart(checklist, coverage, awaiting_review),
+        figure=charts.build_coverage_chart(checklist, coverage),
         counts=dict(coverage.counts),
-        chapters=chapters,
+        chapters=_list_chapters(coverage),
     )
 
 
@@ -240,14 +237,13 @@ class SectionPoint:
     is_partial: bool
 
 
-def list_section_points(section: Section) -> list[SectionPoint]:
-    tagged = {(point.regime, point.code): point for point in section.points.all()}
-    answered_points = []
-    for chosen in section.plan.regimes.all():
-        checklist = checklists.find_checklist(chosen.code, chosen.version)
-        for point in checklist.points if checklist else ():
-            if row := tagged.get((chosen.code, point.code)):
-                title = checklists.localize(point.title)
-                article = point.article if point.is_numbered else ""
-                answered_points.append(SectionPoint(chosen.code.upper(), title, article, row.is_partial))
-    return answered_points
+def list_section_points(covered_lists: Iterable[ChecklistCoverage], section: Section) -> list[SectionPoint]:
+    """Return the points that a section is tagged with, or that its entries satisfy."""
+    return [
+        SectionPoint(covered_list.short, line.title, line.article, not cited.is_whole)
+        for covered_list in covered_lists
+        for chapter in covered_list.chapters
+        for line in chapter.lines
+        for cited in line.sections
+        if cited.reference == section.contribution.reference
+    ]

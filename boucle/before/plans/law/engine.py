@@ -97,6 +97,7 @@ class Verdict(StrEnum):
     COVERED = "covered"
     PARTIAL = "partial"
     LATE = "late"
+    UNREVIEWED = "unreviewed"
     MISSING = "missing"
 
 
@@ -109,6 +110,7 @@ class Answer:
     is_whole: bool  # always False for a draft
     review_on: date | None = None  # None: no review is due
     is_empty: bool = False  # a section without text or entries covers nothing
+    is_unreviewed: bool = False  # model text covers nothing until somebody has reviewed it
 
     def is_late(self, today: date) -> bool:
         return self.review_on is not None and self.review_on < today
@@ -196,9 +198,10 @@ def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:
     Complete coverage ranks first, then being up to date. Two partial sections do not add up to a complete one.
     """
     non_empty = [answer for answer in answers if not answer.is_empty]
-    if not non_empty:
-        return Verdict.MISSING
-    best = max(non_empty, key=lambda answer: (answer.is_whole, not answer.is_late(today)))
+    reviewed = [answer for answer in non_empty if not answer.is_unreviewed]
+    if not reviewed:
+        return Verdict.UNREVIEWED if non_empty else Verdict.MISSING
+    best = max(reviewed, key=lambda answer: (answer.is_whole, not answer.is_late(today)))
     if best.is_late(today):
         return Verdict.LATE
     return Verdict.COVERED if best.is_whole else Verdict.PARTIAL
@@ -247,8 +250,7 @@ def _draw_square(svg: Element, verdict: Verdict, left: float, top: int) -> None:
     if verdict == Verdict.COVERED:
         shapes.add_element(svg, "rect", "f-loop", x=x, width=width, y=top, height=SQUARE_HEIGHT)
         return
-    style = "o-loop" if verdict == Verdict.PARTIAL else "o-clay"
-    shapes.add_element(svg, "rect", style, x=x, width=width, y=top, height=SQUARE_HEIGHT)
+    shapes.add_element(svg, "rect", _get_outline(verdict), x=x, width=width, y=top, height=SQUARE_HEIGHT)
     if verdict == Verdict.PARTIAL:
         shapes.add_element(
             svg, "rect", "f-loop", x=x, width=shapes.format_percent(SQUARE_WIDTH / 2), y=top, height=SQUARE_HEIGHT
@@ -256,9 +258,13 @@ def _draw_square(svg: Element, verdict: Verdict, left: float, top: int) -> None:
     elif verdict == Verdict.MISSING:
         end = shapes.format_percent(left + SQUARE_WIDTH)
         shapes.add_element(svg, "line", "l-clay", x1=x, x2=end, y1=bottom, y2=top)
-    else:
+    elif verdict == Verdict.LATE:
         middle = shapes.add_origin(svg, left + SQUARE_WIDTH / 2, top)
         shapes.add_element(middle, "path", "f-clay", d="M0 2 6 10H-6z")
+
+
+def _get_outline(verdict: Verdict) -> str:
+    return "o-loop" if verdict in (Verdict.PARTIAL, Verdict.UNREVIEWED) else "o-clay"
 
 
 def _draw_swatch(verdict: Verdict) -> str:
@@ -266,10 +272,10 @@ def _draw_swatch(verdict: Verdict) -> str:
     if verdict == Verdict.COVERED:
         shapes.add_element(svg, "rect", "f-loop", x=1, y=1, width=14, height=12)
         return shapes.serialize(svg)
-    shapes.add_element(svg, "rect", "o-loop" if verdict == Verdict.PARTIAL else "o-clay", x=1, y=1, width=14, height=12)
+    shapes.add_element(svg, "rect", _get_outline(verdict), x=1, y=1, width=14, height=12)
     if verdict == Verdict.PARTIAL:
         shapes.add_element(svg, "rect", "f-loop", x=1, y=1, width=7, height=12)
-    else:
+    elif verdict != Verdict.UNREVIEWED:
         path = "M8 3 14 11H2z" if verdict == Verdict.LATE else "M1 13 15 1"
         shapes.add_element(svg, "path", "f-clay" if verdict == Verdict.LATE else "l-clay", d=path)
     return shapes.serialize(svg)

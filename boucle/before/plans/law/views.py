@@ -30,7 +30,7 @@ CALENDAR_CONTENT_TYPE = "text/calendar; charset=utf-8"
 
 @require_safe
 def compliance_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Show a plan's legal checklists point by point. `?show=` filters on covered, partial, late or missing."""
+    """Show a plan's legal checklists point by point. `?show=` filters on one verdict."""
     plan = _get_readable_plan(request, slug)
     is_staff = rules.is_staff(plan, request.user)
     context = {

@@ -41,7 +41,7 @@ class RolePack:
 
     @property
     def contacts(self) -> list[Contact]:
-        rows = [*self.people, *self.other_people, *(row for link in self.chain for row in (link.row, *link.deputies))]
+        rows = [*self.people, *self.other_people, *(row for link in self.chain for row in link.rows)]
         contacts = [row.contact for row in rows if row.contact]
         contacts += [contact for placed in self.lists for contact in placed.contacts]
         return list({contact.pk: contact for contact in contacts}.values())

@@ -1,6 +1,7 @@
 """Convert sections into document parts: tags, text, measures and entries."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from django.utils.text import capfirst
 from django.utils.translation import get_language, pgettext
@@ -149,8 +150,15 @@ def _build_directory_block(entry_list: EntryList) -> blocks.Directory:
 
 
 def build_call_chain_block(links: Iterable[CallChainLink]) -> blocks.Directory:
-    return blocks.Directory(
-        tuple(_build_person(link.row, [_build_person(row) for row in link.deputies]) for link in links), ()
+    return blocks.Directory(tuple(_build_link(link) for link in links), ())
+
+
+def _build_link(link: CallChainLink) -> blocks.Person:
+    return replace(
+        _build_person(link.row),
+        rank=str(link.number),
+        function=" · ".join(str(row.entry) for row in (link.row, *link.other_roles)),
+        deputies=tuple(_build_person(row) for row in link.deputies),
     )
 
 
@@ -158,7 +166,7 @@ def build_people_block(rows: Iterable[EntryRow]) -> blocks.Directory:
     return blocks.Directory((), tuple(_build_person(row) for row in rows))
 
 
-def _build_person(row: EntryRow, deputies: Sequence[blocks.Person] = ()) -> blocks.Person:
+def _build_person(row: EntryRow) -> blocks.Person:
     entry: Entry = row.entry
     assert isinstance(entry, Line)
     contact = row.contact
@@ -168,9 +176,8 @@ def _build_person(row: EntryRow, deputies: Sequence[blocks.Person] = ()) -> bloc
         function=entry.function,
         beside=" · ".join(filter(None, (entry.organisation, entries_queries.format_value(entry, "discipline")))),
         name=contact.name if contact else "",
-        phones=tuple(phones),
+        phones=tuple(phones) or (_("No phone number"),),
         mail=contact.email if contact else "",
-        deputies=tuple(deputies),
     )
 
 

@@ -26,5 +26,5 @@ def clocks_of(context: Context, plan: Plan) -> list[deadlines.Deadline]:
 
 
 @register.simple_tag
-def points_of(section: Section) -> list[coverage.SectionPoint]:
-    return coverage.list_section_points(section)
+def points_of(covered_lists: list[coverage.ChecklistCoverage], section: Section) -> list[coverage.SectionPoint]:
+    return coverage.list_section_points(covered_lists, section)

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.entries.presets import PresetMessage
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Scenario
 from boucle.during.watch.alerts import queries
 from boucle.during.watch.alerts.engine import areas, phrases
@@ -87,15 +88,23 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
     main = phrases.list_languages(country)[0][0]
     language = message.language[:2]
     is_main = language == main or language not in phrases.load_phrases()["languages"]
-    sentences = SENTENCE_BREAK.split(message.text.strip())
-    suffix = "" if is_main else f"_{language}"
     initial = build_blank_initial(room)
+    for code, text in model_text.translate_alert(message.text).items():
+        if code in initial["languages"]:
+            initial |= _split_message(text, f"_{code}")
     return {
         **initial,
         "event": message.hazard or initial["event"] or phrases.OTHER_EVENT,
+        **_split_message(message.text, "" if is_main else f"_{language}"),
+        "languages": list({*initial["languages"], *([] if is_main else [language])}),
+    }
+
+
+def _split_message(text: str, suffix: str) -> dict[str, str]:
+    sentences = SENTENCE_BREAK.split(text.strip())
+    return {
         f"headline{suffix}": " ".join(sentences[:HEADLINE_SENTENCES]),
         f"steps{suffix}": "\n".join(sentences[HEADLINE_SENTENCES:]),
-        "languages": list({*initial["languages"], *([] if is_main else [language])}),
     }
 
 

@@ -129,7 +129,7 @@ class ReaderForm(forms.Form):
     function = LineField(
         label=_("Function"),
         max_length=120,
-        help_text=_("Rather than a name: “duty officer of the prefecture”."),
+        help_text=_("Rather than a name: “duty officer of the fire service”."),
         error_messages={"required": _("Say who reads there."), "max_length": TOO_LONG},
     )
     email = EmailField(

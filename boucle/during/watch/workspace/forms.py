@@ -82,7 +82,10 @@ class StartForm(KeyedForm):
             **{each.slug: each for each in templates},
         }
         groups: dict[str, list[tuple[str, str]]] = {}
+        planned = {each.template_id for each in scenarios}
         for key, event in self.events.items():
+            if isinstance(event, Template) and event.pk in planned:
+                continue  # its scenario gives the same public instructions, and the plan's tasks too
             group = event.plan.name if isinstance(event, Scenario) else _("Without a scenario")
             groups.setdefault(group, []).append((key, str(event)))
         self.set_choices("event", [("", "—"), *groups.items(), (OTHER, _("Something else"))])

@@ -67,9 +67,10 @@ def _format_paragraph(text: Text) -> str:
 def _format_table(grid: Grid) -> str:
     sides = ("top", "left", "bottom", "right", "insideH", "insideV")
     borders = "".join(f'<w:{side} w:val="single" w:sz="4" w:color="999999"/>' for side in sides)
-    columns = f'<w:gridCol w:w="{TEXT_WIDTH // len(grid.rows[0])}"/>' * len(grid.rows[0])
+    widths = grid.widths
+    columns = "".join(f'<w:gridCol w:w="{TEXT_WIDTH * width // sum(widths)}"/>' for width in widths)
     rows = "".join(
-        f"<w:tr>{'' if index else '<w:trPr><w:tblHeader/></w:trPr>'}"
+        f"<w:tr><w:trPr><w:cantSplit/>{'' if index else '<w:tblHeader/>'}</w:trPr>"
         + "".join(f"<w:tc>{_format_paragraph(Text([Span(cell, '' if index else 'strong')]))}</w:tc>" for cell in row)
         + "</w:tr>"
         for index, row in enumerate(grid.rows)
@@ -100,7 +101,8 @@ def _format_styles() -> str:
         styles.append(
             f'<w:style w:type="paragraph" w:default="{int(name == "Normal")}" w:styleId="{name}">'
             f'<w:name w:val="{name.replace("Heading", "heading ")}"/>'
-            f'<w:qFormat/><w:pPr>{"<w:keepNext/>" * is_bold}<w:spacing w:before="{280 * is_bold}" w:after="100"/>'
+            f"<w:qFormat/><w:pPr>{'<w:keepNext/>' * flow.keeps_with_next(name)}"
+            f'<w:spacing w:before="{280 * is_bold}" w:after="100"/>'
             f'<w:ind w:left="{indent * 20}"/>{outline}</w:pPr>'
             f'<w:rPr>{"<w:b/>" * is_bold}<w:sz w:val="{size * 2}"/></w:rPr></w:style>'
         )

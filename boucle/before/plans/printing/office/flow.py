@@ -13,6 +13,7 @@ from boucle.foundation.documents import engine as documents_engine
 
 MAX_HEADING_LEVEL = 6
 IMAGE_WIDTH_CM, IMAGE_HEIGHT_CM = 16, 12
+MIN_COLUMN_LENGTH, MAX_COLUMN_LENGTH = 20, 45
 
 Node = dict[str, Any]
 
@@ -25,12 +26,21 @@ class Span(NamedTuple):
 @dataclass(frozen=True)
 class Text:
     spans: Sequence[Span]
-    style: str = "Normal"  # or Title, Heading1…, Item, Note
+    style: str = "Normal"  # or Title, Heading1…, Item, Note, Caption
 
 
 @dataclass(frozen=True)
 class Grid:
     rows: Sequence[Sequence[str]]  # the first is the header
+
+    @property
+    def widths(self) -> list[int]:
+        """Return each column's relative width, from its longest line."""
+        longest = [0] * len(self.rows[0])
+        for row in self.rows:
+            for index, cell in enumerate(row[: len(longest)]):
+                longest[index] = max(longest[index], *map(len, cell.split("\n")))
+        return [min(max(length, MIN_COLUMN_LENGTH), MAX_COLUMN_LENGTH) for length in longest]
 
 
 @dataclass(frozen=True)
@@ -46,8 +56,14 @@ STYLES = {
     "Title": (26, True, 0),
     "Item": (11, False, 18),
     "Note": (9, False, 0),
+    "Caption": (11, True, 0),
     **{f"Heading{level}": (max(12, 20 - 3 * level), True, 0) for level in range(1, MAX_HEADING_LEVEL + 1)},
 }
+
+
+def keeps_with_next(style: str) -> bool:
+    """Return whether a page must not end on this style: a heading, a caption, or the note under a heading."""
+    return style not in ("Normal", "Item")
 
 
 def list_items(paper: Paper) -> Iterator[Item]:
@@ -84,7 +100,7 @@ def _convert_block(block: blocks.Block) -> Iterator[Item]:
 
 
 def _build_caption(caption: str) -> list[Text]:
-    return [Text([Span(caption, "strong")])] if caption else []
+    return [Text([Span(caption)], "Caption")] if caption else []
 
 
 def _list_rows(person: blocks.Person, rank: str) -> Iterator[Sequence[str]]:

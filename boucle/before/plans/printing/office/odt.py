@@ -18,9 +18,15 @@ ROOT_ATTRIBUTES = (
     + f'xmlns:draw="{URN}:drawing:1.0" xmlns:fo="{URN}:xsl-fo-compatible:1.0" xmlns:svg="{URN}:svg-compatible:1.0" '
     + 'xmlns:xlink="http://www.w3.org/1999/xlink" office:version="1.2"'
 )
-CELL_STYLE = (
+TABLE_STYLES = (
     '<style:style style:name="Cell" style:family="table-cell">'
     '<style:table-cell-properties fo:border="0.5pt solid #999999" fo:padding="3pt"/></style:style>'
+    '<style:style style:name="Row" style:family="table-row">'
+    '<style:table-row-properties fo:keep-together="always"/></style:style>'
+) + "".join(
+    f'<style:style style:name="Column{width}" style:family="table-column">'
+    f'<style:table-column-properties style:rel-column-width="{width * 100}*"/></style:style>'
+    for width in range(flow.MIN_COLUMN_LENGTH, flow.MAX_COLUMN_LENGTH + 1)
 )
 A4_PAGE = (
     '<style:page-layout style:name="A4"><style:page-layout-properties fo:page-width="21cm" fo:page-height="29.7cm"'
@@ -39,7 +45,7 @@ def render_odt(paper: Paper) -> bytes:
             body.append(_format_table(item, number) if isinstance(item, Grid) else _format_paragraph(item))
     header = _format_paragraph(Text([Span(f"{paper.plan} · {paper.audience}")], "Note"))
     parts = {
-        "content": f"<office:automatic-styles>{CELL_STYLE}</office:automatic-styles>"
+        "content": f"<office:automatic-styles>{TABLE_STYLES}</office:automatic-styles>"
         f"<office:body><office:text>{''.join(body)}</office:text></office:body>",
         "styles": f"<office:styles>{_format_styles()}</office:styles>"
         f"<office:automatic-styles>{A4_PAGE}</office:automatic-styles><office:master-styles>"
@@ -72,7 +78,7 @@ def _format_paragraph(text: Text) -> str:
 
 def _format_table(grid: Grid, number: int) -> str:
     head, *rows = (
-        "<table:table-row>"
+        '<table:table-row table:style-name="Row">'
         + "".join(
             '<table:table-cell table:style-name="Cell">'
             f"{_format_paragraph(Text([Span(cell, '' if index else 'strong')]))}</table:table-cell>"
@@ -81,8 +87,9 @@ def _format_table(grid: Grid, number: int) -> str:
         + "</table:table-row>"
         for index, row in enumerate(grid.rows)
     )
+    columns = "".join(f'<table:table-column table:style-name="Column{width}"/>' for width in grid.widths)
     return (
-        f'<table:table table:name="Table{number}">{"<table:table-column/>" * len(grid.rows[0])}'
+        f'<table:table table:name="Table{number}">{columns}'
         f"<table:table-header-rows>{head}</table:table-header-rows>{''.join(rows)}</table:table><text:p/>"
     )
 
@@ -100,7 +107,8 @@ def _format_styles() -> str:
     paragraphs = (
         f'<style:style style:name="{name}" style:family="paragraph"><style:paragraph-properties'
         f' fo:margin-top="{14 * is_bold}pt" fo:margin-bottom="5pt" fo:margin-left="{indent}pt"'
-        f' fo:keep-with-next="{"always" if is_bold else "auto"}"/><style:text-properties fo:font-family="Arial"'
+        f' fo:keep-with-next="{"always" if flow.keeps_with_next(name) else "auto"}"/>'
+        '<style:text-properties fo:font-family="Arial"'
         f' fo:language="{get_language()[:2]}" fo:font-size="{size}pt" {SPAN_STYLES["strong"] * is_bold}/></style:style>'
         for name, (size, is_bold, indent) in flow.STYLES.items()
     )

@@ -68,6 +68,7 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     node = context["tree"].find_node(section) or tree.SectionNode(section, "", 1, tree.get_review_status(section))
     previous, following = context["tree"].get_neighbours(section)
     context |= {"section": section, "node": node, "previous": previous, "following": following}
+    context["subsections"] = [each for each in context["tree"].nodes if each.section.parent_id == section.pk]
     context |= _build_section_context(request, section, is_staff=context["is_staff"])
     response = views.render_plan_page(request, "plans/section.html", context)
     return page_cache.mark_public_if_anonymous(request, response, section.plan.territory)

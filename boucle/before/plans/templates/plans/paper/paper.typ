@@ -39,13 +39,20 @@
     part.title
   })
 }
-#let set-part(part) = {
-  if part.begins_page { pagebreak(weak: true) }
+#let part-body(part) = {
   titled(part)
   let told = dotted(part.marks, part.facts)
   if part.is_draft { block(below: 0.7em, sticky: true, box(inset: 4pt, stroke: 1.2pt, strong(words.draft))) }
   if told != "" { block(below: 1em, sticky: true, par(justify: false, blocks.label(told))) }
   for shown in part.blocks { blocks.any(shown, words) }
+}
+// A short section of tasks stays on one page, so that its heading is not read without them.
+#let set-part(part) = {
+  if part.begins_page { pagebreak(weak: true) }
+  let body = part-body(part)
+  if part.title != "" and part.blocks.any(shown => shown.at("is_ticked", default: false)) {
+    context block(above: 2.4em, breakable: measure(body, width: 16.5cm).height > 14cm, body)
+  } else { body }
 }
 
 // The URL of the online page, as a QR code and as text.
