@@ -4,11 +4,13 @@ from datetime import timedelta
 from typing import Any
 from xml.etree import ElementTree as Xml
 
+import pytest
 from django.test import Client
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import Content
+from boucle.before.plans.interview import model_text
 from boucle.during.watch.models import ExternalAlert, PublicAlert, Source
 from boucle.during.watch.subscribers.audience import Audience
 from boucle.foundation.core import clock
@@ -91,6 +93,19 @@ def test_an_alert_begins_from_a_message_of_a_plan(crew: Crew, client: Client) ->
     assert form["event"].value() == "shedding"
     assert form["headline"].value() == "COUPURE DE COURANT. Ville de Bron."
     assert form["steps"].value() == "Chargez vos téléphones.\nGardez de l’eau."
+
+
+@pytest.mark.parametrize(("changes", "is_kept"), [({}, True), ({"headline": "Évacuez."}, False)])
+def test_a_model_alert_is_translated_unless_its_french_is_rewritten(
+    crew: Crew, client: Client, changes: dict[str, str], is_kept: bool
+) -> None:
+    section = plan_entries.section(Content.MESSAGES, plans.plan(crew.room.situation.territory))
+    plan_entries.entry(section, text=f"Bron : {model_text.load('hazards')['flood']['alert']}", hazard="flood")
+    client.force_login(crew.press)
+    key = client.get(reverse("watch:alerts", args=[crew.room.pk])).context["messages_ready"][0][0]
+    url = f"{reverse('watch:write_alert', args=[crew.room.pk])}?ready={key}"
+    client.post(url, fill(client, url, **changes))
+    assert ("Go upstairs" in PublicAlert.objects.get().texts[1]["headline"]) == is_kept
 
 
 def test_an_alert_goes_from_its_writer_to_the_public_and_ends(crew: Crew, client: Client) -> None:

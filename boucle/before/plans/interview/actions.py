@@ -95,7 +95,7 @@ def _add_section(
     plan: Plan, spec: dict[str, Any], user: User, chapter: Section | None, own_list: Section | None
 ) -> Section:
     """Add a model section, inside the imported `chapter` on the same subject if there is one."""
-    fields = {name: spec[name] for name in ("title", "text", "content", "phase") if name in spec}
+    fields: dict[str, Any] = {name: spec[name] for name in ("title", "text", "content", "phase") if name in spec}
     if chapter:
         fields |= {"parent": chapter, "title": spec["subtitle"]}
     if own_list:

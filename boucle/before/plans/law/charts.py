@@ -26,7 +26,7 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
         headline=_format_coverage_headline(coverage.counts),
         reading=_format_chart_caption(checklist, name),
         title=_("What the plan covers: %(name)s") % {"name": name},
-        description=_format_coverage_headline(coverage.counts),
+        description=" ".join(f"{row.name} ({row.label})." for row in rows),
         picture=WaffleChart(rows, get_verdict_labels()),
         table=_build_coverage_table(checklist, coverage),
     )

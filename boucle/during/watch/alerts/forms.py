@@ -178,6 +178,7 @@ class AlertForm(forms.Form):
         if len(lines) + len(data.get("ready") or ()) > MAX_STEPS:
             self.add_error("steps", _("Nobody remembers more than eight steps: keep the most useful ones."))
         self.reject_blanks()
+        data.update(dict.fromkeys(initial_data.list_stale_translations(self.initial, data), ""))
         data["circle"], data["members"] = None, []
         data["streets"] = [
             name for each in re.split(r"[\n;,]", data.get("streets") or "") if (name := text.clean_line(each))

@@ -1,7 +1,7 @@
 """Initial data for the alert form: blank, from a plan's preset message, from a draft, or from the previous alert."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -19,7 +19,7 @@ from boucle.during.watch.models import PublicAlert, Room
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.page_cache import cache_control
-from boucle.foundation.core.text import fold
+from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
 
 DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
@@ -91,7 +91,7 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
     initial = build_blank_initial(room)
     for code, text in model_text.translate_alert(message.text).items():
         if code in initial["languages"]:
-            initial |= _split_message(text, f"_{code}")
+            initial |= {**_split_message(text, f"_{code}"), "translated_from": message.text}
     return {
         **initial,
         "event": message.hazard or initial["event"] or phrases.OTHER_EVENT,
@@ -106,6 +106,15 @@ def _split_message(text: str, suffix: str) -> dict[str, str]:
         f"headline{suffix}": " ".join(sentences[:HEADLINE_SENTENCES]),
         f"steps{suffix}": "\n".join(sentences[HEADLINE_SENTENCES:]),
     }
+
+
+def list_stale_translations(initial: Mapping[str, Any], data: Mapping[str, Any]) -> list[str]:
+    """Return the fields that still hold a model alert's translation although its French sentences were changed."""
+    written = " ".join(tokenize(f"{data.get('headline', '')} {data.get('steps', '')}"))
+    if all(" ".join(tokenize(each)) in written for each in SENTENCE_BREAK.split(initial.get("translated_from", ""))):
+        return []
+    names = (name for name in initial if name.startswith(("headline_", "steps_")))
+    return [name for name in names if tokenize(data.get(name, "")) == tokenize(initial[name])]
 
 
 def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:

@@ -11,6 +11,7 @@ from boucle.foundation.core.attachments import IMAGE_CONTENT_TYPE
 from boucle.foundation.running.actions.settings import save_settings
 from boucle.foundation.running.models import StoredSetting
 from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.territories.models import Territory
 from boucle.site.setup import queries
 
 YEAR_SECONDS = 365 * 24 * 60 * 60
@@ -28,7 +29,8 @@ def checklist(request: HttpRequest) -> HttpResponse:
         keys = {step.key for step in found.steps} & set(request.POST.getlist("postpone"))
         save_settings(values={f"{queries.POSTPONED}{key}": "1" for key in keys})
         return redirect("site:setup")
-    return render(request, "site/setup/checklist.html", {"checklist": found})
+    serves_france = Territory.objects.filter(is_open=True, country="FR").exists()
+    return render(request, "site/setup/checklist.html", {"checklist": found, "serves_france": serves_france})
 
 
 @require_safe
