@@ -38,7 +38,7 @@ def write(page: Page) -> None:
         page.locator("#id_rank").fill(rank)
         if instead:
             page.get_by_label("Suppléant de", exact=False).select_option(label=instead)
-        page.get_by_label("Nom de la personne", exact=False).fill("Anne Inventée")
+        page.get_by_label("Nom de la personne", exact=False).fill(f"Anne Inventée {place}")
         page.get_by_label("Téléphone de la personne", exact=False).fill("06 00 00 00 01")
         last = place == len(LINES) - 1
         page.get_by_role(
