@@ -3,7 +3,7 @@
 A subscriber is left out only if their address shows that they are outside the alert's area.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from decimal import Decimal
@@ -114,22 +114,25 @@ class Audience:
 
 
 class Callees:
-    """The people on a call list. Two names that share a number are two people; a subscription without a name is not."""
+    """The people on a call list. Those who share a number are told apart by name or, if none has one, by address."""
 
-    def __init__(self, listed: Iterable[tuple[str, str]] = ()) -> None:
-        self._names: dict[str, set[str]] = defaultdict(set)  # by number
-        for number, name in listed:
-            self._add(number, name)
+    def __init__(self, listed: Iterable[tuple[str, str, str]] = ()) -> None:
+        self._keys: set[tuple[str, str]] = set()
+        self._named_numbers: set[str] = set()
+        for number, name, address in listed:
+            self._add(number, name, address)
 
     def add_new(self, recipients: Iterable[Recipient]) -> list[Recipient]:
         """Add the recipients, and return those who were not listed yet."""
         named_first = sorted(recipients, key=lambda each: not each.name)
-        return [each for each in named_first if self._add(each.destination, each.name)]
+        return [each for each in named_first if self._add(each.destination, each.name, each.address)]
 
-    def _add(self, number: str, name: str) -> bool:
-        known, key = self._names[number], " ".join(sorted(text.tokenize(name)))
-        is_new = key not in known if key else not known
-        known.add(key)
+    def _add(self, number: str, name: str, address: str) -> bool:
+        key = number, " ".join(sorted(text.tokenize(name or address)))
+        is_new = key not in self._keys and (bool(name) or number not in self._named_numbers)
+        self._keys.add(key)
+        if name:
+            self._named_numbers.add(number)
         return is_new
 
 

@@ -130,7 +130,7 @@ def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
         listed = AlertSubscriber.objects.filter(
             destination__in=[each.destination for each in chunk], calls__alert=alert
         )
-        new = Callees(listed.values_list("destination", "name")).add_new(chunk)
+        new = Callees(listed.values_list("destination", "name", "address")).add_new(chunk)
         AlertCall.objects.bulk_create(
             (AlertCall(alert=alert, subscriber_id=each.id) for each in new), ignore_conflicts=True
         )
