@@ -49,6 +49,7 @@ from boucle.foundation.messages.models import OutgoingEmail, Subscription
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import events as sms_events
 from boucle.foundation.territories.models import Territory
+from boucle.together.consultations.coding.actions import synthesis
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.workshops.meeting import actions as meeting_actions
 from boucle.together.workshops.people import actions as people_actions
@@ -137,7 +138,10 @@ def queue_panel_emails(territory: Territory) -> None:
     row = consultations.consultation(territory=territory)
     opened = consultations.open_round(row)
     consultations.invited(row, 1)
-    panel_actions.remind_nonrespondents(round=opened, user=consultations.facilitator(row))
+    user = consultations.facilitator(row)
+    panel_actions.remind_nonrespondents(round=opened, user=user)
+    synthesis.save_synthesis(consultation=row, user=user, text="Prévenir plus tôt.", quotes={})
+    synthesis.send_synthesis(consultation=row, user=user)
 
 
 def queue_workshop_emails(territory: Territory, coordinator: User) -> None:

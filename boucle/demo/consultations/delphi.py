@@ -18,7 +18,7 @@ from boucle.demo.plans.context import days_ago
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.together.consultations.ballots.actions import answers as ballots_answers
-from boucle.together.consultations.coding import actions as coding_actions
+from boucle.together.consultations.coding.actions import codebook as codebook_actions
 from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.delphi import feedback as delphi_feedback
 from boucle.together.consultations.enums import Access, ItemType, Method, Side
@@ -153,7 +153,7 @@ def _seed_scores(state: DelphiState, round_: Round, item: Item, each: dict[str, 
 def _seed_coding(state: DelphiState) -> None:
     user, consultation = state.context.coordinator, state.consultation
     codes = {
-        code["key"]: coding_actions.add_code(
+        code["key"]: codebook_actions.add_code(
             consultation=consultation,
             user=user,
             label=code["label"],
@@ -165,14 +165,14 @@ def _seed_coding(state: DelphiState) -> None:
     truth = {answer["text"]: {codes[key].pk for key in answer["codes"]} for answer in state.data["answers"]}
     answers = list(Answer.objects.filter(sheet__voice__consultation=consultation, item__type=ItemType.OPEN))
     ticks = {answer.pk: truth[answer.value] for answer in answers}
-    coding_actions.save_codings(consultation=consultation, user=user, ticks=ticks)
+    codebook_actions.save_codings(consultation=consultation, user=user, ticks=ticks)
     other = {
         answer.pk: _add_coding_noise(state.rng, truth[answer.value], codes)
         for answer in sorted(answers, key=_get_answer_text)
     }
-    coding_actions.save_codings(consultation=consultation, user=state.context.facilitator, ticks=other)
+    codebook_actions.save_codings(consultation=consultation, user=state.context.facilitator, ticks=other)
     state.derived_items = [
-        coding_actions.create_item_from_codes(
+        codebook_actions.create_item_from_codes(
             consultation=consultation, user=user, text=each["text"], codes=[codes[key] for key in each["codes"]]
         )
         for each in state.data["born"]
@@ -197,10 +197,10 @@ def _seed_quotes(state: DelphiState, item: Item, each: dict[str, Any]) -> None:
     sides = dict.fromkeys(each["for"], Side.FOR) | dict.fromkeys(each["against"], Side.AGAINST)
     answers = Answer.objects.filter(item=item).exclude(reason="")
     passages = [
-        coding_actions.QuotedPassage(answer.pk, answer.reason, sides[answer.reason], count=state.rng.randrange(2, 10))
+        codebook_actions.QuotedPassage(answer.pk, answer.reason, sides[answer.reason], count=state.rng.randrange(2, 10))
         for answer in sorted(answers, key=lambda answer: answer.reason)
     ]
-    coding_actions.set_quotes(item=item, user=state.context.coordinator, passages=passages)
+    codebook_actions.set_quotes(item=item, user=state.context.coordinator, passages=passages)
 
 
 def _seed_dropouts(state: DelphiState) -> None:

@@ -26,6 +26,7 @@ class Template(models.TextChoices):
     PANEL_INVITATION = "panel_invitation", _("your opinion is asked")
     PANEL_ROUND = "panel_round", _("a new round is open")
     PANEL_REMINDER = "panel_reminder", _("your answer is awaited")
+    PANEL_SYNTHESIS = "panel_synthesis", _("synthesis of the answers")
     PANEL_DECISION = "panel_decision", _("what was decided")
     LATE_TASKS = "late_tasks", _("your tasks that are late")
     PLAN_DUE = "plan_due", _("what a plan awaits")

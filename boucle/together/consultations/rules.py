@@ -15,11 +15,12 @@ def can_facilitate(consultation: Consultation, user: accounts_queries.AnyUser) -
         return False
     if consultation.facilitator_id == user.pk:
         return True
-    return accounts_rules.can_coordinate(user, consultation.contribution.territory_id)
+    is_coordinator = accounts_rules.can_coordinate(user, consultation.contribution.territory_id)
+    return is_coordinator or consultation.coders.filter(user=user.pk, is_facilitator=True).exists()
 
 
 def check_facilitate(consultation: Consultation, user: accounts_queries.AnyUser) -> None:
-    """Raise ForbiddenError unless the user is the facilitator or a coordinator of the territory."""
+    """Raise ForbiddenError unless the user is a facilitator, or a coordinator of the territory."""
     if not can_facilitate(consultation, user):
         raise ForbiddenError(_("This page is for whoever facilitates this consultation."))
 

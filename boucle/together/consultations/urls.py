@@ -3,8 +3,8 @@
 from django.urls import path
 
 from boucle.together.consultations.ballots.views import answers, entry, paper, receipts
-from boucle.together.consultations.budget.views import results, voting
-from boucle.together.consultations.coding import views as coding_views
+from boucle.together.consultations.budget.views import imports, projects, results, voting
+from boucle.together.consultations.coding.views import codebook, reading, synthesis
 from boucle.together.consultations.consent.views import facilitator, participant
 from boucle.together.consultations.decisions import views as decisions_views
 from boucle.together.consultations.delphi import downloads
@@ -17,7 +17,7 @@ from boucle.together.consultations.panel import paper_letters
 from boucle.together.consultations.panel import views as panel_views
 from boucle.together.consultations.results import views as results_views
 from boucle.together.consultations.rounds import views as rounds_views
-from boucle.together.consultations.setup.views import consultation, items, rule
+from boucle.together.consultations.setup.views import consultation, items, rule, sharing
 from boucle.together.consultations.views import detail, listing
 from boucle.together.consultations.views.facilitate import dashboard
 
@@ -53,7 +53,12 @@ facilitator_patterns = [
     path(f"{FACILITATE}rounds/<int:number>/close/", rounds_views.close_round, name="round_close"),
     path(f"{FACILITATE}close/", rounds_views.close_consultation, name="close"),
     path(f"{FACILITATE}paper/", paper.enter_paper_ballot, name="paper"),
-    path(f"{FACILITATE}reasons/", coding_views.reason_list, name="reasons"),
+    path(f"{FACILITATE}paper/import/", imports.import_paper_ballots, name="paper_import"),
+    path(f"{FACILITATE}items/import/", imports.import_projects, name="projects_import"),
+    path(f"{FACILITATE}copy/", sharing.copy_consultation, name="copy"),
+    path(f"{FACILITATE}team/", sharing.edit_team, name="team"),
+    path(f"{FACILITATE}synthesis/", synthesis.edit_synthesis, name="synthesis"),
+    path(f"{FACILITATE}reasons/", codebook.reason_list, name="reasons"),
     path(f"{FACILITATE}decision/", decisions_views.decision_page, name="decision"),
 ]
 
@@ -62,6 +67,8 @@ urlpatterns = [
     # Public routes
     path("t/<slug:slug>/consultations/", listing.consultation_list, name="list"),
     path("c/<str:reference>/", detail.consultation_detail, name="consultation"),
+    path("c/<str:reference>/projects/", projects.project_list, name="projects"),
+    path("c/<str:reference>/projects/<int:number>.webp", projects.project_image, name="project_image"),
     path("statement/<str:reference>/", statements.redirect_to_consultation, name="statement"),
     # Participants: access codes, ballots and votes
     path("c/<str:reference>/join/", entry.join_consultation, name="join"),
@@ -104,9 +111,11 @@ urlpatterns = [
     path("c/<str:reference>/consent/", participant.consent_detail, name="consent"),
     path("c/<str:reference>/facilitate/consent/", facilitator.consent_dashboard, name="consent_desk"),
     # Coders: codebook, answers and quotes
-    path(CODING, coding_views.codebook, name="coding"),
-    path(f"{CODING}codes/<int:number>/", coding_views.edit_code, name="code"),
-    path(f"{CODING}<int:number>/", coding_views.code_answers, name="coding_read"),
-    path(f"{CODING}items/<int:number>/", coding_views.choose_quotes, name="quotes"),
+    path(CODING, codebook.codebook, name="coding"),
+    path(f"{CODING}answers.csv", synthesis.download_open_answers, {"extension": "csv"}, name="open_answers_csv"),
+    path(f"{CODING}answers.qdpx", synthesis.download_open_answers, {"extension": "qdpx"}, name="open_answers_qdpx"),
+    path(f"{CODING}codes/<int:number>/", codebook.edit_code, name="code"),
+    path(f"{CODING}<int:number>/", reading.code_answers, name="coding_read"),
+    path(f"{CODING}items/<int:number>/", codebook.choose_quotes, name="quotes"),
     *facilitator_patterns,
 ]

@@ -156,7 +156,7 @@ def test_pages_are_the_same_whoever_of_the_panel_answered(route: str) -> None:
 
 def neutral(page: str, row: Consultation, people: list[Panellist]) -> str:
     """Without what differs between two consultations, and what is drawn for each request."""
-    page = re.sub(r'name="csrfmiddlewaretoken" value="[^"]+"', "", page)
+    page = re.sub(r'name="(csrfmiddlewaretoken|form_key)" value="[^"]+"', "", page)
     page = re.sub(r'name="items" value="\d+"', "", page)
     page = page.replace(row.contribution.reference, "REF").replace(
         text.apply_french_spacing(row.contribution.title), "TITRE"

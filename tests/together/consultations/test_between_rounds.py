@@ -6,12 +6,13 @@ from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.budget import presentation, results
-from boucle.together.consultations.coding import actions as coding_actions
+from boucle.together.consultations.coding.actions import codebook as codebook_actions
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.enums import Access, ItemType, Method
 from boucle.together.consultations.models import Coder, Consultation
 from boucle.together.consultations.rounds import next_step
 from boucle.together.consultations.rounds.actions import rounds
+from boucle.together.consultations.setup.actions import team
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from boucle.together.consultations.vote import charts
 from boucle.together.consultations.vote import results as vote_results
@@ -98,11 +99,11 @@ def test_a_second_coder_reads_the_answers_and_holds_nothing_else() -> None:
         200,
         403,
     ]
-    code = coding_actions.add_code(consultation=row, user=coder.user, label="lampes")
-    coding_actions.save_codings(consultation=row, user=coder.user, ticks={})
-    coding_actions.update_code(code=code, user=coder.user, label="lampes de poche")
+    code = codebook_actions.add_code(consultation=row, user=coder.user, label="lampes")
+    codebook_actions.save_codings(consultation=row, user=coder.user, ticks={})
+    codebook_actions.update_code(code=code, user=coder.user, label="lampes de poche")
     with pytest.raises(ForbiddenError):
-        coding_actions.add_coder(consultation=row, user=coder.user, email="autre@exemple.fr")
+        team.add_coder(consultation=row, user=coder.user, email="autre@exemple.fr")
     client.post(consultation_url(row, "coding"), {"do": "no-coder", "key": coder.pk})
     assert theirs.get(consultation_url(row, "coding")).status_code == 403
 

@@ -9,8 +9,8 @@ from django.urls import reverse
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.together.consultations.ballots.actions import answers
-from boucle.together.consultations.coding import actions as coding_actions
 from boucle.together.consultations.coding import queries as coding_queries
+from boucle.together.consultations.coding.actions import codebook as codebook_actions
 from boucle.together.consultations.enums import ItemType, Method, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote, Round
 from tests.factories import accounts, consultations
@@ -42,14 +42,14 @@ def facilitator(item: Item) -> User:
 
 
 def code(item: Item, label: str = "Prévenir") -> Code:
-    return coding_actions.add_code(consultation=item.consultation, user=facilitator(item), label=label)
+    return codebook_actions.add_code(consultation=item.consultation, user=facilitator(item), label=label)
 
 
 def tick(item: Item, user: User, **ticks: Any) -> None:
     """`first`, `second`, `third`: the codes of each answer."""
     places = {"first": 0, "second": 1, "third": 2}
     given = {answer(item, WORDS[places[name]]).pk: [one.pk for one in codes] for name, codes in ticks.items()}
-    coding_actions.save_codings(consultation=item.consultation, user=user, ticks=given)
+    codebook_actions.save_codings(consultation=item.consultation, user=user, ticks=given)
 
 
 def signed_in(client: Client, user: User) -> Client:
@@ -133,7 +133,7 @@ def test_a_code_in_use_is_not_removed() -> None:
     tick(item, facilitator(item), first=[made])
 
     with pytest.raises(NotAllowedError):
-        coding_actions.remove_code(code=made, user=facilitator(item))
+        codebook_actions.remove_code(code=made, user=facilitator(item))
 
 
 def test_a_coder_ticks_codes_answer_by_answer(client: Client) -> None:
@@ -221,7 +221,7 @@ def test_an_item_without_a_code_is_refused(client: Client) -> None:
 def create_item_from_codes(item: Item) -> Item:
     made = code(item)
     tick(item, facilitator(item), first=[made], second=[made], third=[made])
-    return coding_actions.create_item_from_codes(
+    return codebook_actions.create_item_from_codes(
         consultation=item.consultation, user=facilitator(item), text="La commune prévient.", codes=[made]
     )
 
@@ -236,8 +236,8 @@ def test_only_quotations_that_their_author_allows_are_offered_and_stored(client:
     assert WORDS[0] in shown
     assert WORDS[2] not in shown
     with pytest.raises(NotAllowedError):
-        coding_actions.set_quotes(
-            item=made, user=facilitator(item), passages=[coding_actions.QuotedPassage(refused.pk, "Autrement dit.")]
+        codebook_actions.set_quotes(
+            item=made, user=facilitator(item), passages=[codebook_actions.QuotedPassage(refused.pk, "Autrement dit.")]
         )
 
 
@@ -256,10 +256,10 @@ def test_quotations_are_shown_as_rewritten(client: Client) -> None:
 def test_unticked_quotations_are_no_longer_shown(client: Client) -> None:
     item = question()
     made = create_item_from_codes(item)
-    words = [coding_actions.QuotedPassage(answer(item, text).pk, text) for text in WORDS[:2]]
-    coding_actions.set_quotes(item=made, user=facilitator(item), passages=words)
+    words = [codebook_actions.QuotedPassage(answer(item, text).pk, text) for text in WORDS[:2]]
+    codebook_actions.set_quotes(item=made, user=facilitator(item), passages=words)
 
-    coding_actions.set_quotes(item=made, user=facilitator(item), passages=words[:1])
+    codebook_actions.set_quotes(item=made, user=facilitator(item), passages=words[:1])
 
     assert [quote.text for quote in made.quotes.all()] == [WORDS[0]]
 
@@ -283,11 +283,11 @@ def test_a_stranger_writes_nothing() -> None:
     row: Consultation = item.consultation
 
     with pytest.raises(ForbiddenError):
-        coding_actions.add_code(consultation=row, user=user, label="Prévenir")
+        codebook_actions.add_code(consultation=row, user=user, label="Prévenir")
     with pytest.raises(ForbiddenError):
-        coding_actions.save_codings(consultation=row, user=user, ticks={})
+        codebook_actions.save_codings(consultation=row, user=user, ticks={})
     with pytest.raises(ForbiddenError):
-        coding_actions.set_quotes(item=item, user=user, passages=[])
+        codebook_actions.set_quotes(item=item, user=user, passages=[])
 
 
 def test_another_method_has_no_coding(client: Client) -> None:

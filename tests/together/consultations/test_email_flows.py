@@ -12,7 +12,7 @@ import pytest
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations.coding import actions as coding_actions
+from boucle.together.consultations.coding.actions import codebook as codebook_actions
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.consent import process
 from boucle.together.consultations.decisions import actions as decisions_actions
@@ -119,7 +119,7 @@ def test_a_three_round_delphi_is_completed_from_its_emails(asked_group: Group) -
         consultations_factories.open_round(group.row, [item])
         group.everybody({"value": "8"})
         assert "Trait sous le 1" in group.people[0].seen  # their own mark, found again by the new link
-        assert "Trait sous" not in group.people[FORGETFUL].seen  # nothing links a lost email to an answer
+        assert "Trait sous" in group.people[FORGETFUL].seen  # the latest email is enough
         assert group.sent() == 6
         consultations_factories.close_round(group.row.rounds.get(number=3))
         with pytest.raises(NotAllowedError, match="3"):
@@ -132,14 +132,14 @@ def test_a_three_round_delphi_is_completed_from_its_emails(asked_group: Group) -
 def create_item_from_answers(row: Consultation, question: Item) -> Item:
     """Turn the open answers into a code, an item and its quotations, as the facilitator would."""
     user = consultations_factories.facilitator(row)
-    code = coding_actions.add_code(consultation=row, user=user, label="lampes")
+    code = codebook_actions.add_code(consultation=row, user=user, label="lampes")
     answers = list(Answer.objects.filter(item=question))
-    coding_actions.save_codings(consultation=row, user=user, ticks={answer.pk: [code.pk] for answer in answers})
-    item = coding_actions.create_item_from_codes(
+    codebook_actions.save_codings(consultation=row, user=user, ticks={answer.pk: [code.pk] for answer in answers})
+    item = codebook_actions.create_item_from_codes(
         consultation=row, user=user, text="La commune prête des lampes.", codes=[code]
     )
-    coding_actions.set_quotes(
-        item=item, user=user, passages=[coding_actions.QuotedPassage(answers[0].pk, "Une lampe, dit quelqu’un.")]
+    codebook_actions.set_quotes(
+        item=item, user=user, passages=[codebook_actions.QuotedPassage(answers[0].pk, "Une lampe, dit quelqu’un.")]
     )
     return item
 

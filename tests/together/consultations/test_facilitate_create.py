@@ -38,7 +38,7 @@ def place() -> Territory:
 def test_a_coordinator_creates_a_consultation_that_nobody_else_sees(place: Territory) -> None:
     client = client_for(accounts.coordinator(place))
     page = client.get(reverse("consultations:new", args=[place.slug]), {"method": "delphi"})
-    assert "There is no way back" in page.content.decode()
+    assert "This cannot be changed" in page.content.decode()
     answer = client.post(page.request["PATH_INFO"], FORM_DATA | {"form_key": str(uuid4())})
     row = Consultation.objects.get()
     assert answer["Location"] == consultation_url(row, "facilitate")

@@ -74,7 +74,7 @@ def test_panel_and_participant_hashes_differ_and_passes_identify_nobody() -> Non
 
 
 def test_one_person_sends_one_ballot_in_a_round_by_whichever_code() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+    row = consultations_factories.consultation(access=Access.PANEL, link_key=None)
     somebody = consultations_factories.invited(row, 2)[0]
     round_ = consultations_factories.open_round(row)
     other = latest(somebody.panellist)
@@ -92,7 +92,7 @@ def test_one_person_sends_one_ballot_in_a_round_by_whichever_code() -> None:
 
 
 def test_a_new_link_finds_the_answers_of_its_device_or_of_an_entered_code() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+    row = consultations_factories.consultation(access=Access.PANEL, link_key=None)
     one, other = consultations_factories.invited(row, 2)
     first = consultations_factories.open_round(row)
     client, elsewhere = client_for(), client_for()
@@ -112,6 +112,22 @@ def test_a_new_link_finds_the_answers_of_its_device_or_of_an_entered_code() -> N
     assert elsewhere.post(f"/take-part/{third}/former/", {"code": one.code.lower()}).status_code == 302
     assert answers.get_or_create_participant(code=third) == answers.get_or_create_participant(code=one.code)
     assert Participant.objects.count() == 1
+
+
+def test_a_delphi_finds_each_person_by_their_latest_email_until_it_closes() -> None:
+    row = consultations_factories.consultation(access=Access.PANEL)
+    people = [each.panellist for each in consultations_factories.invited(row, 7)]
+    item = consultations_factories.item(row)
+    for _number in range(2):
+        round_ = consultations_factories.open_round(row, [item])
+        for person, value in zip(people, (8, 9, 7, 8, 2, 3, 1), strict=True):
+            answer(round_, latest(person), value)  # no cookie, as on another device
+        consultations_factories.close_round(round_)
+    consultations_factories.close(row)
+    row.refresh_from_db()
+    assert (row.link_key, [each.sheets.count() for each in row.voices.all()]) == (None, [2] * 7)
+    lines = b"".join(client_for().get(f"/c/{row.contribution.reference}/results/answers.csv")).splitlines()[1:]
+    assert len({line.split(b",")[0] for line in lines}) == 7
 
 
 def test_whoever_began_to_vote_on_a_map_gets_no_second_participant() -> None:

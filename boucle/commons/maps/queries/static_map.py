@@ -131,11 +131,29 @@ def _place_pins(
     for (number, row, _), (x, y) in zip(located, placed, strict=True):
         if not _is_in_view(view, x, y):
             continue
-        x, y = min(max(x, 14), view.width - 14), min(max(y, 30), view.height - 4)
-        while any(abs(x - other.x) < MIN_PIN_SPACING and abs(y - other.y) < MIN_PIN_SPACING for other in pins):
-            x, y = (x + MIN_PIN_SPACING, y) if x + MIN_PIN_SPACING < view.width - 14 else (14, y - MIN_PIN_SPACING)
-        pins.append(Pin(number, round(x, 1), round(y, 1), labels.pin(number, row.title), f"#f{number}"))
+        pins.append(Pin(number, *_find_free_spot(view, pins, x, y), labels.pin(number, row.title), f"#f{number}"))
     return pins
+
+
+def _find_free_spot(view: outlines.Viewport, pins: Sequence[Pin], x: float, y: float) -> Point:
+    x, y = min(max(x, 14), view.width - 14), min(max(y, 30), view.height - 4)
+    while any(abs(x - other.x) < MIN_PIN_SPACING and abs(y - other.y) < MIN_PIN_SPACING for other in pins):
+        x, y = (x + MIN_PIN_SPACING, y) if x + MIN_PIN_SPACING < view.width - 14 else (14, y - MIN_PIN_SPACING)
+    return round(x, 1), round(y, 1)
+
+
+def build_places_map(territory: Territory, places: Sequence[tuple[int, str, float, float]]) -> StaticMap | None:
+    """Build a map with a pin for each (number, title, latitude, longitude), or return None without places."""
+    points = [(lat, lon) for _number, _title, lat, lon in places]
+    if not points:
+        return None
+    box = background.compute_padded_box(points)
+    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    pins: list[Pin] = []
+    for (number, title, _lat, _lon), (x, y) in zip(places, background.project_points(view, points), strict=True):
+        pins.append(Pin(number, *_find_free_spot(view, pins, x, y), f"{number}. {title}", f"#f{number}"))
+    drawn = background.build_background(territory, box, WIDTH, HEIGHT)
+    return StaticMap(WIDTH, HEIGHT, drawn.borders, pins, towns=drawn.towns, streets=streets.place_tiles(view))
 
 
 def _place_clusters(

@@ -133,9 +133,7 @@ def record_call(
     if locked.outcome != Outcome.EMERGENCY or ends_emergency:
         _apply_outcome(locked, outcome, is_unanswered=is_unanswered)
     locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
-    locked.due_at = now + (timedelta(hours=hours) or RETRY_DELAY)
-    if is_unanswered and locked.is_on_life_support:
-        locked.due_at, locked.attention_at = now + LIFE_SUPPORT_RETRY_DELAY, locked.attention_at or now
+    _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
     locked.taken_by = locked.taken_until = None
     locked.save()
     if locked.outcome == Outcome.FINE:
@@ -144,6 +142,14 @@ def record_call(
         Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     _announce_if_all_called(locked)
     return locked
+
+
+def _schedule_next_call(callee: Callee, hours: int, *, is_unanswered: bool) -> None:
+    now = clock.now()
+    if is_unanswered and callee.is_on_life_support:
+        callee.due_at, callee.attention_at = now + LIFE_SUPPORT_RETRY_DELAY, callee.attention_at or now
+    else:
+        callee.due_at = now + (timedelta(hours=hours) or RETRY_DELAY)
 
 
 def _announce_if_all_called(callee: Callee) -> None:

@@ -1,4 +1,4 @@
-"""Infer sensitivities, life support, a deadline and payment demands from lower-case, unaccented text."""
+"""Infer sensitivities, a deadline and payment demands from the lower-case, unaccented text of a need or offer."""
 
 import re
 
@@ -43,10 +43,6 @@ _HINTS = {
     ),
 }
 CARE_PATTERNS = {care: re.compile("|".join(patterns)) for care, patterns in _HINTS.items()}
-_LIFE_SUPPORT = re.compile(
-    r"oxygen|\bo2\b|respirat|\bvni\b|ventil(?:ation|ee?\b)|concentrateur|tracheo|dialys|insulin|perfusion|\bsonde\b"
-    r"|haut risque vital|\bphrv\b|zuurstof|beadem|sauerstoff"
-)
 _STREET_NAME = re.compile(rf"\b(?:{STREET_TYPES})s? (?:d[eu]s? |l[ae] |[dl]\W)*[a-z-]+")
 _TODAY = re.compile(r"\b(?:aujourd.?hui|ce (?:soir|midi|matin)|cet apres.midi|cette nuit|today|tonight)\b")
 _RATE = r"\s*(?:/\s*(?:h|j)|(?:de )?l.heure|par (?:h|jour|seance|trajet)|la (?:seance|journee|course)|(?:per|an) hour)"
@@ -64,10 +60,6 @@ def infer_sensitivities(text: str, *, is_address: bool = False) -> set[str]:
     searched = _STREET_NAME.sub(" ", text) if is_address else text  # "rue de l'École" involves no child
     cares = {care for care, pattern in CARE_PATTERNS.items() if pattern.search(searched)}
     return cares | {"home"} if find_access_detail(text) else cares
-
-
-def mentions_life_support(text: str) -> bool:
-    return bool(_LIFE_SUPPORT.search(text))
 
 
 def is_for_today(text: str) -> bool:

@@ -1,13 +1,14 @@
 """The register of vulnerable people, and welfare calls."""
 
+import re
 from datetime import date, timedelta
 
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import SAFE_OUTCOMES, Access, Outcome
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
@@ -17,6 +18,10 @@ from boucle.foundation.territories.models import Territory
 USER = settings.AUTH_USER_MODEL
 MAX_UNANSWERED = 3  # consecutive calls, after which a visit is needed
 REGISTER_RETENTION = timedelta(days=730)
+LIFE_SUPPORT = re.compile(
+    r"oxygen|\bo2\b|respirat|\bvni\b|ventil(?:ation|ee?\b)|concentrateur|tracheo|dialys|insulin|perfusion|\bsonde\b"
+    r"|haut risque vital|\bphrv\b|zuurstof|beadem|sauerstoff"
+)
 
 
 class RegisteredPerson(models.Model):
@@ -131,14 +136,14 @@ class Callee(models.Model):
 
     @property
     def is_on_life_support(self) -> bool:
-        return text_rules.mentions_life_support(fold(self.known))
+        return bool(LIFE_SUPPORT.search(fold(self.known)))
 
     @property
     def status(self) -> str:
         if self.unanswered >= MAX_UNANSWERED and self.outcome != Outcome.EMERGENCY:
             return _("%(number)d unanswered calls: visit needed") % {"number": self.unanswered}
         if self.unanswered and self.outcome == Outcome.AGAIN and self.is_on_life_support:
-            return _("no answer from a person at high risk: consider a visit")
+            return gettext("no answer from a person at high risk: consider a visit")
         return self.get_outcome_display()
 
 

@@ -5,6 +5,7 @@ from functools import cached_property
 from django.conf import settings
 from django.db import models
 from django.db.models import Q
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
@@ -215,5 +216,7 @@ class Notice(models.Model):
     def warning(self) -> str:
         """The text that the public reads instead of a disputed denial."""
         if self.signal is not None and self.signal.rung == VerificationLevel.CONFIRMED:
-            return _("We denied this, but it is now confirmed. Stay careful and follow the instructions.")
-        return _("We denied this, but it may now be true: new reports have come in. Stay careful while we check again.")
+            return gettext("We denied this, but it is now confirmed. Stay careful and follow the instructions.")
+        return gettext(
+            "We denied this, but it may now be true: new reports have come in. Stay careful while we check again."
+        )

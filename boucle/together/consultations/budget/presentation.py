@@ -78,7 +78,13 @@ def format_ballot_count(budget_results: results.BudgetResults) -> str:
         "online": formatting.format_integer(budget_results.box.online_count),
         "paper": formatting.format_integer(budget_results.box.paper_count),
     }
-    return _("%(ballots)s in one count: %(online)s online, %(paper)s on paper.") % values
+    sentence = _("%(ballots)s in one count: %(online)s online, %(paper)s on paper.") % values
+    caveat = _(
+        "Paper ballots entered as totals: %(count)d. The totals are exact. These ballots are reconstructed in the"
+        " downloads, so the comparison with other rules and the numbers of people are approximate."
+    )
+    from_totals = budget_results.box.from_totals
+    return f"{sentence} {caveat % {'count': from_totals}}" if from_totals else sentence
 
 
 def build_option_row(budget_results: results.BudgetResults, line: results.OptionResult, has_both: bool) -> OptionRow:

@@ -1,16 +1,19 @@
-"""Load the submitted ballots of a dot, point or budget vote, online and on paper."""
+"""Load the projects and the submitted ballots of a dot, point or budget vote, online and on paper."""
 
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import Exists, OuterRef, QuerySet, Sum
+
 from boucle.together.consultations.engine import ballots
-from boucle.together.consultations.enums import BallotType, ItemType
-from boucle.together.consultations.models import Answer, Ballot, Consultation, Item
+from boucle.together.consultations.enums import BallotType, ItemType, Method
+from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, ItemImage, RoundItem
 from boucle.together.consultations.queries import lookups
 
 APPROVAL_TYPES = (BallotType.APPROVAL, BallotType.KNAPSACK)
+IMAGE_SIDE = 640  # pixels
 
 
 @dataclass(frozen=True)
@@ -32,6 +35,7 @@ class BallotBox:
     rule: dict[str, Any]
     options: list[Item]
     cast: list[CastBallot]
+    from_totals: int = 0  # paper ballots reconstructed from totals
 
     @property
     def paper_count(self) -> int:
@@ -53,6 +57,22 @@ class BallotBox:
         return {str(item.number): (item.cost or 0) if self.has_money else 1 for item in self.options}
 
 
+def needs_cost(consultation: Consultation) -> bool:
+    return consultation.method == Method.BUDGET and (
+        consultation.rule.get("ballot") == BallotType.KNAPSACK or consultation.rule.get("allocation") != "most-votes"
+    )
+
+
+def select_projects(consultation: Consultation, *, with_drafts: bool = False) -> QuerySet[Item]:
+    """Return the options put to the vote, annotated with `has_image`."""
+    projects = consultation.items.filter(type=ItemType.OPTION, is_withdrawn=False)
+    if not with_drafts:
+        projects = projects.filter(
+            Exists(RoundItem.objects.filter(item=OuterRef("pk"), round__opened_at__isnull=False))
+        )
+    return projects.annotate(has_image=Exists(ItemImage.objects.filter(item=OuterRef("pk"))))
+
+
 def load_ballot_box(consultation: Consultation) -> BallotBox:
     round_ = lookups.find_counted_round(consultation)
     if round_ is None:
@@ -66,7 +86,9 @@ def load_ballot_box(consultation: Consultation) -> BallotBox:
         CastBallot(is_paper, group, _compute_points(consultation.rule, given[pk], option_keys))
         for pk, is_paper, group in rows
     ]
-    return BallotBox(consultation.rule, options, sorted(cast, key=_content_sort_key))
+    totals = round_.paper_imports.filter(is_totals=True)
+    from_totals = totals.aggregate(sum=Sum("ballots"))["sum"] if any(each.is_paper for each in cast) else 0
+    return BallotBox(consultation.rule, options, sorted(cast, key=_content_sort_key), from_totals or 0)
 
 
 def _content_sort_key(ballot: CastBallot) -> tuple[Any, ...]:

@@ -10,6 +10,7 @@ from django.db.models import Count, Q, QuerySet
 from boucle.foundation.accounts.models import User
 from boucle.together.consultations.delphi import feedback
 from boucle.together.consultations.engine import coding as consultations_coding
+from boucle.together.consultations.engine import passages
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
 
@@ -34,6 +35,17 @@ class CodedText:
     answer: Answer
     codes: frozenset[int]
     is_read: bool
+    codings: tuple[Coding, ...] = ()
+
+    @property
+    def pieces(self) -> list[tuple[str, bool]]:
+        return passages.split_text(self.answer.text, [span for coding in self.codings for span in coding.passages])
+
+    @property
+    def tagged_passages(self) -> list[tuple[Coding, int, str]]:
+        """Each passage's coding, start offset and text."""
+        text = self.answer.text
+        return [(coding, start, text[start:end]) for coding in self.codings for start, end in coding.passages]
 
 
 @dataclass(frozen=True)
@@ -79,13 +91,16 @@ def list_coding_progress(consultation: Consultation, coder: User) -> list[Coding
 
 def list_coded_texts(answers: QuerySet[Answer] | list[Answer], coder: User) -> list[CodedText]:
     rows = list(answers)
-    codes: dict[UUID, set[int]] = {}
-    mine = Coding.objects.filter(coder=coder, answer__in=rows).select_related("code")
-    for coding in mine:
-        answer_codes = codes.setdefault(coding.answer_id, set())
+    mine: dict[UUID, list[Coding]] = {}
+    for coding in Coding.objects.filter(coder=coder, answer__in=rows).select_related("code"):
+        applied = mine.setdefault(coding.answer_id, [])
         if coding.code.label != EMPTY_CODE_LABEL:
-            answer_codes.add(coding.code_id)
-    return [CodedText(answer, frozenset(codes.get(answer.pk, ())), answer.pk in codes) for answer in rows]
+            applied.append(coding)
+    codings = {answer.pk: tuple(mine.get(answer.pk, ())) for answer in rows}
+    return [
+        CodedText(answer, frozenset(each.code_id for each in codings[answer.pk]), answer.pk in mine, codings[answer.pk])
+        for answer in rows
+    ]
 
 
 def measure_agreement(consultation: Consultation) -> consultations_coding.CodingAgreement | None:

@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.together.consultations.coding import queries as coding_queries
+from boucle.together.consultations.coding import themes
 from boucle.together.consultations.delphi import labels, queries, verdicts
 from boucle.together.consultations.delphi.labels import format_number, format_share
 from boucle.together.consultations.delphi.queries import DelphiAnswers, PanelTurnout
@@ -34,6 +35,7 @@ def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: P
     consultation = answers.consultation
     yield from sections.list_intro_sections(consultation)
     yield Section(_("Who took part"), (), _build_turnout_table(turnout))
+    yield from _list_theme_sections(consultation)
     yield Section(
         _("What the group decided"), _build_summary(answers, judged), _build_verdicts_table(judged) if judged else None
     )
@@ -42,6 +44,20 @@ def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: P
     yield from sections.list_decision_sections(consultation)
     if not answers.is_hidden:
         yield _build_recompute_section(consultation)
+
+
+def _list_theme_sections(consultation: Consultation) -> Iterator[Section]:
+    table, synthesis = themes.build_public_theme_table(consultation), themes.get_synthesis(consultation)
+    head = (_("Theme"), *(f"{name} ({size})" for name, size in ((_("Everybody"), table.respondents), *table.groups)))
+    rows = tuple(
+        (each.title, str(each.people), *(str(count) for _name, count in each.by_group)) for each in table.themes
+    )
+    caption = _("Number of people who raised each theme. Groups too small to stay anonymous are not shown.")
+    if rows or synthesis:
+        paragraphs = tuple(filter(None, synthesis.splitlines()))
+        yield Section(_("Themes of the open answers"), paragraphs, Table(caption, head, rows) if rows else None)
+    if quotes := tuple((each.title, quote) for each in table.themes for quote in each.quotes):
+        yield Section(_("Quotes"), (), Table("", (_("Theme"), _("Quote")), quotes))
 
 
 def _build_turnout_table(turnout: PanelTurnout) -> Table:

@@ -10,6 +10,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from boucle.together.consultations.coding import themes
 from boucle.together.consultations.decisions import queries as decisions_queries
 from boucle.together.consultations.delphi import charts, feedback, item_stats, labels, queries, verdicts, zone_chart
 from boucle.together.consultations.delphi.labels import VerdictBadge, format_number, format_share
@@ -39,8 +40,11 @@ def render_delphi_results(request: HttpRequest, consultation: Consultation) -> H
     answers = queries.load_answers(consultation)
     judged = [] if answers.is_hidden else verdicts.compute_item_verdicts(answers)
     others = [item for item in answers.items if item.number not in {judged_item.item.number for judged_item in judged}]
+    has_open_items = any(item.type == ItemType.OPEN for item in others)
     context: dict[str, Any] = {
         "row": consultation,
+        "table": themes.build_public_theme_table(consultation) if has_open_items else None,
+        "synthesis": themes.get_synthesis(consultation),
         "delphi": answers,
         "lede": labels.summarize_verdicts(judged) if judged else "",
         "rows": [_build_verdict_row(judged_item, answers) for judged_item in judged],

@@ -1,6 +1,6 @@
 """Consultation models. Nothing links a participant to a panellist unless the consultation is not anonymous."""
 
-from boucle.together.consultations.models.coding import Code, Coding, Quote
+from boucle.together.consultations.models.coding import Code, Coding, Quote, Synthesis
 from boucle.together.consultations.models.consent import Objection, Remark, Version
 from boucle.together.consultations.models.consultation import Coder, Consultation, Group, Statement
 from boucle.together.consultations.models.decision import Decision, Outcome
@@ -15,7 +15,7 @@ from boucle.together.consultations.models.participants import (
     ShownFeedback,
     Vote,
 )
-from boucle.together.consultations.models.rounds import Item, Round, RoundItem
+from boucle.together.consultations.models.rounds import Item, ItemImage, PaperImport, Round, RoundItem
 
 __all__ = [
     "Answer",
@@ -30,10 +30,12 @@ __all__ = [
     "Group",
     "GroupName",
     "Item",
+    "ItemImage",
     "Objection",
     "Outcome",
     "PanelPass",
     "Panellist",
+    "PaperImport",
     "Participant",
     "ParticipantPass",
     "Quote",
@@ -42,6 +44,7 @@ __all__ = [
     "RoundItem",
     "ShownFeedback",
     "Statement",
+    "Synthesis",
     "Turnout",
     "Version",
     "Vote",

@@ -28,6 +28,8 @@ class Coding(models.Model):
     code = models.ForeignKey(Code, models.CASCADE, related_name="codings")
     answer = models.ForeignKey(Answer, models.CASCADE, related_name="codings")
     coder = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
+    passages = models.JSONField(default=list)  # [start, end] character offsets; empty for the whole answer
+    quote = models.CharField(max_length=600, blank=True)  # reviewed by the facilitator, and public under the theme
 
     class Meta:
         ordering = ["id"]
@@ -35,6 +37,19 @@ class Coding(models.Model):
 
     def __str__(self) -> str:
         return f"{self.code_id} {self.answer_id}"
+
+
+class Synthesis(models.Model):
+    """The facilitator's public summary of a Delphi's open answers."""
+
+    consultation = models.OneToOneField(Consultation, models.CASCADE, primary_key=True, related_name="synthesis")
+    text = models.TextField(max_length=8000, blank=True)
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
 
 
 class Quote(models.Model):

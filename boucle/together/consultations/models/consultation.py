@@ -22,7 +22,9 @@ class Consultation(models.Model):
     rule = models.JSONField(default=dict)  # set before the first round; see engine.delphi_rule
     rule_hash = models.CharField(max_length=64, blank=True)  # SHA-256 of the rule as it was locked
     rule_locked_at = models.DateTimeField(null=True, blank=True)
-    is_anonymous = models.BooleanField(default=True)  # participants can never be linked to panellists; irreversible
+    is_anonymous = models.BooleanField(default=True)  # no column links participants to panellists; irreversible
+    # Secret of an anonymous Delphi, erased at its close: see `participants.derive_participant_id`.
+    link_key = models.UUIDField(null=True, blank=True, editable=False)
     is_hidden = models.BooleanField(default=True)  # results stay hidden until the close
     is_fast = models.BooleanField(default=False)  # crisis mode: one session and two short rounds
     minimum_cell = models.PositiveSmallIntegerField(default=5)  # people; smaller groups are hidden everywhere
@@ -75,10 +77,11 @@ class Consultation(models.Model):
 
 
 class Coder(models.Model):
-    """A user who may code a consultation's open answers, but see nothing else of it."""
+    """A user who may code a consultation's open answers. Only a co-facilitator sees the rest of it."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="coders")
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
+    is_facilitator = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["id"]

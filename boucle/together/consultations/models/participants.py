@@ -100,6 +100,11 @@ class Answer(models.Model):
     def __str__(self) -> str:
         return str(self.pk)
 
+    @property
+    def text(self) -> str:
+        """The value of an answer to an open question."""
+        return str(self.value or "")
+
 
 class ShownFeedback(models.Model):
     """The group feedback that a participant saw before answering, recorded because it influences answers."""

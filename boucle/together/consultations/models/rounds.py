@@ -85,6 +85,34 @@ class Item(models.Model):
         return self.text
 
 
+class ItemImage(models.Model):
+    """The picture of a project, in its own table so that loading items does not load it."""
+
+    item = models.OneToOneField(Item, models.CASCADE, primary_key=True, related_name="image")
+    content = models.BinaryField()  # WebP
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class PaperImport(models.Model):
+    """A spreadsheet of paper ballots that was counted. Its digest prevents counting it twice."""
+
+    round = models.ForeignKey(Round, models.CASCADE, related_name="paper_imports")
+    digest = models.CharField(max_length=64)
+    ballots = models.PositiveIntegerField()
+    is_totals = models.BooleanField()  # the file gave a total per project, and its ballots were reconstructed
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return f"{self.round_id} {self.ballots}"
+
+
 class RoundItem(models.Model):
     round = models.ForeignKey(Round, models.CASCADE, related_name="asked")
     item = models.ForeignKey(Item, models.CASCADE, related_name="asked")

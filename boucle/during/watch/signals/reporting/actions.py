@@ -69,9 +69,7 @@ def submit_observation(
         if proposed.is_new:
             if photo is not None:
                 Observation.objects.filter(pk=proposed.contribution.pk).update(photo=photo.image)
-            _ingest_observation(
-                proposed.contribution, situation, author=contact.phone or contact.email or author, is_urgent=is_urgent
-            )
+            _ingest_observation(proposed.contribution, situation, contact.phone or contact.email or author, is_urgent)
     if proposed.is_new and contact.email:
         messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
     return proposed
@@ -118,7 +116,7 @@ def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
 
 
 def _ingest_observation(
-    contribution: Contribution, situation: Situation, *, author: str = "", is_urgent: bool = False
+    contribution: Contribution, situation: Situation, author: str = "", is_urgent: bool = False
 ) -> Message:
     draft = ingest.MessageDraft(
         text=contribution.text,

@@ -1,13 +1,15 @@
 """Issue additional access codes, and create or merge their participants.
 
-Nothing in the database links a panellist to a participant. A new code therefore creates a new participant, unless its
-holder also presents an earlier code. A person submits one ballot per round, whichever code they use.
+No column links a panellist to a participant. A new code therefore creates a new participant, unless its holder also
+presents an earlier code, or a Delphi's link key applies. A person submits one ballot per round, whatever the code.
 """
 
 import secrets
 from collections.abc import Iterable
+from uuid import UUID
 
 from django.db import transaction
+from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -48,12 +50,34 @@ def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
             code_hash=codes.hash_for_participant(code), defaults={"voice": participant}
         )
         return participant
+    if derived_id := derive_participant_id(panellist):
+        return _get_or_create_derived(panellist, derived_id, codes.hash_for_participant(code))
     if lookups.has_answered(panellist):
         raise AlreadyAnsweredError(_("Your answer is counted already."))
     participant, _created = Participant.objects.get_or_create(
         code_hash=codes.hash_for_participant(code),
         defaults={"consultation": panellist.consultation, "group": panellist.group},
     )
+    return participant
+
+
+def derive_participant_id(panellist: Panellist) -> UUID | None:
+    """Return the id that every emailed code of this panellist leads to, or None if there is no link key.
+
+    People without an email address get None: the facilitator prints their codes, and could read their answers.
+    """
+    key = panellist.consultation.link_key
+    if key is None or panellist.contact is None or not panellist.contact.email:
+        return None
+    digest = salted_hmac("consultations.participant", str(panellist.pk), key.hex, algorithm="sha256").digest()
+    return UUID(bytes=digest[:16], version=4)
+
+
+def _get_or_create_derived(panellist: Panellist, derived_id: UUID, code_hash: str) -> Participant:
+    defaults = {"consultation": panellist.consultation, "group": panellist.group, "code_hash": code_hash}
+    participant, _created = Participant.objects.get_or_create(pk=derived_id, defaults=defaults)
+    if participant.code_hash != code_hash:
+        ParticipantPass.objects.get_or_create(code_hash=code_hash, defaults={"voice": participant})
     return participant
 
 

@@ -116,12 +116,12 @@ def render_overview(
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:
     """Return whether an invitee has submitted no ballot although the Delphi is past its first round.
 
-    Such a person may have answered earlier with another access code.
+    Without a link key, such a person may have answered earlier with another access code.
     """
     consultation = participant.consultation
     if consultation.method != Method.DELPHI or consultation.access == Access.PUBLIC or round_.number == 1:
         return False
-    return not participant.sheets.filter(is_sent=True).exists()
+    return consultation.link_key is None and not participant.sheets.filter(is_sent=True).exists()
 
 
 def render_unknown_question(request: HttpRequest, participant: Participant, code: str, number: int) -> HttpResponse:

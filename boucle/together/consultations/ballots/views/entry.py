@@ -46,7 +46,7 @@ class JoinForm(forms.Form):
 
     email = forms.EmailField(
         label=gettext_lazy("Your email address"),
-        help_text=gettext_lazy("Your code comes there: one address, one answer. It is never joined to what you say."),
+        help_text=gettext_lazy("Your code comes there: one address, one answer. It is never shown with what you say."),
         error_messages={
             "required": gettext_lazy("Give the address at which you want your code."),
             "invalid": gettext_lazy("This is not an email address: look at it once more."),

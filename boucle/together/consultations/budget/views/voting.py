@@ -19,7 +19,7 @@ from boucle.together.consultations.ballots import validators
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.ballots.views import base
 from boucle.together.consultations.enums import BallotType, Method
-from boucle.together.consultations.models import Consultation, Item, Participant
+from boucle.together.consultations.models import Consultation, Item, ItemImage, Participant
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
@@ -177,4 +177,8 @@ def fill_ballot(request: HttpRequest, participant: Participant, code: str) -> Ht
         return redirect("consultations:take_part", code)
     consultation = layout.set_page_context(request, participant.consultation)
     context = {"row": consultation, "code": code, "form": form, "progress": progress, "round": round_}
+    if consultation.method == Method.BUDGET:
+        images = ItemImage.objects.filter(item__consultation=consultation)
+        context["illustrated"] = set(images.values_list("item", flat=True))
+        context["has_places"] = any("point" in line.item.settings for line in progress.options)
     return render(request, "consultations/participate/ballot.html", context, status=form_actions.get_form_status(form))

@@ -153,8 +153,8 @@ def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Princi
     current_round = lookups.find_open_round(locked)
     if current_round is not None:
         close_round(round=current_round, by=by)
-    locked.stage, locked.closed_at = Stage.CLOSED, clock.now()
-    locked.save(update_fields=["stage", "closed_at"])
+    locked.stage, locked.closed_at, locked.link_key = Stage.CLOSED, clock.now(), None
+    locked.save(update_fields=["stage", "closed_at", "link_key"])
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
     return locked
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from django.db import transaction
 from django.db.models import Max
@@ -69,6 +69,12 @@ def _save_initial_settings(consultation: Consultation, facilitator: User, settin
     consultation.facilitator = facilitator
     consultation.rule = dict(decision_rule.DEFAULT_RULES[Method(consultation.method)])
     consultation.step = ConsentStep.CLARIFY if consultation.method == Method.CONSENT else ""
+    if (
+        consultation.method == Method.DELPHI
+        and consultation.access != Access.PUBLIC
+        and settings.get("is_anonymous", True)
+    ):
+        consultation.link_key = uuid4()
     for name, value in settings.items():
         setattr(consultation, name, value)
     consultation.save()

@@ -132,9 +132,7 @@ class CreateConsultationForm(SettingsForm):
         choices=[
             (
                 "yes",
-                gettext_lazy(
-                    "Anonymous: nobody, not even you, will be able to find who said what. There is no way back."
-                ),
+                gettext_lazy("Anonymous: no page shows who said what, not even to you. This cannot be changed."),
             ),
             (
                 "no",

@@ -14,9 +14,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.core.fields import ImageField, LineField
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.together.consultations.enums import BallotType, ItemType, Method
+from boucle.together.consultations.budget import actions as budget_actions
+from boucle.together.consultations.budget import queries as budget_queries
+from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Item, RoundItem
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 from boucle.together.consultations.setup.actions import items
@@ -42,7 +46,7 @@ FIELDS_BY_TYPE: dict[ItemType, tuple[str, ...]] = {
     ItemType.CHOICE: ("options", "most"),
     ItemType.RANKING: ("options",),
     ItemType.PLACEMENT: ("across_low", "across_high", "up_low", "up_high"),
-    ItemType.OPTION: ("cost",),
+    ItemType.OPTION: ("cost", "address", "image"),
 }
 TYPE_SPECIFIC_FIELDS = tuple(dict.fromkeys(name for names in FIELDS_BY_TYPE.values() for name in names))
 MAX_SCALE_POINTS, MAX_OPTIONS, MAX_LINES, MAX_TEXT_LENGTH = 21, 40, 500, 600
@@ -87,6 +91,8 @@ class ItemForm(forms.Form):
     cost = forms.IntegerField(
         label=gettext_lazy("What it costs, in euros"), min_value=0, max_value=10**12, required=False
     )
+    address = LineField(label=gettext_lazy("Address, or latitude and longitude"), max_length=200, required=False)
+    image = ImageField(label=gettext_lazy("Image"), required=False, max_side=budget_queries.IMAGE_SIDE)
 
     def __init__(self, *args: Any, type: ItemType, needs_cost: bool = False, **options: Any) -> None:  # noqa: A002  # the model's own name
         self.type = type
@@ -154,6 +160,7 @@ def _build_initial(item: Item) -> dict[str, Any]:
         "detail": item.detail,
         "cost": item.cost,
         "most": settings.get("most", 1),
+        "address": settings.get("address", ""),
     }
     fields |= dict(zip(("low", "high"), settings.get("scale", (1, 9)), strict=False))
     fields |= dict(zip(("left", "right"), settings.get("ends", ("", "")), strict=False))
@@ -192,15 +199,24 @@ def _parse_item_type(consultation: Consultation, value: str) -> ItemType:
     return next((item_type for item_type in types if item_type == value), types[0])
 
 
-def _build_item_form(consultation: Consultation, type_: ItemType, data: Any = None) -> ItemForm:
+def _build_item_form(consultation: Consultation, type_: ItemType, data: Any = None, files: Any = None) -> ItemForm:
     low, high = consultation.rule.get("scale", (1, 9))
-    return ItemForm(data, type=type_, needs_cost=_needs_cost(consultation), initial={"low": low, "high": high})
+    needs_cost = budget_queries.needs_cost(consultation)
+    return ItemForm(data, files, type=type_, needs_cost=needs_cost, initial={"low": low, "high": high})
 
 
-def _needs_cost(consultation: Consultation) -> bool:
-    return consultation.method == Method.BUDGET and (
-        consultation.rule.get("ballot") == BallotType.KNAPSACK or consultation.rule.get("allocation") != "most-votes"
-    )
+def _save_item(consultation: Consultation, user: User, form: ItemForm, item: Item | None = None) -> None:
+    fields = form.item_fields()
+    if form.type == ItemType.OPTION and (item is None or "address" in form.changed_data):
+        fields["settings"] = budget_actions.locate(consultation.contribution.territory, form.cleaned_data["address"])
+    elif form.type == ItemType.OPTION:
+        del fields["settings"]  # keeps an imported point
+    if item is None:
+        item = setup_consultation.add_item(consultation=consultation, user=user, type=form.type, **fields)
+    else:
+        setup_consultation.update_item(item=item, user=user, **fields)
+    if image := form.cleaned_data.get("image"):
+        budget_actions.save_image(item=item, content=image.image)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -209,11 +225,8 @@ def item_list(request: HttpRequest, reference: str) -> HttpResponseBase:
     """List a consultation's items and add one. `?type=scale` selects the form."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, request.POST.get("type") or request.GET.get("type", ""))
-    form = _build_item_form(consultation, type_, form_actions.get_post_data(request))
-    if form_actions.run_form_action(
-        form,
-        lambda: setup_consultation.add_item(consultation=consultation, user=user, type=type_, **form.item_fields()),
-    ):
+    form = _build_item_form(consultation, type_, form_actions.get_post_data(request), request.FILES or None)
+    if form_actions.run_form_action(form, lambda: _save_item(consultation, user, form)):
         messages.success(request, _("It is added. You may add another one."))
         return redirect(reverse("consultations:items", args=[reference]) + f"?type={type_}#ajouter")
     return _render_items(request, consultation, type_, form, ImportItemsForm())
@@ -271,13 +284,12 @@ def edit_item(request: HttpRequest, reference: str, number: int) -> HttpResponse
     item = get_object_or_404(_list_items(consultation), number=number)
     form = ItemForm(
         form_actions.get_post_data(request),
+        request.FILES or None,
         type=ItemType(item.type),
-        needs_cost=_needs_cost(consultation),
+        needs_cost=budget_queries.needs_cost(consultation),
         initial=_build_initial(item),
     )
-    if form_actions.run_form_action(
-        form, lambda: setup_consultation.update_item(item=item, user=user, **form.item_fields())
-    ):
+    if form_actions.run_form_action(form, lambda: _save_item(consultation, user, form, item)):
         layout.flash_saved(request)
         return layout.redirect_to_route("items", consultation)
     return layout.render_page(request, consultation, "facilitate/item", {"item": item, "form": form})

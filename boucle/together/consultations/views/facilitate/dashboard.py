@@ -1,5 +1,7 @@
 """Facilitator's dashboard for one consultation."""
 
+from uuid import uuid4
+
 from django.http import HttpRequest, HttpResponseBase
 from django.views.decorators.http import require_safe
 
@@ -24,6 +26,8 @@ def dashboard(request: HttpRequest, reference: str) -> HttpResponseBase:
         "current_round": current_round,
         "people": turnout.get_display_turnout(consultation, current_round),
         "late": turnout.format_nonrespondent_count(consultation),
+        "co_facilitators": consultation.coders.filter(is_facilitator=True).select_related("user"),
+        "copy_key": uuid4(),
         "rule": rule_text.describe_rule(consultation),
     }
     return layout.render_page(request, consultation, "facilitate/dashboard", context)

@@ -45,6 +45,7 @@ TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
     ("panel", gettext_lazy("People"), frozenset(Method)),
     ("rounds", gettext_lazy("Rounds"), frozenset(Method) - {Method.CONSENT}),
     ("coding", gettext_lazy("Coding"), frozenset({Method.DELPHI})),
+    ("synthesis", gettext_lazy("Synthesis"), frozenset({Method.DELPHI})),
     ("reasons", gettext_lazy("Reasons"), frozenset({Method.DELPHI, Method.VOTE})),
     ("groups", gettext_lazy("Groups"), frozenset({Method.OPINIONS})),
     ("paper", gettext_lazy("Paper ballots"), frozenset(Method) - {Method.CONSENT}),

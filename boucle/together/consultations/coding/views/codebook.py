@@ -1,17 +1,15 @@
-"""Views to edit the codebook, code answers, derive items and choose quotes."""
+"""Views to edit the codebook, derive items and choose quotes."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
-from uuid import UUID
 
 from django import forms
 from django.contrib import messages
-from django.core.paginator import Paginator
-from django.http import HttpRequest, HttpResponseBase, QueryDict
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
@@ -21,11 +19,13 @@ from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations import rules
-from boucle.together.consultations.coding import actions, queries
-from boucle.together.consultations.coding.queries import CodedText, QuoteCandidate
+from boucle.together.consultations.coding import queries
+from boucle.together.consultations.coding.actions import codebook as codebook_actions
+from boucle.together.consultations.coding.queries import QuoteCandidate
 from boucle.together.consultations.delphi.labels import format_number, format_share
 from boucle.together.consultations.enums import Method, Side
 from boucle.together.consultations.models import Code, Consultation, Item
+from boucle.together.consultations.setup.actions import team
 from boucle.together.consultations.views.facilitate import layout
 
 
@@ -69,18 +69,9 @@ class ItemForm(forms.Form):
         field.queryset = codes
 
 
-def _parse_selected_codes(data: QueryDict, texts: Iterable[CodedText]) -> dict[UUID, list[int]]:
-    """Map answer ids to their selected codes. An answer with no box ticked is left out, and so counts as unread."""
-    ticks: dict[UUID, list[int]] = {}
-    for text in texts:
-        given = data.getlist(f"codes-{text.answer.pk.hex}")
-        codes = sorted({int(value) for value in given if value.isdecimal()})
-        if codes or "none" in given:
-            ticks[text.answer.pk] = codes
-    return ticks
-
-
-def _parse_quotes(data: Mapping[str, str], candidates: Iterable[QuoteCandidate]) -> list[actions.QuotedPassage]:
+def _parse_quotes(
+    data: Mapping[str, str], candidates: Iterable[QuoteCandidate]
+) -> list[codebook_actions.QuotedPassage]:
     return [
         _parse_quote(data, quote_candidate)
         for quote_candidate in candidates
@@ -88,19 +79,16 @@ def _parse_quotes(data: Mapping[str, str], candidates: Iterable[QuoteCandidate])
     ]
 
 
-def _parse_quote(data: Mapping[str, str], candidate: QuoteCandidate) -> actions.QuotedPassage:
+def _parse_quote(data: Mapping[str, str], candidate: QuoteCandidate) -> codebook_actions.QuotedPassage:
     key = candidate.answer.pk.hex
     side = data.get(f"side-{key}", Side.FOR)
     count = data.get(f"said-{key}", "")
-    return actions.QuotedPassage(
+    return codebook_actions.QuotedPassage(
         answer=candidate.answer.pk,
         text=data.get(f"text-{key}", ""),
         side=Side(side) if side in Side.values else Side.FOR,
         count=min(parse_int(count, 1), 10_000),
     )
-
-
-PAGE_SIZE = 20
 
 
 @dataclass(frozen=True)
@@ -122,7 +110,7 @@ def codebook(request: HttpRequest, reference: str) -> HttpResponseBase:
         request.POST if request.POST.get("do") == "item" else None, codes=queries.list_codes(consultation)
     )
     if form_actions.run_form_action(
-        form, lambda: actions.add_code(consultation=consultation, user=user, **form.cleaned_data)
+        form, lambda: codebook_actions.add_code(consultation=consultation, user=user, **form.cleaned_data)
     ):
         messages.success(request, _("The code is added."))
         return layout.redirect_to_route("coding", consultation)
@@ -154,7 +142,7 @@ def _build_codebook_context(
         "form": form,
         "made": item_form,
         "can_facilitate": rules.can_facilitate(consultation, user),
-        "others": list(consultation.coders.select_related("user")),
+        "others": list(consultation.coders.filter(is_facilitator=False).select_related("user")),
     }
 
 
@@ -163,13 +151,13 @@ def _add_or_remove_coder(request: HttpRequest, consultation: Consultation, user:
         email = request.POST.get("email", "")
         message = _("%(email)s may read the answers: an email says how.") % {"email": email}
         form_actions.run_with_message(
-            request, message, lambda: actions.add_coder(consultation=consultation, user=user, email=email)
+            request, message, lambda: team.add_coder(consultation=consultation, user=user, email=email)
         )
         return
     coder = consultation.coders.filter(pk=get_post_int(request, "key")).first()
     if coder is not None:
         message = _("This person reads no more answers. What they coded stays.")
-        form_actions.run_with_message(request, message, lambda: actions.remove_coder(coder=coder, user=user))
+        form_actions.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
 
 
 def _build_agreement_rows(agreement: Any, user: User) -> list[CoderAgreement]:
@@ -188,7 +176,9 @@ def _build_agreement_rows(agreement: Any, user: User) -> list[CoderAgreement]:
 
 def _save_new_item(consultation: Consultation, user: User, form: ItemForm) -> Item:
     settings = {"scale": consultation.rule.get("scale", [1, 9])}
-    return actions.create_item_from_codes(consultation=consultation, user=user, settings=settings, **form.cleaned_data)
+    return codebook_actions.create_item_from_codes(
+        consultation=consultation, user=user, settings=settings, **form.cleaned_data
+    )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -199,54 +189,17 @@ def edit_code(request: HttpRequest, reference: str, number: int) -> HttpResponse
     code = get_object_or_404(queries.list_codes(consultation), pk=number)
     if request.POST.get("do") == "remove":
         form_actions.run_with_message(
-            request, _("The code is removed."), lambda: actions.remove_code(code=code, user=user)
+            request, _("The code is removed."), lambda: codebook_actions.remove_code(code=code, user=user)
         )
         return layout.redirect_to_route("coding", consultation)
     form = CodeForm(form_actions.get_post_data(request), instance=code)
-    if form_actions.run_form_action(form, lambda: actions.update_code(code=code, user=user, **form.cleaned_data)):
+    if form_actions.run_form_action(
+        form, lambda: codebook_actions.update_code(code=code, user=user, **form.cleaned_data)
+    ):
         layout.flash_saved(request)
         return layout.redirect_to_route("coding", consultation)
     shown = {"code": code, "form": form}
     return layout.render_page(request, consultation, "coding/code", shown)
-
-
-@require_http_methods(["GET", "HEAD", "POST"])
-@layout.private_login_required
-def code_answers(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
-    """Code the answers to one open question, twenty per page."""
-    consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
-    item = get_object_or_404(consultation.items, number=number)
-    answers = queries.list_codable_answers(consultation).filter(item=item).order_by("id")
-    page = Paginator(answers, PAGE_SIZE).get_page(request.GET.get("page"))
-    texts = queries.list_coded_texts(list(page.object_list), user)
-    if request.method == "POST":
-        return _save_codings(request, consultation, user, item, texts, page)
-    shown = {"item": item, "texts": texts, "answer_page": page, "codes": list(queries.list_codes(consultation))}
-    return layout.render_page(request, consultation, "coding/read", shown)
-
-
-def _save_codings(
-    request: HttpRequest,
-    consultation: Consultation,
-    user: User,
-    item: Item,
-    texts: list[queries.CodedText],
-    page: Any,
-) -> HttpResponseBase:
-    ticks = _parse_selected_codes(request.POST, texts)
-    try:
-        count = actions.save_codings(consultation=consultation, user=user, ticks=ticks)
-    except NotAllowedError as error:
-        messages.error(request, str(error))
-        return redirect("consultations:coding_read", consultation.contribution.reference, item.number)
-    messages.success(
-        request, ngettext("%(count)s answer is read.", "%(count)s answers are read.", count) % {"count": count}
-    )
-    if not page.has_next():
-        return layout.redirect_to_route("coding", consultation)
-    response = redirect("consultations:coding_read", consultation.contribution.reference, item.number)
-    response["Location"] += f"?page={page.next_page_number()}"
-    return response
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -260,7 +213,7 @@ def choose_quotes(request: HttpRequest, reference: str, number: int) -> HttpResp
     error_message = ""
     if request.method == "POST":
         try:
-            actions.set_quotes(item=item, user=user, passages=_parse_quotes(request.POST, candidates))
+            codebook_actions.set_quotes(item=item, user=user, passages=_parse_quotes(request.POST, candidates))
         except NotAllowedError as error:
             error_message = str(error)
         else:

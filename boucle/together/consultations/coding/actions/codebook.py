@@ -1,30 +1,23 @@
-"""Manage the codebook and coders, code answers, derive items from codes and choose quotes."""
+"""Manage the codebook, code answers, derive items from codes and choose quotes."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from django.core.exceptions import ValidationError
-from django.core.validators import validate_email
 from django.db import transaction
-from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import queries
 from boucle.together.consultations.enums import ItemType, Side
-from boucle.together.consultations.models import Answer, Code, Coder, Coding, Consultation, Item, Quote
+from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
-from boucle.together.consultations.setup.actions.consultation import lock_consultation
 
 MAX_LABEL_LENGTH, MAX_DEFINITION_LENGTH, MAX_FACET_LENGTH, MAX_QUOTE_LENGTH = 120, 1000, 60, 600
 
@@ -55,6 +48,7 @@ def update_code(*, code: Code, user: User, label: str, definition: str = "", fac
     for name, value in _clean_code_fields(consultation, label, definition, facet, code).items():
         setattr(code, name, value)
     code.save()
+    territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
     return code
 
 
@@ -104,12 +98,15 @@ def save_codings(*, consultation: Consultation, user: User, ticks: Mapping[UUID,
     if set().union(*ticks.values()) - code_keys:
         raise NotAllowedError(_("This code is not one of this codebook."))
     empty_code = _get_or_create_empty_code(locked)
-    Coding.objects.filter(coder=user, answer__in=list(ticks)).delete()
+    wanted = {(answer, code) for answer, codes in ticks.items() for code in codes or [empty_code.pk]}
+    mine = Coding.objects.filter(coder=user, answer__in=list(ticks))
+    stored = {(answer, code): pk for pk, answer, code in mine.values_list("pk", "answer", "code")}
+    # A code that stays ticked keeps its row, which holds its passages and its quote.
+    mine.filter(pk__in=[pk for pair, pk in stored.items() if pair not in wanted]).delete()
     Coding.objects.bulk_create(
-        Coding(code_id=code, answer_id=answer, coder=user)
-        for answer, codes in ticks.items()
-        for code in (sorted(codes) or [empty_code.pk])
+        Coding(code_id=code, answer_id=answer, coder=user) for answer, code in sorted(wanted - set(stored))
     )
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)  # results list the themes
     return len(ticks)
 
 
@@ -173,39 +170,3 @@ def _save_quote(item: Item, passages: QuotedPassage) -> Quote:
     fields = {"text": text, "side": Side(passages.side), "said": max(1, passages.count)}
     row, _created = Quote.objects.update_or_create(item=item, answer_id=passages.answer, defaults=fields)
     return row
-
-
-@transaction.atomic
-def add_coder(*, consultation: Consultation, user: User, email: str) -> Coder:
-    """Invite a coder by email, creating their account if needed. Inviting them again has no effect.
-
-    Raise NotAllowedError for an invalid address or a closed account.
-    """
-    locked = lock_consultation(consultation)
-    rules.check_facilitate(locked, user)
-    rules.check_not_closed(locked)
-    address = email.strip().lower()
-    try:
-        validate_email(address)
-    except ValidationError as error:
-        raise NotAllowedError(_("“%(email)s” is not an email address.") % {"email": address[:60]}) from error
-    member = User.objects.filter(email__iexact=address).first() or accounts_actions.create_member(email=address)
-    if not member.is_active:
-        raise NotAllowedError(_("This account is closed: give another address."))
-    row, _created = Coder.objects.get_or_create(consultation=locked, user=member)
-    path = reverse("consultations:coding", args=[locked.contribution.reference])
-    messages_actions.enqueue_email(
-        template=Template.PANEL_INVITATION,
-        dedupe=f"coder:{row.pk}",
-        user=member,
-        context={**messages_actions.build_contribution_context(locked.contribution), "path": path, "coding": True},
-        language=locked.contribution.language,
-    )
-    return row
-
-
-@transaction.atomic
-def remove_coder(*, coder: Coder, user: User) -> None:
-    """Revoke a coder's access; their codings stay."""
-    rules.check_facilitate(coder.consultation, user)
-    coder.delete()

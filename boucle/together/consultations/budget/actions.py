@@ -1,0 +1,148 @@
+"""Add projects with their place and picture, and count paper ballots from a spreadsheet."""
+
+import hashlib
+import secrets
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory
+from boucle.together.consultations import rules
+from boucle.together.consultations.ballots import codes, validators
+from boucle.together.consultations.ballots.actions import paper
+from boucle.together.consultations.ballots.receipts import compute_receipt
+from boucle.together.consultations.budget import spreadsheets
+from boucle.together.consultations.budget.spreadsheets import PaperBallot, Project
+from boucle.together.consultations.engine import paper_totals
+from boucle.together.consultations.enums import Access, BallotType, ItemType
+from boucle.together.consultations.models import (
+    Answer,
+    Ballot,
+    Consultation,
+    Item,
+    ItemImage,
+    Participant,
+    Round,
+)
+from boucle.together.consultations.setup.actions import consultation as setup_consultation
+
+
+def locate(territory: Territory, address: str, position: str = "") -> dict[str, Any]:
+    """Return a project's `settings`: its address, and its point if one is given or the address is known."""
+    point = geocoder.find_point(position or address, inside=territory) if position or address else None
+    return {name: value for name, value in (("address", address), ("point", point and list(point))) if value}
+
+
+def save_image(*, item: Item, content: bytes) -> None:
+    ItemImage.objects.update_or_create(item=item, defaults={"content": content})
+
+
+@transaction.atomic
+def import_projects(
+    *, consultation: Consultation, user: User, projects: Sequence[Project], images: Mapping[str, bytes]
+) -> list[Item]:
+    """Add the projects, and update those with the same title. `images` is keyed by `Project.image_name`.
+
+    Raise NotAllowedError if a title is listed twice, or belongs to a project that is already being voted on.
+    """
+    locked = setup_consultation.lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    rules.check_not_closed(locked)
+    existing, saved = {text.fold(item.text): item for item in locked.items.all()}, {}
+    for project in projects:
+        key = text.fold(project.title)
+        if key in saved:
+            raise NotAllowedError(_("Two projects are called “%(title)s”: rename one.") % {"title": project.title[:60]})
+        place = locate(locked.contribution.territory, project.address, project.position)
+        fields = {"detail": project.detail, "cost": project.cost, "settings": place}
+        if key in existing:
+            saved[key] = setup_consultation.update_item(item=existing[key], user=user, **fields)
+        else:
+            saved[key] = setup_consultation.create_item(locked, ItemType.OPTION, project.title, **fields)
+        if project.image_name in images:
+            save_image(item=saved[key], content=images[project.image_name])
+    return list(saved.values())
+
+
+def split_totals(consultation: Consultation, totals: Mapping[Item, int], count: int) -> list[PaperBallot]:
+    """Return `count` valid ballots with these totals. Raise NotAllowedError if the rule needs the real ballots."""
+    rule = consultation.rule
+    if rule.get("allocation") == "equal-shares" or rule.get("ballot") == BallotType.RANKING:
+        raise NotAllowedError(_("This rule depends on each ballot, so totals are not enough: import a row per ballot."))
+    items = {item.number: item for item in totals}
+    weights = {
+        number: item.cost or 0 if rule.get("ballot") == BallotType.KNAPSACK else 1 for number, item in items.items()
+    }
+    split = paper_totals.split_totals({item.number: votes for item, votes in totals.items()}, count, weights)
+    ballots = [PaperBallot(0, "", {items[number]: votes for number, votes in each.items()}) for each in split]
+    if any(_find_error(consultation, ballot) for ballot in ballots):
+        message = _("These totals do not fit %(count)d valid ballots. Check them, or import a row per ballot.")
+        raise NotAllowedError(message % {"count": count})
+    return ballots
+
+
+def _find_error(consultation: Consultation, ballot: PaperBallot) -> str:
+    if not ballot.votes:
+        return _("This ballot is empty: type one answer at least.")
+    if consultation.rule.get("ballot") in (BallotType.APPROVAL, BallotType.KNAPSACK) and max(ballot.votes.values()) > 1:
+        return _("Place %(most)s at most on one line.") % {"most": 1}
+    try:
+        validators.check_option_totals(consultation, [Answer(item=item, value=n) for item, n in ballot.votes.items()])
+    except NotAllowedError as error:
+        return str(error)
+    return ""
+
+
+@transaction.atomic
+def import_ballots(
+    *, round_: Round, user: User, ballots: Sequence[PaperBallot], is_totals: bool = False, is_repeat: bool = False
+) -> None:
+    """Count all the ballots or none. The same content is accepted again only with `is_repeat`."""
+    consultation = setup_consultation.lock_consultation(round_.consultation)
+    rules.check_facilitate(consultation, user)
+    validators.require_open_round(Round.objects.get(pk=round_.pk))
+    if consultation.access == Access.PANEL and not all(ballot.code for ballot in ballots):
+        raise NotAllowedError(_("Only invited people vote here: import a row per ballot, with a column “Code”."))
+    content = sorted((each.code, sorted((item.number, n) for item, n in each.votes.items())) for each in ballots)
+    digest = hashlib.sha256(repr(content).encode()).hexdigest()
+    if not is_repeat and round_.paper_imports.filter(digest=digest).exists():
+        raise NotAllowedError(_("These ballots are already counted."))
+    errors = {
+        ballot.line: _find_error(consultation, ballot) or _record_coded(round_, user, ballot) for ballot in ballots
+    }
+    spreadsheets.raise_errors([spreadsheets.format_error(line, error) for line, error in errors.items() if error])
+    _create_walk_in_ballots(round_, user, [ballot for ballot in ballots if not ballot.code])
+    round_.paper_imports.create(digest=digest, ballots=len(ballots), is_totals=is_totals)
+    territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
+
+
+def _record_coded(round_: Round, user: User, ballot: PaperBallot) -> str:
+    """Record a ballot that has an access code, and return the error if it is refused."""
+    try:
+        if ballot.code:
+            paper.record_paper_ballot(round=round_, user=user, answers=ballot.votes, code=ballot.code)
+    except NotAllowedError as error:
+        return str(error)
+    return ""
+
+
+def _create_walk_in_ballots(round_: Round, user: User, ballots: Sequence[PaperBallot]) -> None:
+    participants, rows, answers = [], [], []
+    for ballot in ballots:
+        code_hash, salt = codes.hash_for_participant(codes.generate_code()), secrets.token_hex(16)
+        participant = Participant(consultation=round_.consultation, code_hash=code_hash, is_paper=True, entered_by=user)
+        receipt = compute_receipt(salt, {item.number: votes for item, votes in ballot.votes.items()})
+        row = Ballot(voice=participant, round=round_, is_sent=True, salt=salt, receipt=receipt)
+        participants.append(participant)
+        rows.append(row)
+        answers += [Answer(sheet=row, item=item, value=votes) for item, votes in ballot.votes.items()]
+    Participant.objects.bulk_create(participants)
+    Ballot.objects.bulk_create(rows)
+    Answer.objects.bulk_create(answers, batch_size=2000)

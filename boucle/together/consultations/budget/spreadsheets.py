@@ -1,0 +1,189 @@
+"""Parse spreadsheets of projects and of paper ballots. A file with any error is rejected whole, with every error."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import BinaryIO
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext as _
+
+from boucle.foundation import files
+from boucle.foundation.core import text
+from boucle.foundation.files.cells import numbers, scalars
+from boucle.together.consultations.models import Item
+
+MAX_PROJECTS, MAX_BALLOTS, MAX_ERRORS = 500, 5000, 20
+TITLE_WORDS = ("titre", "intitule", "nom", "libelle", "projet", "title", "name", "project")
+NUMBER_WORDS = ("n", "no", "num", "numero", "number", "id", "ref", "reference")
+# A column goes to the first field that has one of its words.
+PROJECT_WORDS = {
+    "cost": ("cout", "montant", "budget", "prix", "cost", "amount"),
+    "detail": ("description", "descriptif", "detail", "details", "resume", "presentation", "summary"),
+    "image": ("image", "photo", "illustration", "visuel", "picture"),
+    "lat": ("lat", "latitude"),
+    "lon": ("lon", "lng", "longitude"),
+    "address": ("adresse", "lieu", "localisation", "address", "location"),
+    "number": NUMBER_WORDS,
+    "private": ("porteur", "porteuse", "auteur", "deposant", "contact", "author"),
+    "title": TITLE_WORDS,
+}
+TOTALS_WORDS = {
+    "votes": ("voix", "votes", "total", "points", "suffrages"),
+    "number": NUMBER_WORDS,
+    "title": TITLE_WORDS,
+}
+
+
+@dataclass(frozen=True)
+class Project:
+    title: str
+    detail: str
+    cost: int | None
+    address: str
+    position: str  # "latitude, longitude", or ""
+    image_name: str
+
+
+@dataclass(frozen=True)
+class PaperBallot:
+    line: int
+    code: str
+    votes: dict[Item, int]
+
+
+def read_rows(file: BinaryIO, limit: int, known: Sequence[str] = ()) -> tuple[list[str], list[files.Row]]:
+    try:
+        table = files.read_table(file, known=known)
+        rows = [row for _index, row in zip(range(limit + 1), table.rows, strict=False)]
+    except files.UnreadableFileError as error:
+        raise ValidationError(_(error.message) % error.values) from error
+    if len(rows) > limit:
+        raise ValidationError(_("This list has more than %(most)s rows: cut it in two.") % {"most": limit})
+    if not rows:
+        raise ValidationError(_("The file has no row under its header."))
+    raise_errors(
+        [format_error(row.line, _("A quotation mark or a separator is misplaced.")) for row in rows if row.problem]
+    )
+    return table.columns, rows
+
+
+def format_error(line: int, message: str) -> str:
+    return _("Line %(line)d: %(message)s") % {"line": line, "message": message}
+
+
+def raise_errors(errors: Sequence[str]) -> None:
+    if errors:
+        raise ValidationError([*errors[:MAX_ERRORS], *["…"] * (len(errors) > MAX_ERRORS)])
+
+
+def match_columns(columns: Sequence[str], words: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    matched: dict[str, str] = {}
+    for column in columns:
+        tokens = set(files.normalize_header(column).split())
+        if name := next((name for name, aliases in words.items() if tokens & set(aliases)), ""):
+            matched.setdefault(name, column)
+    return matched
+
+
+def parse_projects(file: BinaryIO, *, needs_cost: bool) -> tuple[list[Project], list[str]]:
+    """Return the projects and the names of the columns that were not used."""
+    columns, rows = read_rows(file, MAX_PROJECTS, [word for words in PROJECT_WORDS.values() for word in words])
+    matched = match_columns(columns, PROJECT_WORDS)
+    used = {name: column for name, column in matched.items() if name not in ("number", "private")}
+    if "title" not in used:
+        raise ValidationError(_("No column gives the projects’ titles: name it “Title”."))
+    projects, errors = [], []
+    for row in rows:
+        cells = {name: row.cells.get(used.get(name, ""), "") for name in PROJECT_WORDS}
+        cost = _parse_whole_number(cells["cost"])
+        position = f"{cells['lat'].replace(',', '.')}, {cells['lon'].replace(',', '.')}".strip(", ")
+        title, address = text.clean_line(cells["title"]), text.clean_line(cells["address"])
+        project = Project(title, text.clean(cells["detail"]), cost, address, position, cells["image"])
+        messages = _list_project_errors(project, cells["cost"], needs_cost=needs_cost)
+        errors += [format_error(row.line, message) for message in messages]
+        projects.append(project)
+    raise_errors(errors)
+    return projects, [column for column in columns if column not in used.values()]
+
+
+def _list_project_errors(project: Project, cost_cell: str, *, needs_cost: bool) -> Iterator[str]:
+    if not project.title:
+        yield _("The title is missing.")
+    if len(project.title) > 600 or len(project.detail) > 4000:
+        yield _("A title has at most 600 characters, and a description 4,000.")
+    if project.cost is None and (needs_cost or cost_cell):
+        yield _("The cost must be a whole number of euros, not “%(cell)s”.") % {"cell": cost_cell[:40]}
+
+
+def _parse_whole_number(cell: str) -> int | None:
+    if "k" in cell.lower() or "m" in cell.lower():  # the parser would read “12 k€” as 12
+        return None
+    value = numbers.parse_number(cell, is_whole=True).value
+    return int(value) if value is not None and 0 <= value <= 10**12 and value == int(value) else None
+
+
+def find_item(items: Sequence[Item], label: str) -> Item | None:
+    """Find an item by its title, or by its number alone or followed by its title."""
+    words = text.tokenize(label)
+    numbered = words[1:] if words and words[0] in (*NUMBER_WORDS, "projet", "project") else words
+    by_title = (item for item in items if text.tokenize(item.text) == words)
+    by_number = (
+        each for each in items if numbered in ([str(each.number)], [str(each.number), *text.tokenize(each.text)])
+    )
+    return next(by_title, None) or next(by_number, None)
+
+
+def parse_ballots(file: BinaryIO, items: Sequence[Item]) -> list[PaperBallot]:
+    """Parse a row per ballot, with a column per project and optionally one for the access code."""
+    known = [*(files.normalize_header(item.text) for item in items), "code", "bulletin", "ballot"]
+    columns, rows = read_rows(file, MAX_BALLOTS, known)
+    by_column = {column: item for column in columns if (item := find_item(items, column))}
+    words = {"code": ("code",), "number": ("bulletin", "ballot", *NUMBER_WORDS)}
+    others = match_columns([column for column in columns if column not in by_column], words)
+    unknown = [column for column in columns if column not in by_column and column not in others.values()]
+    if "votes" in match_columns(unknown, TOTALS_WORDS) and not by_column:
+        raise ValidationError(_("This file gives totals: enter the number of valid ballots too."))
+    raise_errors(
+        [_("The column “%(name)s” is not the title or number of a project.") % {"name": each} for each in unknown]
+    )
+    ballots, errors = [], []
+    for row in rows:
+        cells = {item: row.cells[column] for column, item in by_column.items() if column in row.cells}
+        votes = {item: _parse_votes(cell) for item, cell in cells.items()}
+        errors += [_format_unclear(row.line, cells[item]) for item, value in votes.items() if value is None]
+        code = row.cells.get(others.get("code", ""), "")
+        ballots.append(PaperBallot(row.line, code, {item: value for item, value in votes.items() if value}))
+    raise_errors(errors)
+    return ballots
+
+
+def _parse_votes(cell: str) -> int | None:
+    is_ticked = scalars.parse_boolean(cell)
+    return _parse_whole_number(cell) if is_ticked is None else int(is_ticked)
+
+
+def _format_unclear(line: int, cell: str) -> str:
+    return format_error(line, _("“%(value)s” is not a number.") % {"value": cell[:40]})
+
+
+def parse_totals(file: BinaryIO, items: Sequence[Item]) -> dict[Item, int]:
+    """Parse a row per project, with its title or number and its votes."""
+    columns, rows = read_rows(file, MAX_PROJECTS, [word for words in TOTALS_WORDS.values() for word in words])
+    matched = match_columns(columns, TOTALS_WORDS)
+    if "votes" not in matched or len(matched) < 2:
+        raise ValidationError(_("Totals need two columns, named “Project” and “Votes”."))
+    totals, errors = {}, []
+    for row in rows:
+        # The title is trusted before the number, which may be the spreadsheet's own.
+        label = row.cells.get(matched.get("title") or matched["number"], "")
+        item, cell = find_item(items, label), row.cells.get(matched["votes"], "0")
+        votes = _parse_whole_number(cell)
+        if item is None or item in totals:
+            message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {"name": label[:60]}
+            errors.append(format_error(row.line, message))
+        elif votes is None:
+            errors.append(_format_unclear(row.line, cell))
+        else:
+            totals[item] = votes
+    raise_errors(errors)
+    return totals

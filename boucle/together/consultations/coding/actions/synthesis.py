@@ -1,0 +1,73 @@
+"""Save a Delphi's synthesis and theme quotes, and email them to the panel."""
+
+import hashlib
+from collections.abc import Mapping
+
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import text as core_text
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.territories import actions as territories_actions
+from boucle.together.consultations import rules
+from boucle.together.consultations.coding import themes
+from boucle.together.consultations.coding.actions.codebook import MAX_QUOTE_LENGTH
+from boucle.together.consultations.models import Consultation, Synthesis
+from boucle.together.consultations.setup.actions.consultation import lock_consultation
+
+
+@transaction.atomic
+def save_synthesis(*, consultation: Consultation, user: User, text: str, quotes: Mapping[int, str]) -> None:
+    """Save the text, and the public quote of each coding id in `quotes`. An empty quote is not published."""
+    locked = lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    Synthesis.objects.update_or_create(consultation=locked, defaults={"text": core_text.clean(text)})
+    for coding in themes.select_codings(locked).filter(pk__in=quotes, answer__may_quote=True):
+        quote = core_text.clean_line(quotes[coding.pk])
+        if len(quote) > MAX_QUOTE_LENGTH:
+            raise NotAllowedError(_("Shorten these words: 600 characters at most are shown."))
+        if quote != coding.quote:
+            coding.quote = quote
+            coding.save(update_fields=["quote"])
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
+
+
+def format_email_body(consultation: Consultation) -> str:
+    table = themes.build_public_theme_table(consultation)
+    parts = [themes.get_synthesis(consultation)]
+    for theme in table.themes:
+        count = ngettext("%(people)d person out of %(total)d", "%(people)d people out of %(total)d", theme.people)
+        heading = f"{theme.code.label} ({count % {'people': theme.people, 'total': table.respondents}})"
+        parts.append("\n".join([heading, *(_("“%(words)s”") % {"words": quote} for quote in theme.quotes)]))
+    return "\n\n".join(filter(None, parts))
+
+
+@transaction.atomic
+def send_synthesis(*, consultation: Consultation, user: User) -> int:
+    """Queue the synthesis for each panellist with an email address, once per content. Return their number.
+
+    The number includes those who opted out and get nothing, because an anonymous consultation does not reveal them.
+    """
+    rules.check_facilitate(consultation, user)
+    language = consultation.contribution.language
+    with translation.override(language):
+        body = format_email_body(consultation)
+    if not body:
+        raise NotAllowedError(_("There is nothing to send: write a synthesis or code some answers."))
+    panel = Contact.objects.filter(panellist__consultation=consultation, panellist__is_struck=False).with_email()
+    for contact in panel.filter(panellist__left_on=None):
+        messages_actions.enqueue_email(
+            template=Template.PANEL_SYNTHESIS,
+            dedupe=f"synthesis:{contact.pk}:{hashlib.sha256(body.encode()).hexdigest()[:16]}",
+            contact=contact,
+            context=messages_actions.build_contribution_context(consultation.contribution),
+            once={"body": body},
+            language=language,
+        )
+    return panel.count()

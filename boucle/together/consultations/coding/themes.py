@@ -1,0 +1,89 @@
+"""The themes of a Delphi: how many people raised each code, by group, with its published quotes."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from uuid import UUID
+
+from django.db.models import QuerySet
+
+from boucle.together.consultations.coding import queries
+from boucle.together.consultations.engine import delphi_groups
+from boucle.together.consultations.models import Code, Coding, Consultation, Synthesis
+
+
+@dataclass(frozen=True)
+class Theme:
+    code: Code
+    people: int
+    by_group: tuple[tuple[str, int], ...]  # name, people
+    quotes: tuple[str, ...]
+
+    @property
+    def title(self) -> str:
+        return " › ".join(filter(None, (self.code.facet, self.code.label)))
+
+
+@dataclass(frozen=True)
+class ThemeTable:
+    """`respondents` wrote at least one open answer. Groups small enough to identify somebody are left out."""
+
+    respondents: int
+    groups: tuple[tuple[str, int], ...]  # name, respondents
+    themes: tuple[Theme, ...]  # by facet, the most frequent first
+
+
+def select_codings(consultation: Consultation) -> QuerySet[Coding]:
+    return Coding.objects.filter(code__consultation=consultation).exclude(code__label=queries.EMPTY_CODE_LABEL)
+
+
+def get_synthesis(consultation: Consultation) -> str:
+    return Synthesis.objects.filter(consultation=consultation).values_list("text", flat=True).first() or ""
+
+
+def build_theme_table(consultation: Consultation) -> ThemeTable:
+    """Count each person once per theme, whichever coder applied the code."""
+    people: dict[Code, set[UUID]] = defaultdict(set)
+    quotes: dict[int, list[str]] = defaultdict(list)
+    for coding in select_codings(consultation).select_related("code", "answer__sheet"):
+        people[coding.code].add(coding.answer.sheet.voice_id)
+        if coding.quote and coding.answer.may_quote:
+            quotes[coding.code_id].append(coding.quote)
+    if not people:
+        return ThemeTable(0, (), ())
+    members = _group_respondents(consultation)
+    sizes = {name: len(each) for name, each in members.items()}
+    names = _select_visible(members, consultation.minimum_cell)
+    themes = [
+        Theme(
+            code,
+            len(ids),
+            tuple((name, len(ids & members[name])) for name in names),
+            tuple(sorted(set(quotes[code.pk]))),
+        )
+        for code, ids in people.items()
+    ]
+    themes.sort(key=lambda theme: (not theme.code.facet, theme.code.facet, -theme.people, theme.code.label))
+    return ThemeTable(sum(sizes.values()), tuple((name, sizes[name]) for name in names), tuple(themes))
+
+
+def build_public_theme_table(consultation: Consultation) -> ThemeTable:
+    """Return the themes, or none if so few people wrote that a theme would be somebody's answer."""
+    table = build_theme_table(consultation)
+    return table if table.respondents >= consultation.minimum_cell else ThemeTable(0, (), ())
+
+
+def list_visible_groups(consultation: Consultation) -> list[str]:
+    return _select_visible(_group_respondents(consultation), consultation.minimum_cell)
+
+
+def _select_visible(members: dict[str, set[UUID]], minimum: int) -> list[str]:
+    sizes = {name: len(each) for name, each in members.items()}
+    return sorted(delphi_groups.select_visible_groups(sizes, minimum) - {""})
+
+
+def _group_respondents(consultation: Consultation) -> dict[str, set[UUID]]:
+    members: dict[str, set[UUID]] = defaultdict(set)
+    answers = queries.list_codable_answers(consultation)
+    for participant_id, group in answers.values_list("sheet__voice", "sheet__voice__group__name"):
+        members[group or ""].add(participant_id)
+    return members

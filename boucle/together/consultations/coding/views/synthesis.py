@@ -1,0 +1,106 @@
+"""The synthesis of a Delphi's open answers, and their downloads."""
+
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, ngettext
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import csv_writer, downloads
+from boucle.foundation.core.fields import TextField, textarea
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations import rules
+from boucle.together.consultations.coding import exports, themes
+from boucle.together.consultations.coding.actions import synthesis as synthesis_actions
+from boucle.together.consultations.engine import passages
+from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Coding, Consultation
+from boucle.together.consultations.views.facilitate import layout
+
+MAX_CANDIDATES = 300  # each is two form fields, and Django accepts a thousand
+
+
+class SynthesisForm(forms.Form):
+    text = TextField(
+        label=gettext_lazy("Synthesis"),
+        help_text=gettext_lazy("Shown with the themes in the results and the report."),
+        max_length=8000,
+        required=False,
+        widget=textarea(8),
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@layout.private_login_required
+def edit_synthesis(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Compare the themes by group, choose their quotes, write the synthesis and email it to the panel."""
+    consultation, user = layout.get_facilitated_or_404(request, reference, Method.DELPHI)
+    if "send" in request.POST:
+        form_actions.run_with_message(request, "", lambda: _send(request, consultation, user))
+        return layout.redirect_to_route("synthesis", consultation)
+    rows = _list_quote_rows(consultation, request.POST)
+    form = SynthesisForm(form_actions.get_post_data(request), initial={"text": themes.get_synthesis(consultation)})
+
+    def save() -> None:
+        quotes = {row["id"]: row["text"] if row["is_shown"] else "" for row in rows}
+        synthesis_actions.save_synthesis(consultation=consultation, user=user, quotes=quotes, **form.cleaned_data)
+
+    if form_actions.run_form_action(form, save):
+        layout.flash_saved(request)
+        return layout.redirect_to_route("synthesis", consultation)
+    context = {
+        "form": form,
+        "table": themes.build_theme_table(consultation),
+        "quote_rows": rows,
+        "email_body": synthesis_actions.format_email_body(consultation),
+    }
+    return layout.render_page(request, consultation, "coding/synthesis", context)
+
+
+def _send(request: HttpRequest, consultation: Consultation, user: User) -> None:
+    count = synthesis_actions.send_synthesis(consultation=consultation, user=user)
+    message = ngettext(
+        "The synthesis is queued for the %(count)d invited address, unless it opted out or already has this version.",
+        "The synthesis is queued for the %(count)d invited addresses, except any that opted out or have this version.",
+        count,
+    )
+    if count:
+        messages.success(request, message % {"count": count})
+    else:
+        messages.error(request, _("Nothing was sent: nobody on the panel has an email address."))
+
+
+def _list_quote_rows(consultation: Consultation, data: QueryDict) -> list[dict[str, Any]]:
+    """List one quotable excerpt per code and answer, those already published first."""
+    codings = themes.select_codings(consultation).filter(answer__may_quote=True).select_related("code", "answer")
+    unique: dict[tuple[int, Any], Coding] = {}
+    for coding in sorted(codings, key=lambda each: (not each.quote, not each.passages)):
+        unique.setdefault((coding.code_id, coding.answer_id), coding)
+    return [
+        {
+            "id": coding.pk,
+            "code": coding.code.label,
+            "text": data.get(f"text-{coding.pk}")
+            or coding.quote
+            or passages.extract(coding.answer.text, coding.passages),
+            "is_shown": f"shown-{coding.pk}" in data if f"text-{coding.pk}" in data else bool(coding.quote),
+        }
+        for coding in sorted(list(unique.values())[:MAX_CANDIDATES], key=lambda each: (each.code.label, each.pk))
+    ]
+
+
+@require_safe
+@layout.private_login_required
+def download_open_answers(request: HttpRequest, reference: str, extension: str) -> HttpResponseBase:
+    """Download the open answers with their codes, as CSV or as a REFI-QDA project."""
+    consultation, _user = layout.get_facilitated_or_404(request, reference, Method.DELPHI, rules.check_code_answers)
+    if extension == "csv":
+        content = b"".join(csv_writer.stream_rows(exports.list_csv_rows(consultation), for_excel=True))
+        response = HttpResponse(content, content_type=csv_writer.CONTENT_TYPE)
+    else:
+        response = HttpResponse(exports.build_qdpx(consultation), content_type="application/zip")
+    return downloads.as_file(response, f"{reference}-open-answers.{extension}")

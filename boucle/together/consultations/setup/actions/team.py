@@ -1,0 +1,55 @@
+"""Share a consultation with coders and co-facilitators."""
+
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+from django.db import transaction
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
+from boucle.together.consultations import rules
+from boucle.together.consultations.models import Coder, Consultation
+from boucle.together.consultations.setup.actions.consultation import lock_consultation
+
+
+@transaction.atomic
+def add_coder(*, consultation: Consultation, user: User, email: str, is_facilitator: bool = False) -> Coder:
+    """Invite a coder or a co-facilitator by email, creating their account if needed. Inviting them again has no effect.
+
+    Raise NotAllowedError for an invalid address or a closed account.
+    """
+    locked = lock_consultation(consultation)
+    rules.check_facilitate(locked, user)
+    address = email.strip().lower()
+    try:
+        validate_email(address)
+    except ValidationError as error:
+        raise NotAllowedError(_("“%(email)s” is not an email address.") % {"email": address[:60]}) from error
+    member = User.objects.filter(email__iexact=address).first() or accounts_actions.create_member(email=address)
+    if not member.is_active:
+        raise NotAllowedError(_("This account is closed: give another address."))
+    row, _created = Coder.objects.get_or_create(consultation=locked, user=member)
+    if is_facilitator:
+        row.is_facilitator = True
+        row.save(update_fields=["is_facilitator"])
+    task = "facilitate" if is_facilitator else "coding"
+    path = reverse(f"consultations:{task}", args=[locked.contribution.reference])
+    messages_actions.enqueue_email(
+        template=Template.PANEL_INVITATION,
+        dedupe=f"{task}:{row.pk}",
+        user=member,
+        context={**messages_actions.build_contribution_context(locked.contribution), "path": path, task: True},
+        language=locked.contribution.language,
+    )
+    return row
+
+
+@transaction.atomic
+def remove_coder(*, coder: Coder, user: User) -> None:
+    """Revoke a coder's or a co-facilitator's access; their codings stay."""
+    rules.check_facilitate(coder.consultation, user)
+    coder.delete()

@@ -1,0 +1,50 @@
+"""Copy a consultation, and add or remove its co-facilitators."""
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations import rules
+from boucle.together.consultations.setup.actions import duplicate, team
+from boucle.together.consultations.views.facilitate import layout
+
+
+class CopyForm(forms.Form):
+    form_key = forms.UUIDField(required=False)
+
+
+@require_POST
+@layout.private_login_required
+def copy_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Copy a consultation into a new draft, without its people or answers."""
+    source, user = layout.get_facilitated_or_404(request, reference)
+    form = CopyForm(request.POST)
+    form_key = form.cleaned_data["form_key"] if form.is_valid() else None
+    copy = duplicate.copy_consultation(source=source, user=user, form_key=form_key)
+    messages.success(request, _("The copy is created, without the people and their answers."))
+    return layout.redirect_to_route("settings", copy)
+
+
+@require_POST
+@layout.private_login_required
+def edit_team(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """Add a co-facilitator by email address, or remove one."""
+    consultation, user = layout.get_facilitated_or_404(request, reference)
+    if "remove" in request.POST:
+        coder = get_object_or_404(consultation.coders, pk=get_post_int(request, "remove"))
+        message = _("This person is no longer a co-facilitator.")
+        form_actions.run_with_message(request, message, lambda: team.remove_coder(coder=coder, user=user))
+    else:
+        email = request.POST.get("email", "")
+        form_actions.run_with_message(
+            request,
+            _("%(email)s is a co-facilitator. An email with the link to this page is queued.") % {"email": email},
+            lambda: team.add_coder(consultation=consultation, user=user, email=email, is_facilitator=True),
+        )
+    is_still_allowed = rules.can_facilitate(consultation, user)
+    return layout.redirect_to_route("facilitate", consultation) if is_still_allowed else redirect("site:home")

@@ -1,0 +1,84 @@
+"""A participatory budget takes its projects and its paper ballots from spreadsheets."""
+
+import io
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from PIL import Image
+
+from boucle.together.consultations.budget import results
+from boucle.together.consultations.enums import Method
+from boucle.together.consultations.models import Ballot
+from tests import scenes
+from tests.factories import consultations
+from tests.together.consultations.test_facilitate import client_for, consultation_url
+
+PROJECTS = """N°;Nom du porteur;Intitulé du projet;Coût estimé (€);Description;Latitude;Longitude;Photo
+7;Odile Dupont;Verger;12 000 €;Vingt arbres;45,73;4,91;Verger.JPG
+8;Léon Morel;Fontaine;8.000;;45,74;4,92;absente.png
+9;;Abri à vélos;5000;;;;
+"""
+
+
+@scenes.scene
+def row():
+    return consultations.consultation(
+        Method.BUDGET, minimum_cell=3, rule={"ballot": "knapsack", "budget": 20000, "allocation": "greedy"}
+    )
+
+
+def upload(row, route, content, **data):
+    file = SimpleUploadedFile("liste.csv", content.encode("cp1252"))
+    return client_for(row.facilitator).post(consultation_url(row, route), {"file": file, **data}, follow=True)
+
+
+@pytest.fixture
+def opened(row):
+    upload(row, "projects_import", PROJECTS)
+    consultations.open_round(row, list(row.items.all()))
+    return row
+
+
+def count(row):
+    return {line.item.text: line.reason.points for line in results.compute_budget(row).lines}
+
+
+def test_projects_come_with_their_image_and_place_and_stay_private_until_the_vote(row):
+    buffer = io.BytesIO()
+    Image.new("RGB", (900, 600), "green").save(buffer, "JPEG")
+    upload(row, "projects_import", PROJECTS.replace("5000", "4000"))
+    page = upload(row, "projects_import", PROJECTS, images=[SimpleUploadedFile("verger.jpg", buffer.getvalue())]).text
+    assert "absente.png" in page and "Nom du porteur" in page
+    costs = list(row.items.values_list("text", "cost"))
+    assert costs == [("Verger", 12000), ("Fontaine", 8000), ("Abri à vélos", 5000)]
+    image = consultation_url(row, "project_image", 1)
+    assert client_for().get(image).status_code == 404
+    consultations.open_round(row, list(row.items.all()[:2]))
+    public = client_for().get(consultation_url(row, "projects"))
+    assert [pin.number for pin in public.context["map"].pins] == [1, 2] and image in public.text
+    assert "Odile" not in public.text and "Abri" not in public.text
+    assert Image.open(io.BytesIO(client_for().get(image).content)).width == 640
+
+
+def test_a_cost_that_is_unclear_imports_nothing(row):
+    assert "12 k€" in upload(row, "projects_import", PROJECTS.replace("12 000 €", "12 k€")).text
+    assert not row.items.exists()
+
+
+def test_a_row_per_ballot_is_counted_once_and_whole(opened):
+    ballots = "Bulletin;Verger;2;Projet 3\n1;x;X;\n2;;oui;1\n3;0;;x\n"
+    assert "Line 5: Your basket costs 5000 too much" in upload(opened, "paper_import", ballots + "4;x;x;x\n").text
+    assert not Ballot.objects.exists()
+    upload(opened, "paper_import", ballots)
+    assert "already counted" in upload(opened, "paper_import", ballots).text
+    assert count(opened) == {"Verger": 1, "Fontaine": 2, "Abri à vélos": 2}
+
+
+def test_totals_are_exact_and_the_results_say_that_they_were_totals(opened):
+    totals = "Projet;Voix\nVerger;31\nFontaine;22\nAbri a velos;17\nTotal;70\n"
+    assert "number of valid ballots too" in upload(opened, "paper_import", totals).text
+    assert "do not fit 30 valid ballots" in upload(opened, "paper_import", totals, count=30).text
+    upload(opened, "paper_import", totals, count=45)
+    assert count(opened) == {"Verger": 31, "Fontaine": 22, "Abri à vélos": 17}
+    consultations.close(opened)
+    assert "entered as totals: 45" in client_for().get(consultation_url(opened, "results")).text
