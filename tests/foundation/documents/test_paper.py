@@ -1,11 +1,13 @@
 """Typesetting: Markdown as plain data in our own template, whatever the user input."""
 
+import io
 from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
 
 import pytest
 import typst
+from pypdf import PdfReader
 
 from boucle.foundation.documents import engine, exports
 
@@ -70,3 +72,9 @@ def test_a_template_reads_nothing_outside_its_folder(template: Path) -> None:
     (template.parent.parent / "secret.txt").write_text("secret")
     with pytest.raises(typst.TypstError):
         exports.render_pdf(template, {})
+
+
+def test_a_block_kept_together_is_not_cut_off_when_it_is_longer_than_a_page(template: Path) -> None:
+    template.write_text('#import "base.typ": *\n#show: base\n#keep-together(content.words)')
+    pages = PdfReader(io.BytesIO(exports.render_pdf(template, {"words": "consigne " * 1500 + "fin"}))).pages
+    assert len(pages) > 1 and pages[-1].extract_text().endswith("fin")

@@ -11,7 +11,7 @@
 #for chapter in content.chapters {
   if chapter.title != "" { heading(level: 2, chapter.title) }
   for entry in chapter.entries {
-    block(width: 100%, breakable: false, stroke: (top: hair), inset: (top: 2mm), below: 3mm, {
+    keep-together(stroke: (top: hair), inset: (top: 2mm), below: 3mm, {
       strong(entry.title)
       for line in (entry.summary, ..entry.lines) { linebreak(); line }
       if entry.phone != "" { linebreak(); text(size: 12pt, weight: "bold", entry.phone) }

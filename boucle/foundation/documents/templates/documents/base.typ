@@ -9,8 +9,16 @@
 #let base(language: "fr", size: 10.5pt, body) = {
   set text(lang: language, font: "Libertinus Serif", size: size, number-type: "lining")
   show link: set text(hyphenate: false)
+  // A very long word may break anywhere, instead of running off the page.
+  show regex("[\\p{L}\\p{N}_]{32,}"): word => word.text.clusters().map(box).join()
   body
 }
+
+// A block that is kept on one page if it is short. With `breakable: false`, a long one would be cut off.
+#let keep-together(above: auto, below: auto, ..style, body) = block(above: above, below: below, layout(area => {
+  let height = measure(block(width: area.width, ..style, body)).height
+  block(width: 100%, breakable: height > calc.min(page.width, page.height) * 0.8, ..style, body)
+}))
 
 #let page-footer(note) = context {
   set text(size: 8.5pt, fill: grey)

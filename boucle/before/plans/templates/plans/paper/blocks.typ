@@ -53,7 +53,7 @@
 #let steps(shown) = {
   set par(justify: false)
   for (at, step) in shown.steps.enumerate() {
-    block(width: 100%, breakable: false, above: 0.9em, std.grid(
+    keep-together(above: 0.9em, std.grid(
       columns: (1.5em, 1.5em, 1fr), column-gutter: 0.3em,
       square, strong(str(at + 1) + "."), markdown(step),
     ))
@@ -62,19 +62,18 @@
 
 #let begins(shown, words) = if shown.trigger != "" [#strong(words.begins) #shown.trigger]
 
-// An action card stays on one page unless it has many steps.
-#let card(shown, words) = block(width: 100%, above: 1.4em, inset: 10pt, stroke: 0.9pt, breakable: shown.steps.len() > 12)[
+#let card(shown, words) = keep-together(above: 1.4em, inset: 10pt, stroke: 0.9pt)[
   #block(sticky: true)[#text(size: 1.15em, strong(shown.title)) #h(1fr) #label(shown.role)]
   #begins(shown, words)
   #steps(shown)
 ]
 
-#let message(shown, words) = block(width: 100%, above: 1.4em, breakable: false)[
+#let message(shown, words) = keep-together(above: 1.4em)[
   #block(below: 0.5em, sticky: true)[#strong(shown.title) #h(1fr) #label(shown.how)]
   #block(width: 100%, inset: 9pt, stroke: 0.6pt, cell(shown.text))
 ]
 
-#let person(shown) = std.grid(columns: (1fr, auto), column-gutter: 1em)[
+#let person(shown) = std.grid(columns: (3fr, 2fr), column-gutter: 1em)[
   #strong(shown.function) #if shown.beside != "" [#linebreak() #label(shown.beside)]
   #if shown.name != "" [#linebreak() #shown.name]
   #if shown.mail != "" [#linebreak() #label(shown.mail)]
@@ -82,7 +81,7 @@
   #align(right, text(size: 1.1em, weight: "bold", shown.phones.join(linebreak())))
 ]
 
-#let line-of(shown, words, lead) = block(width: 100%, breakable: false, inset: (y: 6pt), stroke: (bottom: hair), std.grid(
+#let line-of(shown, words, lead) = keep-together(inset: (y: 6pt), stroke: (bottom: hair), std.grid(
   columns: (2em, 1fr), lead, {
     person(shown)
     if shown.deputies.len() > 0 {

@@ -33,7 +33,7 @@
 #text(size: 9pt, fill: grey, content.words.compared)
 #columns(2, gutter: 8mm)[
   #for group in content.groups {
-    block(width: 100%, breakable: false, below: 4mm)[
+    keep-together(below: 4mm)[
       #block(below: 1.5mm, strong(group.title))
       #table(
         columns: (1fr, auto, auto),
