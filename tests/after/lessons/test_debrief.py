@@ -64,6 +64,28 @@ def test_a_line_of_the_debrief_becomes_one_private_analysed_lesson(activation):
     assert "modifié entre-temps" in client.post(url, {"proposal": "other"}, follow=True).text
 
 
+def test_a_debrief_is_published_only_as_previewed_and_without_copied_lines(activation):
+    client, room = client_for(activation.started_by), actions.get_or_create_room(activation.situation)
+    url, public = f"/room/{room.pk}/debrief/publish/", f"/activations/{activation.pk}/debrief/"
+    private = "Odette attend seule au premier étage de la maison bleue"
+    entries.create_entry(room=room, draft=entries.EntryDraft(private))
+    expected = client.get(f"/room/{room.pk}/debrief/").context["form"]["expected"].value()
+    page = write_debrief(client, room.pk, expected=expected, happened=f"Deux heures.\nÀ 23 h, {private}.", is_open="on")
+    client.post(f"/room/{room.pk}/debrief/lesson/", {"proposal": page.context["proposals"][0].key})
+    assert Lesson.objects.get().happened == "Deux heures."
+    first = client.get(url).context
+    client.post(url, {"seen": first["seen"]})
+    assert first["copied"] == [f"À 23 h, {private}."] and Client().get(public).status_code == 403
+    write_debrief(client, room.pk, expected=expected, seen=first["seen"])
+    client.post(url, {"seen": "an earlier version"})
+    assert Client().get(public).status_code == 403
+    seen = client.get(url).context["seen"]
+    client.post(url, {"seen": seen})
+    assert "Deux heures." in Client().get(public).text
+    write_debrief(client, room.pk, happened=private, seen=seen)
+    assert Client().get(public).status_code == 403
+
+
 def test_the_report_holds_findings_tasks_evidence_decisions_and_the_timeline(activation):
     client, task = client_for(activation.started_by), plan_active.tasks(activation)[0]
     room = actions.get_or_create_room(activation.situation)

@@ -385,6 +385,11 @@ def test_the_former_debrief_url_still_takes_the_form(activation: Activation) -> 
     assert Debrief.objects.get().happened == "Deux heures."
 
 
+def publish_debrief(client: Any, row: Activation) -> None:
+    url = f"/room/{row.situation_id}/debrief/publish/"
+    client.post(url, {"seen": client.get(url).context["seen"]})
+
+
 def test_a_debrief_is_for_the_staff_until_it_is_opened() -> None:
     row = plan_active_factories.ended()
     client = manager_client(row)
@@ -393,8 +398,7 @@ def test_a_debrief_is_for_the_staff_until_it_is_opened() -> None:
         403,
         403,
     ]
-    stamp = Debrief.objects.get().written_at.isoformat()
-    post_debrief(client, row, is_open="on", seen=stamp)
+    publish_debrief(client, row)
     html = text(client_for().get(plan_url("debrief", row.pk)))
     assert ("Deux heures." in html, "12 people took part" in html, "ribbon" in html) == (True, True, True)
 
@@ -406,10 +410,11 @@ def test_the_public_debrief_reveals_no_names_or_injects(activation: Activation) 
     injects.play_inject(activation=row, inject=one, user=keeper, seen="Personne n’a bougé.")
     tasks_actions.finish_task(task=plan_active_factories.tasks(row)[0], by=keeper, evidence="Vu par Léa.")
     plan_active_factories.ended(row)
-    post_debrief(manager_client(row), row, is_open="on")
+    post_debrief(manager_client(row), row)
+    publish_debrief(manager_client(row), row)
     html = text(client_for().get(plan_url("debrief", row.pk)))
     output = (str(keeper), "Vu par Léa.", "La sirène", "Personne n’a bougé.")
-    assert [words in html for words in output] == [False] * 4
+    assert "Deux heures." in html and [words in html for words in output] == [False] * 4
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""A report or a debrief never repeats, without a warning, a statement that is no longer trusted."""
+"""A report never repeats private words, nor, without a warning, a statement that is no longer trusted."""
 
 import pytest
 from django.urls import reverse
@@ -51,12 +51,16 @@ def test_signing_checks_the_citations_again(crew, is_contradicted):
     assert read(sign(report, crew.mayor))["changed"].text.count(WARNING) == is_contradicted
 
 
-def test_the_debrief_warns_about_a_denial_reopened_after_the_last_report(crew, client):
-    publish_denial(crew)
-    sign(quote_all(crew), crew.mayor)
-    contradict(crew)
+def test_private_words_reach_neither_a_report_nor_the_debrief_form(crew, client):
+    signal = receive(crew, "Odette Le Gall est bloquée chez elle, l'eau monte", Origin.RESIDENT)
+    evidence = verification_actions.Evidence(first_hand=SEEN.first_hand, note="vu par son fils Yann")
+    verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=evidence)
+    for line in ("Chez Paul, digicode 4521B", "Mme Morvan refuse de partir", "La pluie faiblit"):
+        entries.create_entry(room=crew.room, draft=entries.EntryDraft(line), user=crew.phone)
+    confirmed, note = read(sign(quote_all(crew), crew.mayor))["changed"].text.splitlines()
+    assert "confirmé" in confirmed and "Odette" not in confirmed and "Yann" not in confirmed and "pluie" in note
     client.force_login(crew.mayor)
-    assert WARNING in client.get(reverse("watch:debrief", args=[crew.room.pk])).context["form"]["happened"].value()
+    assert not client.get(reverse("watch:debrief", args=[crew.room.pk])).context["form"]["happened"].value()
 
 
 def test_a_struck_entry_is_marked_once(crew):
@@ -73,7 +77,7 @@ def test_a_confirmed_fact_is_offered_even_if_no_notice_was_published(crew):
     verification_actions.claim_signal(signal=signal, user=crew.mayor)
     verification_actions.confirm_signal(signal=signal, user=crew.mayor, evidence=SEEN)
     [line] = read(quote_all(crew))["changed"].text.splitlines()
-    assert line.startswith("- Confirmé") and "Brèche dans la digue" in line
+    assert "confirmé" in line and "Brèche dans la digue" in line
 
 
 def test_a_signed_report_warns_about_a_denial_reopened_later(crew, client):

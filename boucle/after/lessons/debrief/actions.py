@@ -11,23 +11,38 @@ from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.steps.actions import lessons
 from boucle.before.plans.activation.actions import activations
+from boucle.during.watch import privacy
+from boucle.during.watch.actions import get_or_create_room
+from boucle.during.watch.models import Room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 
 
 @transaction.atomic
-def save_debrief(*, situation: Situation, user: User, seen: str, is_open: bool, **fields: Any) -> None:
+def save_debrief(*, situation: Situation, user: User, seen: str, **fields: Any) -> None:
     activation = activations.get_or_create_activation(situation=situation)
     activations.save_debrief(activation=activation, user=user, seen=seen, **fields)
-    activations.set_debrief_public(activation=activation, user=user, is_open=is_open)
+
+
+@transaction.atomic
+def publish_debrief(*, room: Room, user: User, seen: str) -> None:
+    """Publish the version `seen` of the debrief. Raises NotAllowedError if it changed or repeats private text."""
+    activation = activations.lock_activation(activations.get_or_create_activation(situation=room.situation))
+    debrief = queries.find_debrief(room.situation)
+    if debrief is None or seen != activations.get_debrief_version(debrief):
+        raise NotAllowedError(_("The debrief has changed meanwhile: read the preview again."))
+    if privacy.list_copied_lines(room, queries.join_answers(debrief)):
+        raise NotAllowedError(_("These lines repeat private texts of the crisis room. Reword them before publishing."))
+    activations.set_debrief_public(activation=activation, user=user, is_open=True)
 
 
 @transaction.atomic
 def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
     """Turn one of the debrief's proposals into a private lesson; idempotent.
 
-    The lesson's analysis is filled in from the debrief's answers.
+    The lesson's analysis is filled in from the debrief's answers, without the lines that repeat private text, because
+    a lesson may be published.
     """
     debrief = queries.find_debrief(situation)
     proposal = (
@@ -35,6 +50,9 @@ def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
     )
     if debrief is None or proposal is None:
         raise NotAllowedError(_("The debrief has changed meanwhile: choose the line again."))
+    copied = privacy.list_copied_lines(get_or_create_room(situation), queries.join_answers(debrief))
+    if any(line.strip(queries.BULLETS) == proposal.text for line in copied):
+        raise NotAllowedError(_("This line repeats a private text of the crisis room: reword it first."))
     lesson = lessons.create_lesson(
         territory=situation.territory,
         user=user,
@@ -45,5 +63,8 @@ def create_lesson(*, situation: Situation, user: User, key: str) -> Lesson:
     )
     if lesson.stage != Stage.OBSERVED:
         return lesson
-    content = {"expected": debrief.expected, "happened": debrief.happened, "why": debrief.why, "next": proposal.text}
-    return lessons.revise_lesson(lesson=lesson, user=user, content=content)
+    content = {
+        name: "\n".join(line for line in getattr(debrief, name).splitlines() if line not in copied)
+        for name in ("expected", "happened", "why")
+    }
+    return lessons.revise_lesson(lesson=lesson, user=user, content={**content, "next": proposal.text})

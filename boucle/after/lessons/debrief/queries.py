@@ -23,6 +23,10 @@ def find_debrief(situation: Situation) -> Debrief | None:
     return Debrief.objects.filter(activation__situation=situation).first()
 
 
+def join_answers(debrief: Debrief) -> str:
+    return "\n".join([debrief.expected, debrief.happened, debrief.why, debrief.next])
+
+
 def select_lessons(situation: Situation) -> QuerySet[Lesson]:
     lessons = Lesson.objects.filter(event=situation, contribution__erased_at=None)
     return lessons.exclude(contribution__state=State.WITHDRAWN).select_related("contribution").order_by("pk")

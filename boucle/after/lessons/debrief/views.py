@@ -10,15 +10,17 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.after.lessons.debrief import actions, exports, queries, report
+from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
 from boucle.before.plans.models import Activation, Debrief
+from boucle.during.watch import privacy
 from boucle.during.watch.board.debrief import build_delay_context
-from boucle.during.watch.models import Room, SituationReport
-from boucle.during.watch.reports import citations, sections
+from boucle.during.watch.models import SituationReport
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
 
@@ -36,7 +38,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     situation, debrief = ctx.room.situation, queries.find_debrief(ctx.room.situation)
     activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()
-    initial = _build_initial(ctx.room, activation)
+    initial = _build_initial(activation)
     form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=initial)
     if request.method == "POST":
         accounts_rules.check_coordinate(ctx.user, situation.territory_id)
@@ -50,22 +52,49 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         **build_delay_context(ctx.room),
         **_build_lesson_context(situation, debrief),
         "form": form,
+        "reports": SituationReport.objects.filter(room=ctx.room).exclude(signed_at=None).order_by("number"),
         "can_debrief": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
         "open_count": situation.tasks.open().count(),
     }
     return render_room(request, ctx, "lessons/debrief/debrief.html", context, status=form_actions.get_form_status(form))
 
 
-def _build_initial(room: Room, activation: Activation | None) -> dict[str, str]:
-    """Prefill `expected` with the plan's tasks and `happened` with the signed reports. A text too long stays empty."""
-    tasks = activation.situation.tasks.exclude(origin=None).order_by("id") if activation else ()
-    reports = SituationReport.objects.filter(room=room).exclude(signed_at=None).order_by("number")
-    happened = "\n\n".join(filter(None, (sections.load_texts(each)["changed"].text for each in reports)))
-    texts = {
-        "expected": "\n".join(f"- {task.title} ({task.role})" for task in tasks),
-        "happened": citations.mark_outdated(room, happened),
+def _build_initial(activation: Activation | None) -> dict[str, str]:
+    """Prefill `expected` with the plan's tasks, unless they are too long.
+
+    Nothing comes from the log or the reports, because a debrief may be published.
+    """
+    tasks = activation.situation.tasks.filter(origin__kind="section").order_by("id") if activation else ()
+    expected = "\n".join(f"- {task.title} ({task.role})" for task in tasks)
+    return {"expected": expected} if len(expected) <= MAX_INITIAL_LENGTH else {}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Preview the public debrief, then publish or withdraw it."""
+    ctx = get_room_context(request, number)
+    accounts_rules.check_coordinate(ctx.user, ctx.room.situation.territory_id)
+    debrief = or_404(queries.find_debrief(ctx.room.situation))
+    if "withdraw" in request.POST:
+        activations.set_debrief_public(activation=debrief.activation, user=ctx.user, is_open=False)
+        return redirect("watch:debrief", number)
+    if request.method == "POST":
+        seen = request.POST.get("seen", "")
+        form_actions.run_with_message(
+            request,
+            _("The debrief is public."),
+            lambda: actions.publish_debrief(room=ctx.room, user=ctx.user, seen=seen),
+        )
+        return redirect(request.path)
+    answers = queries.join_answers(debrief)
+    context = {
+        **build_debrief_context(debrief.activation, is_staff=False),
+        "seen": activations.get_debrief_version(debrief),
+        "copied": privacy.list_copied_lines(ctx.room, answers),
+        "private_details": privacy.find_private_details(answers),
     }
-    return {name: text for name, text in texts.items() if len(text) <= MAX_INITIAL_LENGTH}
+    return render_room(request, ctx, "lessons/debrief/publish.html", context)
 
 
 def _build_lesson_context(situation: Situation, debrief: Debrief | None) -> dict[str, Any]:

@@ -117,15 +117,10 @@ class DebriefForm(forms.Form):
         gettext_lazy("What next?"),
         gettext_lazy("One proposal on each line: each can become a lesson, followed until the plan changes."),
     )
-    is_open = forms.BooleanField(
-        label=gettext_lazy("Everybody may read it"),
-        help_text=gettext_lazy("With its figures, and without the names of the staff."),
-        required=False,
-    )
     seen = forms.CharField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, debrief: Debrief | None, **options: Any) -> None:
-        names = ("format", "held_on", "people", *DEBRIEF_TEXT_FIELDS, "is_open")
+        names = ("format", "held_on", "people", *DEBRIEF_TEXT_FIELDS)
         initial = (
             {name: getattr(debrief, name) for name in names}
             if debrief

@@ -1,14 +1,35 @@
-"""Mark the quoted log entries that can no longer be relied on."""
+"""Quote log entries without their private words, and mark those that can no longer be relied on."""
 
 from dataclasses import replace
 
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.enums import Channel, Direction
-from boucle.during.watch.models import Check, Room, SituationReport
+from boucle.during.watch import privacy
+from boucle.during.watch.enums import VerificationLevel
+from boucle.during.watch.models import Check, LogEntry, Room, SituationReport
 from boucle.during.watch.reports import sections
 from boucle.during.watch.verification.queries import DECIDED_LEVELS
+
+
+def get_quotable_text(entry: LogEntry) -> str:
+    """Return what a report, which is read outside the room, may say of a log entry; "" if it must be reworded.
+
+    An entry about a signal holds its reporter's words or a checker's note, so it is replaced by a description.
+    """
+    if privacy.is_publication(entry):
+        return entry.text
+    if entry.signal is None:
+        return "" if privacy.find_private_details(f"{entry.sender}\n{entry.text}") else entry.text
+    signal = entry.signal
+    is_shareable = privacy.can_share_title(signal, (*privacy.PUBLIC_ORIGINS, *privacy.STAFF_ORIGINS))
+    subject = signal.title if is_shareable else signal.get_topic_display()
+    is_reopened = signal.rung not in DECIDED_LEVELS and signal.checks.filter(target=VerificationLevel.DENIED).exists()
+    return _("Signal %(number)d, %(status)s: %(subject)s") % {
+        "number": signal.pk,
+        "status": _("to check again after a denial") if is_reopened else signal.get_rung_display(),
+        "subject": ", ".join(filter(None, [subject, "" if is_shareable else privacy.get_shareable_street(signal)])),
+    }
 
 
 def load_checked_texts(report: SituationReport) -> dict[str, sections.SectionText]:
@@ -18,7 +39,7 @@ def load_checked_texts(report: SituationReport) -> dict[str, sections.SectionTex
 
 
 def mark_outdated(room: Room, text: str) -> str:
-    """Add a warning after each citation of a struck entry, or of a notice whose verdict was later undone.
+    """Add a warning after each citation of a struck entry, or of one about a signal whose verdict was later undone.
 
     A citation that already has the warning is left unchanged.
     """
@@ -26,9 +47,7 @@ def mark_outdated(room: Room, text: str) -> str:
     if not cited:
         return text
     undone = Check.objects.filter(signal=OuterRef("signal"), source__in=DECIDED_LEVELS, at__gt=OuterRef("written_at"))
-    # Only publications: the calls that reported the signal are as true as before.
-    is_publication = Q(channel=Channel.WEB) & ~Q(direction=Direction.IN)
-    rows = room.entries.filter(Q(strike__isnull=False) | (is_publication & Exists(undone)), number__in=cited)
+    rows = room.entries.filter(Q(strike__isnull=False) | Exists(undone), number__in=cited)
     outdated = set(rows.values_list("number", flat=True))
     warning = _("called into question since, do not rely on it")
     return sections.CITATION.sub(

@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import LogEntry, SituationReport
-from boucle.during.watch.reports import engine, sections
+from boucle.during.watch.reports import citations, engine, sections
 from boucle.during.watch.reports.actions.drafts import ReportDraft, SectionEdit
 from boucle.during.watch.reports.sections import Section, SectionText
 from boucle.foundation.core.fields import (
@@ -43,7 +43,7 @@ class SectionEditor:
     """Template data for editing one section.
 
     `last` is the section's text in the previous report, if that text was not carried over. `lines` are the log entries
-    suggested for the section.
+    suggested for the section, each with the text that would be quoted.
     """
 
     section: Section
@@ -51,7 +51,7 @@ class SectionEditor:
     current: SectionText
     base: str
     last: str
-    lines: list[LogEntry]
+    lines: dict[LogEntry, str]
 
 
 class ReportForm(forms.Form):
@@ -99,7 +99,8 @@ class ReportForm(forms.Form):
             last = self.last[section.name].text if section.starts_empty and self.last else ""
             base = submitted_base or engine.hash_text(current.text)
             entries = [entry for entry in offered if sections.choose_section(entry) == section.name]
-            yield SectionEditor(section, self[section.name], current, base, last, entries)
+            lines = {entry: citations.get_quotable_text(entry) for entry in entries}
+            yield SectionEditor(section, self[section.name], current, base, last, lines)
 
     def build_draft(self, post: Mapping[str, Any]) -> ReportDraft:
         """Build the draft from a valid form. `post` holds the submitted buttons and checkboxes."""

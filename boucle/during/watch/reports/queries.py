@@ -86,6 +86,7 @@ def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
     is_notable |= Q(~Exists(later_checks), signal__rung=VerificationLevel.CONFIRMED, written_by__isnull=False)
     is_note = Q(written_by__isnull=False, signal=None, recipient="")
     rows = report.room.entries.filter(is_notable | is_note, written_at__gt=report.from_at, strike=None)
+    rows = rows.select_related("signal")
     rows = rows.order_by(Case(When(is_notable, then=0), default=1), "-number")[: MAX_SUGGESTED_ENTRIES * 5]
     found = [entry for entry in rows if not sections.is_entry_cited(entry.number, full_text)]
     return sorted(found[:MAX_SUGGESTED_ENTRIES], key=lambda entry: entry.number)

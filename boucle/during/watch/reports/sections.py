@@ -103,8 +103,8 @@ def choose_section(entry: LogEntry) -> str:
     return "decided" if entry.kind == EntryKind.DECISION else "changed"
 
 
-def quote_entry(entry: LogEntry) -> str:
-    values = {"who": entry.sender, "what": core_text.clean_line(entry.text), "number": entry.number}
+def quote_entry(entry: LogEntry, text: str) -> str:
+    values = {"who": entry.sender, "what": core_text.clean_line(text), "number": entry.number}
     if entry.kind == EntryKind.DECISION and entry.sender:
         return "- " + _("%(who)s: %(what)s (line %(number)d)") % values
     return "- " + _("%(what)s (line %(number)d)") % values

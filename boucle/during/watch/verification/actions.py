@@ -16,7 +16,7 @@ from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import Check, Message, Notice, PublicAlert, Room, Signal, Zone
 from boucle.during.watch.signals.actions import attention, source_counts
-from boucle.during.watch.verification import locks, notifications, queries, rules
+from boucle.during.watch.verification import engine, locks, notifications, queries, rules
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.during.watch.verification.notices import contradictions
 from boucle.foundation.accounts.models import User
@@ -35,6 +35,7 @@ class Evidence:
     messages: Collection[int] = ()
     first_hand: FirstHand | str = ""
     note: str = ""
+    fact: str = ""  # replaces the title of a confirmed rumour
 
     @property
     def words(self) -> str:
@@ -122,6 +123,9 @@ def _decide_signal(
     notices_actions.invalidate_public_pages(locked)
     attention.mark_read(locked)
     locked.holder = locked.held_until = None
+    if evidence.fact:
+        locked.title = evidence.fact
+        locked.save(update_fields=["title"])
     _set_level(locked, level, user=user, role=role, note=evidence.words, messages=sorted(origin_by_message))
     notifications.notify_reporters(signal=locked, answer=answer)
     if level == VerificationLevel.CONFIRMED:
@@ -245,7 +249,9 @@ def _set_level(
     template = {
         VerificationLevel.REPORTED: _("Nobody checks it any more: “%(title)s”."),
         VerificationLevel.CHECKING: _("Is being checked: “%(title)s”."),
-        VerificationLevel.CONFIRMED: _("Confirmed: “%(title)s”."),
+        VerificationLevel.CONFIRMED: _("Confirmed, first reported as a rumour: “%(title)s”.")
+        if engine.is_hearsay(signal.title)
+        else _("Confirmed: “%(title)s”."),
         VerificationLevel.DENIED: _("Denied: “%(title)s”."),
     }[level]
     text = f"{template % {'title': signal.title}} {note}".strip()

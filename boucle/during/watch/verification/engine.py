@@ -1,5 +1,6 @@
 """Group messages by independent source, with union-find."""
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
@@ -44,3 +45,15 @@ def count_sources(sources: dict[int, int], chosen: Collection[int]) -> int:
 
 def count_messages_by_source(sources: dict[int, int]) -> Counter[int]:
     return Counter(sources.values())
+
+
+HEARSAY = re.compile(
+    r"\b(?:on (?:dit|raconte|entend|m.a dit)|para[iî]t|rumeurs?|facebook|whatsapp|tiktok|r[ée]seaux sociaux|selon"
+    r"|aurai(?:en)?t|serai(?:en)?t|they say|people say|rumou?rs?|apparently)\b|\?",
+    re.IGNORECASE,
+)
+
+
+def is_hearsay(text: str) -> bool:
+    """Return whether the text is worded as a rumour or a question rather than as a fact."""
+    return bool(HEARSAY.search(text))

@@ -6,7 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import FirstHand
-from boucle.during.watch.verification import notifications
+from boucle.during.watch.verification import engine, notifications
 from boucle.during.watch.verification.actions import MAX_NOTE_LENGTH, Evidence
 from boucle.during.watch.verification.queries import MessageOption
 from boucle.foundation.core.fields import LineField, TextField, textarea
@@ -22,8 +22,17 @@ class DecisionForm(forms.Form):
     )
     note = LineField(
         label=_("How is it known?"),
-        help_text=_("Who saw it or says so, and when: “patrol 2, at the bridge, 18:05”. Stays in this room."),
+        help_text=_(
+            "Who saw it or says so, and when: “patrol 2, at the bridge, 18:05”. Kept in the log and the internal "
+            "after-action report; never copied to a situation report or a public page."
+        ),
         max_length=MAX_NOTE_LENGTH - 100,
+        required=False,
+    )
+    fact = LineField(
+        label=_("What is established"),
+        help_text=_("The signal is worded as a rumour. This sentence becomes its title."),
+        max_length=160,
         required=False,
     )
     answer = TextField(
@@ -36,7 +45,7 @@ class DecisionForm(forms.Form):
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 
     def __init__(
-        self, *args: Any, said: list[MessageOption], has_reporters: bool, is_denial: bool, **options: Any
+        self, *args: Any, said: list[MessageOption], has_reporters: bool, is_denial: bool, title: str, **options: Any
     ) -> None:
         super().__init__(*args, **options)
         self.fields["note"].is_conditional = is_denial  # type: ignore[attr-defined]  # read by site/field.html
@@ -46,7 +55,9 @@ class DecisionForm(forms.Form):
         messages.choices = [(str(option.message.pk), "") for option in said]
         if not has_reporters:
             del self.fields["answer"]
+        if is_denial or not engine.is_hearsay(title):
+            del self.fields["fact"]
 
     def build_evidence(self) -> Evidence:
         data = self.cleaned_data
-        return Evidence([int(id_) for id_ in data["messages"]], data["first_hand"], data["note"])
+        return Evidence([int(id_) for id_ in data["messages"]], data["first_hand"], data["note"], data.get("fact", ""))

@@ -75,6 +75,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         form_actions.get_post_data(request),
         said=message_options,
         is_denial=rung == VerificationLevel.DENIED,
+        title=found.title,
         has_reporters=notifications.has_reporters(found),
         initial={"seen": last},
     )

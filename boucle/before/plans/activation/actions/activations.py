@@ -289,6 +289,7 @@ def save_debrief(*, activation: Activation, user: User, seen: str | None = None,
         )
     _validate_debrief(locked, debrief)
     debrief.written_at, debrief.written_by = clock.now(), user
+    debrief.is_open = False  # the new text has not been previewed
     debrief.save()
     if locked.plan:
         actions.invalidate_pages(locked.plan)

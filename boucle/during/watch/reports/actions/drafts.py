@@ -98,8 +98,8 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
     for entry in locked.room.entries.filter(number__in=draft.lines, strike=None).order_by("number"):
         name = sections.choose_section(entry)
         current = section_texts[name]
-        if not sections.is_entry_cited(entry.number, current.text):
-            text = f"{current.text}\n{sections.quote_entry(entry)}".strip()
+        if not sections.is_entry_cited(entry.number, current.text) and (quotable := citations.get_quotable_text(entry)):
+            text = f"{current.text}\n{sections.quote_entry(entry, quotable)}".strip()
             section_texts[name] = sections.apply_edit(current, text, user=user.pk, is_read=False)
     if too_long := [name for name, each in section_texts.items() if len(each.text) > sections.MAX_TEXT_LENGTH]:
         title = sections.BY_NAME[too_long[0]].title

@@ -12,7 +12,7 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.commons.moderation import engine as moderation_engine
-from boucle.during.watch import rules
+from boucle.during.watch import privacy, rules
 from boucle.during.watch.alerts import approvers
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import SituationReport
@@ -82,7 +82,12 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
     context = {
         **build_report_context(report),
         "awaited": None if is_signed else queries.get_pending_step(report),
-        "can_sign": not is_signed and rules.can_publish(inside.room, inside.user),
+        "can_sign": not is_signed
+        and not inside.room.situation.is_closed
+        and rules.can_publish(inside.room, inside.user),
+        "private_details": privacy.find_private_details(
+            "\n".join(each.text for each in sections.load_texts(report).values())
+        ),
         "is_mine": report.written_by_id == inside.user.pk,
         "recipients": len(emails.list_unsent_readers(report)),
         "has_taken": any(each.is_taken for each in sections.load_texts(report).values()),

@@ -7,8 +7,10 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.watch.enums import MessageCategory, Topic, Urgency, VerificationLevel
+from boucle.during.watch import privacy
+from boucle.during.watch.enums import Topic, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.verification import engine
 from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.verification.notices.actions import DECIMALS
 from boucle.foundation.core import clock
@@ -45,7 +47,7 @@ def _build_contradiction_field(other: Notice, *, is_required: bool) -> forms.Cho
 
 
 class NoticeForm(AddressChoiceForm, PlaceForm):
-    """Form for a public notice. Nothing that a person in danger wrote is prefilled."""
+    """Form for a public notice. Nothing that a resident or the staff wrote in private is prefilled."""
 
     said = LineField(
         label=gettext_lazy("What is said, and false"),
@@ -148,16 +150,12 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
         # If only a commune was named, its centre is not a point for the public map.
         where = {"commune": named.name} if named else {"point": _format_point(signal.lat, signal.lon)}
         initial = {"topic": signal.topic, "since": signal.first_at, **where}
-        is_impersonal = signal.urgency != Urgency.HIGH
-        street = personal_data.strip_house_number(signal.place)
-        if is_impersonal and not named and not personal_data.find_personal_data(street):
+        if not named and (street := privacy.get_shareable_street(signal)):
             initial["address"] = street
         if signal.rung == VerificationLevel.CONFIRMED:
             denial = signal.notices.filter(is_denial=True).order_by("-pk").first()
-            return {**initial, "title": denial.said if denial else ""}
-        is_impersonal |= signal.reading == MessageCategory.RUMOUR
-        is_impersonal &= not personal_data.find_personal_data(signal.title)
-        return {**initial, "since": None, "said": signal.title if is_impersonal else ""}
+            return {**initial, "title": denial.said if denial and not engine.is_hearsay(denial.said) else ""}
+        return {**initial, "since": None, "said": signal.title if privacy.can_share_title(signal) else ""}
     row, place = notice.contribution, notice.contribution.territory
     own = {name: getattr(notice, name) for name in ("said", "seen", "topic", "since", "until")}
     shared = {"title": row.title, "text": row.text, "address": row.address, "point": _format_point(row.lat, row.lon)}

@@ -1,0 +1,97 @@
+"""Decide which of a crisis room's texts may be copied to people outside it."""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from django.db.models import Q
+
+from boucle.during.exchange.models import Callee, Need
+from boucle.during.watch.enums import Channel, Direction, MessageCategory, Origin, Urgency
+from boucle.during.watch.models import Household, LogEntry, Room, Signal
+from boucle.during.watch.reports.sections import CITATION
+from boucle.during.watch.verification.notices import personal_data
+from boucle.foundation.core.text import fold
+from boucle.foundation.lifecycle.enums import State
+
+RUN_LENGTH = 7  # words; shorter runs, such as "de la cellule de crise", are shared by chance
+MIN_TEXT_LENGTH = 4  # words; a shorter text that is repeated whole proves nothing
+PUBLIC_ORIGINS = (Origin.WATCHED, Origin.INJECT)
+STAFF_ORIGINS = (Origin.FIELD, Origin.LOG)
+PRIVATE_DETAILS = re.compile(
+    r"\b(?:digicode|code (?:de la |de |d.)?(?:porte|entree|portail|acces|immeuble)|(?:door|entry) code"
+    r"|code\W{1,3}[a-z]?\d"
+    r"|oxygen|dialys|diabet|insulin|alzheimer|cancer|chimio|epilep|cardiaque|respirateur|grabataire|est enceinte)"
+)
+IS_PUBLICATION = Q(channel=Channel.WEB) & ~Q(direction=Direction.IN)
+
+Words = tuple[str, ...]
+
+
+def find_private_details(text: str) -> list[str]:
+    """Return the names, addresses, contact details, door codes and illnesses that the text seems to hold."""
+    return [*personal_data.find_personal_data(text), *dict.fromkeys(PRIVATE_DETAILS.findall(fold(text)))]
+
+
+def is_publication(entry: LogEntry) -> bool:
+    return entry.channel == Channel.WEB and entry.direction != Direction.IN
+
+
+def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:
+    """Return whether the signal concerns nobody in particular, and all its messages come from `origins`."""
+    is_personal = signal.reading == MessageCategory.REQUEST or find_private_details(signal.title)
+    return not is_personal and not signal.messages.exclude(origin__in=origins).exists()
+
+
+def get_shareable_street(signal: Signal) -> str:
+    """Return the signal's street without its number, or "" if it could lead to a person in danger."""
+    street = personal_data.strip_house_number(signal.place)
+    return "" if signal.urgency == Urgency.HIGH or find_private_details(street) else street
+
+
+def list_copied_lines(room: Room, text: str) -> list[str]:
+    """Return the lines of the text that cite the log or repeat one of the room's private texts."""
+    lines = {line: _split(line) for line in text.splitlines() if line.strip()}
+    written = {run for words in lines.values() for run in _iter_all_runs(words)}
+    copied = {run for source in _iter_private_texts(room) for run in _iter_runs(_split(source)) if run in written}
+    public = {_split(source) for source in _iter_public_texts(room)}
+    copied -= {run for words in public for run in _iter_all_runs(words)}
+    return [
+        line
+        for line, words in lines.items()
+        if CITATION.search(line) or (words not in public and copied.intersection(_iter_all_runs(words)))
+    ]
+
+
+def _iter_private_texts(room: Room) -> Iterator[str]:
+    yield from room.messages.exclude(origin__in=PUBLIC_ORIGINS).values_list("text", flat=True).iterator()
+    yield from room.entries.exclude(IS_PUBLICATION).values_list("text", flat=True).iterator()
+    for rows in (
+        room.situation.tasks.values_list("title", "detail", "evidence", "reason"),
+        room.signals.values_list("checks__note"),
+        Need.objects.filter(contribution__situation=room.pk).values_list("contribution__text"),
+        Callee.objects.filter(campaign__situation=room.pk).values_list("known", "heard"),
+        Household.objects.filter(shelter__room=room).values_list("needs"),
+    ):
+        yield from (text for row in rows for text in row if text)
+
+
+def _iter_public_texts(room: Room) -> Iterator[str]:
+    """Yield what the room published, and the measures of the plan's published sections."""
+    yield from room.entries.filter(IS_PUBLICATION).values_list("text", flat=True)
+    measures = room.situation.tasks.filter(origin__state=State.PUBLISHED, origin__kind="section")
+    yield from (f"{title} ({role})" for title, role in measures.values_list("title", "role"))
+
+
+def _split(text: str) -> Words:
+    return tuple(re.findall(r"\w+", fold(text)))
+
+
+def _iter_runs(words: Words, length: int = RUN_LENGTH) -> Iterator[Words]:
+    """Yield each run of `length` consecutive words, or the whole text if it is shorter."""
+    if len(words) >= MIN_TEXT_LENGTH:
+        yield from (words[start : start + length] for start in range(max(1, len(words) - length + 1)))
+
+
+def _iter_all_runs(words: Words) -> Iterator[Words]:
+    for length in range(MIN_TEXT_LENGTH, RUN_LENGTH + 1):
+        yield from _iter_runs(words, length)
