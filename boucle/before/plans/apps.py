@@ -26,6 +26,7 @@ class PlansConfig(AppConfig):
 
         _register_kinds()
         _register_activations()
+        _register_team()
         registry.register_periodic(
             registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
         )
@@ -118,3 +119,12 @@ def _register_activations() -> None:
     reply_received.connect(call_out.read_reply)
     registry.register_facts("plans", board.list_facts)
     tasks_registry.ROLE_CHECKS.append(activation_rules.can_act_for_role)
+
+
+def _register_team() -> None:
+    from boucle.before.plans.team import actions
+    from boucle.foundation.accounts import events, registry
+
+    registry.CANDIDATE_PROVIDERS.append(actions.list_candidates)
+    events.invitation_created.connect(actions.copy_invited_email)
+    events.member_joined.connect(actions.link_new_member)

@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.accounts import rules
+from boucle.foundation.accounts import events, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, ids, text
@@ -74,7 +74,7 @@ def _validate_offer(offer: rules.ScopeOffer) -> None:
 
 
 @transaction.atomic
-def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "") -> Invitation:
+def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "", name: str = "") -> Invitation:
     """Email a single-use link, valid for seven days, replacing any pending invitation to the same scope."""
     rules.check_offer(by, offer)
     _validate_offer(offer)
@@ -82,10 +82,11 @@ def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "") ->
     place = {"territory": offer.territory, "theme": offer.theme, "post": offer.post}
     if Scope.objects.filter(user__email=email, **place).exists():
         raise ValidationError({"email": _("This person already has this scope.")})
-    Invitation.objects.filter(email=email, accepted_at__isnull=True, **place).delete()
+    replaced = list(Invitation.objects.filter(email=email, accepted_at__isnull=True, **place))
     secret, now = ids.generate_secret(), clock.now()
     invitation = Invitation(
         email=email,
+        name=text.clean_line(name),
         phone=phone,
         secret_hash=ids.hash_secret(secret),
         invited_by=by,
@@ -95,7 +96,12 @@ def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "") ->
     )
     invitation.full_clean()
     invitation.save()
+    events.invitation_created.send(sender=None, invitation=invitation)
     transaction.on_commit(partial(_send_invitation, invitation, secret))
+    for previous in replaced:
+        previous.delete()
+        # After sending, because the previous email's failure is what shows that the mail server is down.
+        transaction.on_commit(partial(events.invitation_closed.send, sender=None, invitation=previous))
     return invitation
 
 
@@ -114,6 +120,7 @@ def _send_invitation(invitation: Invitation, secret: str) -> None:
 @transaction.atomic
 def withdraw_invitation(*, by: User, invitation: Invitation) -> None:
     rules.check_coordinate(by, invitation.territory_id)
+    events.invitation_closed.send(sender=None, invitation=invitation)
     invitation.delete()
 
 
@@ -140,7 +147,10 @@ def sign_up_with_invitation(*, invitation_id: int, name: str, password: str | No
 def _redeem_invitation(invitation: Invitation, user: User) -> Scope:
     invitation.accepted_at, invitation.accepted_by = clock.now(), user
     invitation.save(update_fields=["accepted_at", "accepted_by"])
-    return grant_scope(user=user, offer=build_offer(invitation))
+    scope = grant_scope(user=user, offer=build_offer(invitation))
+    events.invitation_closed.send(sender=None, invitation=invitation)
+    events.member_joined.send(sender=None, scope=scope)
+    return scope
 
 
 def build_offer(row: Invitation | Scope) -> rules.ScopeOffer:
@@ -171,6 +181,11 @@ def set_absence(*, user: User, until: date | None) -> None:
 def set_administrator(*, user: User, is_administrator: bool) -> None:
     user.is_staff = is_administrator
     user.save(update_fields=["is_staff"])
+
+
+def set_phone(*, user: User, phone: str) -> None:
+    user.phone = phone
+    user.save(update_fields=["phone"])
 
 
 def update_profile(*, user: User, name: str, phone: str) -> None:

@@ -117,9 +117,18 @@ class InviteForm(PhoneForm, RightsForm):
         },
         widget=forms.EmailInput(attrs={"autocomplete": "off"}),
     )
+    name = forms.CharField(
+        label=_("First name and surname"),
+        help_text=_("As in the plan, which gives each person their function in the crisis cell."),
+        max_length=80,
+        required=False,
+    )
     post = forms.ChoiceField(
-        label=_("Post"),
-        choices=[(Post.REFERENT, _("Referent")), (Post.COORDINATOR, _("Coordinator"))],
+        label=_("Access"),
+        choices=[
+            (Post.REFERENT, _("Member of the crisis cell (referent)")),
+            (Post.COORDINATOR, _("Coordinator: also activates the plan and invites")),
+        ],
         initial=Post.REFERENT,
         widget=forms.RadioSelect,
     )
@@ -134,9 +143,10 @@ class InviteForm(PhoneForm, RightsForm):
         label=_("Theme"),
         required=False,
         empty_label=_("Every theme"),
-        help_text=_("A coordinator has every theme."),
+        help_text=_("Only for a moderator of one theme, who is then not in the crisis cell."),
     )
-    field_order = ("email", "phone", "post", "territory", "theme", "rights", "is_deputy")
+    field_order = ("name", "email", "phone", "post", "territory", "theme", "rights", "is_deputy")
+    advanced = ("theme", "rights", "is_deputy")
 
     def __init__(self, *args: Any, user: User, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -144,6 +154,10 @@ class InviteForm(PhoneForm, RightsForm):
         rights = self.fields["rights"]
         rights.required, rights.initial = False, []
         rights.help_text = _("Nothing ticked: a coordinator gets all your rights, and a referent the first two.")
+
+    @property
+    def uses_advanced(self) -> bool:
+        return any(self[name].value() or self[name].errors for name in self.advanced)
 
     def clean_territory(self) -> Territory:
         query = text.clean_line(self.cleaned_data["territory"])

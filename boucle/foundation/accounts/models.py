@@ -102,6 +102,7 @@ class Scope(Rights):
 
 class Invitation(Rights):
     email = models.EmailField()
+    name = models.CharField(max_length=80, blank=True)
     phone = models.CharField(max_length=30, blank=True)
     send_failed = models.BooleanField(default=False)  # the mail backend rejected the invitation, so no email is queued
     secret_hash = models.CharField(max_length=64, unique=True)

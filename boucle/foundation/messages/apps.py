@@ -10,9 +10,10 @@ class MessagesConfig(AppConfig):
     label = "outgoing"  # django.contrib already uses "messages"
 
     def ready(self) -> None:
+        from boucle.foundation.accounts.events import invitation_closed
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.messages import jobs, queries
-        from boucle.foundation.messages.actions import sms
+        from boucle.foundation.messages.actions import enqueue, sms
         from boucle.foundation.messages.actions.task_emails import notify_task_ended, notify_task_owner
         from boucle.foundation.sms.events import attention_needed, delivery_failed
         from boucle.foundation.tasks import events
@@ -20,6 +21,7 @@ class MessagesConfig(AppConfig):
         registry.register_job(registry.Job("tell_author", jobs.notify_author, frozenset(jobs.DECISION_TEMPLATES)))
         events.task_assigned.connect(notify_task_owner)
         events.task_ended.connect(notify_task_ended)
+        invitation_closed.connect(enqueue.cancel_invitation_email)
         delivery_failed.connect(sms.mark_undelivered)
         attention_needed.connect(sms.notify_gateway_problem)
         emails = registry.PeriodicTask(

@@ -6,7 +6,7 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.models import Plan
+from boucle.before.plans.models import Interview, Plan
 from boucle.during.watch.models import Source
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
@@ -31,6 +31,7 @@ class Step:
     help_text: str
     url: str
     is_done: bool
+    is_started: bool = False
 
 
 @dataclass(frozen=True)
@@ -49,6 +50,7 @@ class Checklist:
 
 def build_checklist(user: User) -> Checklist:
     stored = stored_settings.load()
+    scope = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR).first()
     counts = count_together(
         {
             "sms": OutgoingSms.objects.filter(status__in=(Status.SENT, Status.DELIVERED)),
@@ -56,10 +58,10 @@ def build_checklist(user: User) -> Checklist:
             "invitations": Invitation.objects.all(),
             "sources": Source.objects.filter(is_on=True),
             "plans": Plan.objects.all(),
+            "interviews": Interview.objects.filter(territory__in=[scope.territory_id] if scope else [0]),
             "exercises": Situation.objects.filter(nature=Nature.EXERCISE),
         }
     )
-    scope = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR).first()
     steps = _list_site_steps(stored, counts) + (_list_territory_steps(scope.territory, counts) if scope else [])
     return Checklist(steps, {name.removeprefix(POSTPONED) for name in stored if name.startswith(POSTPONED)})
 
@@ -98,13 +100,7 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
             reverse("watch:sources", args=slug),
             bool(counts["sources"]),
         ),
-        Step(
-            "plan",
-            _("First plan"),
-            _("Answer a few questions, or import the plan that you have."),
-            reverse("plans:kept" if counts["plans"] else "plans:new", args=slug),
-            bool(counts["plans"]),
-        ),
+        _build_plan_step(territory, counts),
         Step(
             "exercise",
             _("First exercise"),
@@ -113,3 +109,12 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
             bool(counts["exercises"]),
         ),
     ]
+
+
+def _build_plan_step(territory: Territory, counts: dict[str, int]) -> Step:
+    if counts["interviews"]:
+        url = reverse("plans:interview", args=[territory.slug])
+        return Step("plan", _("First plan"), _("The questionnaire is not finished."), url, False, is_started=True)
+    url = reverse("plans:kept" if counts["plans"] else "plans:new", args=[territory.slug])
+    help_text = _("Answer a few questions, or import the plan that you have.")
+    return Step("plan", _("First plan"), help_text, url, bool(counts["plans"]))

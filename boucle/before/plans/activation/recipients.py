@@ -1,6 +1,7 @@
 """The people to alert when a plan is activated, and the roles that they fill."""
 
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
@@ -13,9 +14,13 @@ from boucle.before.plans.models import Measure, Person, Plan, Reserve
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import identity, phones
+from boucle.foundation.core.identity import Identity
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
+
+MAX_PHONE_LENGTH = 30
 
 
 @dataclass(frozen=True)
@@ -36,17 +41,24 @@ class ListedPerson:
     def email(self) -> str:
         return self.contact.email.casefold() if self.contact else ""
 
-    @property
-    def identity(self) -> str:
-        """Return the email address or else the name and phone number, which recognise a person with several roles."""
-        contact = self.contact
-        return self.email or (f"{contact.name} {contact.phone}" if contact and contact.name and contact.phone else "")
+    def identify(self, country: str) -> Identity:
+        return identify(self.contact, country)
 
     def is_on_call(self, at: datetime) -> bool:
         return on_call.is_on_call(self.on_call, timezone.localtime(at))
 
     def is_responsible_for(self, measure: Measure) -> bool:
         return fold(measure.role) in self.names or measure.discipline in self.disciplines
+
+
+def identify(person: Contact | User | None, country: str) -> Identity:
+    return Identity(person.name, person.phone, person.email, country) if person else Identity("", "", "", country)
+
+
+def match_accounts(people: Sequence[ListedPerson], users: Sequence[User], country: str) -> dict[int, User]:
+    """Return the account of each listed person who has one, by index in `people`."""
+    pairs = identity.pair([each.identify(country) for each in people], [identify(each, country) for each in users])
+    return {index: users[other] for index, other in pairs.items()}
 
 
 def count_emails(plan: Plan, by: User) -> int:
@@ -62,7 +74,9 @@ def find_own_plan(territory: Territory) -> Plan | None:
 
     A crisis that starts without a scenario alerts the contacts of this plan.
     """
-    plans = Plan.objects.filter(territory=territory).annotate(size=Count("sections__persons"))
+    plans = (
+        Plan.objects.filter(territory=territory).select_related("territory").annotate(size=Count("sections__persons"))
+    )
     return plans.order_by("-size", "pk").first()
 
 
@@ -83,21 +97,47 @@ def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
 
 def list_people(plan: Plan) -> list[ListedPerson]:
     """Return the plan's directory and reserve contacts in alert order, merging the entries of one person."""
-    people: dict[str | int, ListedPerson] = {}
-    for index, person in enumerate([*_iter_directory_people(plan), *_iter_reserve_people(plan)]):
-        first = people.get(person.identity, person)
-        people[person.identity or index] = replace(
-            first,
-            names=first.names | person.names,
-            disciplines=first.disciplines | person.disciplines,
-            entry_ids=first.entry_ids | person.entry_ids,
-            stands_in_for_id=first.stands_in_for_id or person.stands_in_for_id,
-        )
-    return list(people.values())
+    people: list[ListedPerson] = []
+    by_key: defaultdict[str, set[int]] = defaultdict(set)
+    country = plan.territory.country
+    for person in [*_iter_directory_people(plan), *_iter_reserve_people(plan)]:
+        own = person.identify(country)
+        near = sorted({index for key in own.keys for index in by_key[key]})
+        index = next((each for each in near if _is_same_holder(own, people[each].identify(country))), len(people))
+        people[index : index + 1] = [_merge(people[index], person, country) if index < len(people) else person]
+        for key in own.keys:
+            by_key[key].add(index)
+    return people
+
+
+def _is_same_holder(one: Identity, other: Identity) -> bool:
+    """Return whether two entries are one person's. Two mobiles or two emails stay apart, so that both are alerted."""
+    if identity.score_match(one, other) <= identity.MAILBOX_ONLY or one.has_other_email(other):
+        return False
+    return bool(one.email and other.email) or (bool(one.words and other.words) and not one.has_other_mobile(other))
+
+
+def _merge(first: ListedPerson, other: ListedPerson, country: str) -> ListedPerson:
+    """Join two entries of one person. The contact that has an email is kept, with the other's number beside it."""
+    kept, spare = sorted((first, other), key=lambda each: (not each.email, not each.identify(country).phone))
+    extra = sorted(spare.identify(country).numbers - kept.identify(country).numbers)
+    numbers = filter(None, (first.service_phone, *(phones.format_for_display(each, country) for each in extra)))
+    joined = ", ".join(numbers) or other.service_phone
+    return replace(
+        first,
+        contact=kept.contact,
+        service_phone=joined if len(joined) <= MAX_PHONE_LENGTH else first.service_phone,
+        names=first.names | other.names,
+        disciplines=first.disciplines | other.disciplines,
+        is_on_call_list=first.is_on_call_list or other.is_on_call_list,
+        entry_ids=first.entry_ids | other.entry_ids,
+        stands_in_for_id=first.stands_in_for_id or other.stands_in_for_id,
+    )
 
 
 def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
-    people = (person for plan in Plan.objects.filter(territory=territory) for person in list_people(plan))
+    plans = Plan.objects.filter(territory=territory).select_related("territory")
+    people = (person for plan in plans for person in list_people(plan))
     return [person.contact for person in people if person.contact and fold(role) in person.names]
 
 
@@ -107,7 +147,8 @@ def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
         yield ListedPerson(
             person.contact,
             person.function,
-            names=frozenset({fold(person.function), fold(person.organisation)} - {""}),
+            names=frozenset(map(fold, (person.function, person.function.partition(" (")[0], person.organisation)))
+            - {""},
             disciplines=frozenset({person.discipline} - {""}),
             service_phone=person.public_phone,
             is_on_call_list=person.rank is not None,

@@ -16,6 +16,7 @@ from boucle.before.plans.cards import actions as cards_actions
 from boucle.before.plans.entries import access, queries, types
 from boucle.before.plans.enums import EntryVerb, MilestoneType, StakeType
 from boucle.before.plans.models import Card, Entry, EntryChange, Milestone, Person, PersonPhoneKey, Plan, Section, Stake
+from boucle.before.plans.team import actions as team_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -141,6 +142,7 @@ def add_entry(
         entry.contact = _save_unlinked_contact(contact, None)  # type: ignore[attr-defined]  # types with a contact have the column
     _save_entry(entry)
     _index_phones([entry])
+    _link_accounts([entry])
     cards_actions.create_measures([entry])
     _renumber_ranks(entry)
     _log_change(entry, user, EntryVerb.ADDED, {})
@@ -166,6 +168,7 @@ def add_entries(
             entry.contact = _save_unlinked_contact(draft.contact, None)  # type: ignore[attr-defined]  # its type has a contact
     model._default_manager.bulk_create(created)
     _index_phones(created)
+    _link_accounts(created)
     cards_actions.create_measures(created)
     _log_changes(created, user, EntryVerb.ADDED)
     if created:
@@ -210,6 +213,7 @@ def update_entry(
     entry = _reload_entry(entry)
     access.check_version(entry, seen)
     before = _snapshot_entry(entry)
+    old_phone = entry.contact.phone if isinstance(entry, Person) and entry.contact else ""
     for name, value in fields.items():
         setattr(entry, name, value)
     changed = _diff_entry(entry, before)
@@ -222,6 +226,7 @@ def update_entry(
     if isinstance(entry, Person) and {"contact", "public_phone"} & set(changed):
         entry.phone_keys.all().delete()
         _index_phones([entry])
+        _link_accounts([entry], old_phone)
     if isinstance(entry, Card):
         cards_actions.update_measures(entry)
     if "rank" in changed:
@@ -299,6 +304,11 @@ def _index_phones(entries: Sequence[Entry]) -> None:
         if isinstance(each, Person)
         for key in phones.list_index_keys([each.public_phone, each.contact.phone if each.contact else ""])
     )
+
+
+def _link_accounts(entries: Sequence[Entry], replaced_phone: str = "") -> None:
+    if any(isinstance(each, Person) and each.contact and each.contact.phone for each in entries):
+        team_actions.link_accounts(entries[0].section.plan, replaced_phone=replaced_phone)
 
 
 def _update_contact(entry: Entry, details: ContactDetails) -> bool:

@@ -50,7 +50,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "quantity": "quantite|nombre|qte|quantity|nb",
         "ownership": "propriete|appartenance|statut|ownership",
         "holder": "detenteur|proprietaire|service|organisme|holder|fournisseur",
-        "place": f"{ADDRESS_HEADERS}|site|depot|place",
+        "place": f"{ADDRESS_HEADERS}|site|depot|place|lieu de stockage|stockage|localisation|lieu de remisage",
         "point": POINT_HEADERS,
         "minutes": "minutes|delai|delai en minutes|delai (min)",
         **CONTACT_HEADERS,

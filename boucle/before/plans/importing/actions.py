@@ -1,20 +1,22 @@
 """Create a private plan from an uploaded document."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from typing import Any
 
 from django.db import transaction
 from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
+from boucle.before.plans.entries import actions as entries_actions
 from boucle.before.plans.entries import importer, types
 from boucle.before.plans.enums import Content
 from boucle.before.plans.importing.engine import blocks, outline, personal_data, tables
 from boucle.before.plans.importing.engine.blocks import Table
 from boucle.before.plans.importing.engine.outline import MAX_TITLE_LENGTH, Chapter
 from boucle.before.plans.importing.preview import Preview
-from boucle.before.plans.models import Attachment, Plan, Section
+from boucle.before.plans.models import Attachment, Card, Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation.accounts.models import User
@@ -52,9 +54,14 @@ def import_plan(
         raise NotAllowedError(_("This document has already been imported."))
     builder = _PlanBuilder(ImportResult(plan), user, preview.names, iter(contents), prepares_public_text)
     above: list[Section] = []
+    card_fields = preview.list_card_fields(territory.country)
     for chapter in preview.chapters:
         above = above[: chapter.depth - 1]
-        above.append(builder.add_chapter(chapter, above[-1] if above else None))
+        parent = above[-1] if above else None
+        if chapter in card_fields and (draft := preview.cards[chapter]):
+            above.append(builder.add_card(replace(chapter, blocks=draft.rest), card_fields[chapter], parent))
+        else:
+            above.append(builder.add_chapter(chapter, parent))
     return builder.result
 
 
@@ -66,7 +73,7 @@ class _PlanBuilder:
     contents: Iterator[str]
     prepares_public_text: bool
 
-    def add_chapter(self, chapter: Chapter, parent: Section | None) -> Section:
+    def add_chapter(self, chapter: Chapter, parent: Section | None, *, holds_card: bool = False) -> Section:
         is_personal = personal_data.is_personal_title(chapter.title, self.names)
         title = _("Title to review") if is_personal else Truncator(chapter.title).chars(MAX_TITLE_LENGTH)
         pieces = [f"**{escape_markdown(chapter.title)}**"] if title != chapter.title else []
@@ -76,22 +83,32 @@ class _PlanBuilder:
                 lists.append((block, content))
             else:
                 pieces.append(block.markdown.replace(blocks.IMAGE, f"*({_('image: see the original document')})*"))
-        if len(lists) == 1 and not pieces:
+        if len(lists) == 1 and not pieces and not holds_card:
             return self.add_list(title, *lists[0], parent)
         has_table = any(piece.startswith("| ") for piece in pieces)  # a cell may hold a bare surname
         is_public = self.prepares_public_text and not has_table
         is_public = is_public and not any(personal_data.has_personal_data(piece, self.names) for piece in pieces)
         first, *others = outline.split_text(pieces, MAX_TEXT_LENGTH)
-        section = self.add_text(title, first, parent, is_public=is_public)
+        section = self.add_text(
+            title, first, parent, is_public=is_public, **({"content": Content.CARDS} if holds_card else {})
+        )
         self.add_continuations(section, others, is_public=is_public)
         for table, content in lists:
             label = capfirst(str(Content(content).label))
             self.add_list(title if len(lists) > 1 else label, table, content, section)
         return section
 
-    def add_text(self, title: str, text: str, parent: Section | None, *, is_public: bool) -> Section:
+    def add_card(self, chapter: Chapter, fields: dict[str, Any], parent: Section | None) -> Section:
+        """Add a private action card, in a section that keeps the rest of its chapter."""
+        section = self.add_chapter(chapter, parent, holds_card=True)
+        fields = fields | {"title": str(section), "is_open": False}
+        entries_actions.add_entry(section=section, user=self.user, model=Card, fields=fields)
+        self.result.entries += 1
+        return section
+
+    def add_text(self, title: str, text: str, parent: Section | None, *, is_public: bool, **fields: Any) -> Section:
         section = sections_actions.add_section(
-            plan=self.result.plan, user=self.user, title=title, text=text if is_public else "", parent=parent
+            plan=self.result.plan, user=self.user, title=title, text=text if is_public else "", parent=parent, **fields
         )
         if text and not is_public:
             sections_actions.save_staff_text(section=section, user=self.user, text=text)

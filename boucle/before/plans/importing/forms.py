@@ -64,6 +64,7 @@ class ConfirmForm(forms.Form):
                 "rows": sample,
                 "count": len(rows),
                 "field": field,
+                "is_register": tables.is_register(table, chapter.title),
                 "unused": [column for column, name in columns.items() if column and not name],
             }
 

@@ -4,13 +4,16 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
+from typing import Any
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans.importing.engine import blocks, outline, readers, tables
 from boucle.before.plans.importing.engine.blocks import Paragraph, Run, Table
+from boucle.before.plans.importing.engine.cards import CardDraft, find_cards
 from boucle.before.plans.importing.engine.outline import Chapter
+from boucle.before.plans.interview import model_text
 from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -28,6 +31,19 @@ class Preview:
     @cached_property
     def tables(self) -> list[tuple[Chapter, Table]]:
         return [(chapter, block) for chapter in self.chapters for block in chapter.blocks if isinstance(block, Table)]
+
+    @cached_property
+    def cards(self) -> dict[Chapter, CardDraft | None]:
+        return find_cards(self.chapters)
+
+    def list_card_fields(self, country: str) -> dict[Chapter, dict[str, Any]]:
+        """Return the fields of the action cards to create, with the role names of the country's model plan."""
+        roles = model_text.load(country)["roles"] if country in model_text.COUNTRIES else {}
+        return {
+            chapter: {"role": role["name"], "discipline": role.get("discipline", ""), "steps": draft.steps}
+            for chapter, draft in self.cards.items()
+            if draft and (role := roles.get(draft.role))
+        }
 
     @property
     def title(self) -> str:

@@ -72,7 +72,9 @@ def confirm_import(request: HttpRequest, slug: str, number: int) -> HttpResponse
         button=_("Import the plan"),
         back=reverse("plans:import_document", args=[place.slug]),
     )
-    return views.render_form(request, form, page, {"place": place, "preview": found}, "import_preview")
+    fields = found.list_card_fields(place.country)
+    context = {"place": place, "preview": found, "cards": [(each.title, fields.get(each)) for each in found.cards]}
+    return views.render_form(request, form, page, context, "import_preview")
 
 
 def _build_default_name(place: Territory) -> str:

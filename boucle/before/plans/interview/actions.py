@@ -75,9 +75,10 @@ def _add_model_sections(draft: Draft, plan: Plan, model: dict[str, Any], user: U
     points = []
     for own in model["sections"]:
         spec = draft.shared["sections"].get(own.get("shared"), {}) | own
-        known = imported.list_entries(spec["content"]) if "content" in spec else []
-        own_list = known[0].section if known else None
+        own_list = imported.find_list(spec.get("content", ""))
         section = _add_section(plan, spec, user, imported.find_section(spec.get("topic", "")) or own_list, own_list)
+        if own_ids and own is model["sections"][0] and section.parent_id is None:
+            plan.sections.filter(pk=section.pk).update(position=0)  # the plan's purpose comes before imported chapters
         is_partial = spec.get("holds_hazards", False) and draft.has_risk_without_tasks
         points += [
             Point(section=section, regime=regime.code, code=code, is_partial=is_partial)

@@ -13,6 +13,7 @@ from boucle.foundation.territories.models import Territory
 
 Row = dict[str, Any]  # an entry's fields; `contact` holds a name, a phone and an email
 MISSING = "[à compléter]"
+MESSAGE_CHANNELS = (Channel.SMS, Channel.VOICE, Channel.WEB, Channel.DOOR, Channel.POSTER)  # by preference
 LOCAL_RISKS = "**Secteurs exposés et événements passés.**"
 
 
@@ -150,17 +151,22 @@ class Draft:
         return {"lat": match.lat, "lon": match.lon} if match else {}
 
     def _list_cards(self) -> list[Row]:
+        """Return the model card of each role that has no card of its own in the imported plan."""
+        own = {card.role for card in self.imported.list_entries(Content.CARDS)}
         return [
             {"title": f"Fiche réflexe : {self.get_role(key)['role']}", "steps": steps, **self.get_role(key)}
             for key, steps in self.shared["cards"].items()
+            if self.get_role(key)["role"] not in own
         ]
 
     def _list_alerts(self) -> list[Row]:
         alerts = [(code, hazard["name"], hazard["alert"]) for code, hazard in self._named_hazards.items()]
         alerts += [("", title, text) for title, text in self.shared["alerts"]]
         sender = sms.transliterate(self.territory.name)
+        chosen = self.answers["equipment"]["channels"]
+        channel = next((each for each in MESSAGE_CHANNELS if each in chosen), Channel.DOOR)
         return [
-            {"title": title, "hazard": code, "channel": Channel.SMS, "text": f"{sender} : {text}"}
+            {"title": title, "hazard": code, "channel": channel, "text": f"{sender} : {text}"}
             for code, title, text in alerts
         ]
 

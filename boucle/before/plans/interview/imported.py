@@ -66,6 +66,12 @@ class ImportedPlan:
         )
         return list(entries.select_related("section", *(["contact"] if type_.has_contact else [])))
 
+    def find_list(self, content: str) -> Section | None:
+        """Return the imported list that new entries join. Service numbers go with those that the plan already has."""
+        entries = self.list_entries(content) if content and content != Content.CARDS else []
+        services = [each for each in entries if isinstance(each, Person) and each.public_phone and each.rank is None]
+        return next((each.section for each in services or entries), None)
+
     @cached_property
     def sections(self) -> list[Section]:
         """Return the plan's own sections, chapters first."""

@@ -7,6 +7,7 @@ from boucle.before.plans.models import Interview
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, phones
+from boucle.foundation.core.identity import MAILBOX_ONLY, Identity, score_match
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.territories.models import KnownRisk, Territory
 
@@ -48,7 +49,7 @@ def list_known_people(territory: Territory, answers: Answers) -> Team:
         for user in list_members(territory)
     }
     for each in Invitation.objects.filter(territory=territory, accepted_at=None, expires_at__gt=clock.now()):
-        people[f"invited{each.pk}"] = {"name": "", "phone": each.phone, "email": each.email}
+        people[f"invited{each.pk}"] = {"name": each.name, "phone": each.phone, "email": each.email}
     for entry in ImportedPlan(territory, answers).directory:
         if (contact := entry.contact) and contact.name:
             people[f"listed{entry.pk}"] = {"name": contact.name, "phone": contact.phone, "email": contact.email}
@@ -70,8 +71,8 @@ def list_team(territory: Territory, answers: Answers) -> Team:
 
 def find_person(team: Team, name: str) -> str:
     """Return the key of the person who has this name, in any word order, or ""."""
-    words = set(tokenize(name))
-    return next((key for key, person in team.items() if words and set(tokenize(person["name"])) == words), "")
+    wanted = Identity(name, "", "", "")
+    return next((key for key, each in team.items() if score_match(wanted, Identity(each["name"], "", "", ""))), "")
 
 
 def _merge_duplicates(people: Team, country: str) -> Team:
@@ -84,10 +85,9 @@ def _merge_duplicates(people: Team, country: str) -> Team:
 
 
 def _is_same_person(one: dict[str, str], other: dict[str, str], country: str) -> bool:
-    """Compare names first, then emails, then mobile numbers: colleagues may share a mailbox or a duty phone."""
+    """Also recognise an invitation that has no name, by its email address or its mobile number."""
     if one["name"] and other["name"]:
-        has_two_emails = one["email"] and other["email"] and one["email"].casefold() != other["email"].casefold()
-        return not has_two_emails and set(tokenize(one["name"])) == set(tokenize(other["name"]))
+        return score_match(Identity(**one, country=country), Identity(**other, country=country)) > MAILBOX_ONLY
     if one["email"] and other["email"]:
         return one["email"].casefold() == other["email"].casefold()
     mailbox = set(tokenize((one["email"] or other["email"]).partition("@")[0].replace(".", " ")))

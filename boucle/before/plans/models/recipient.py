@@ -1,5 +1,6 @@
 """The people notified of an activation, and their answers to its call-out."""
 
+import re
 from datetime import timedelta
 
 from django.conf import settings
@@ -51,7 +52,8 @@ class Recipient(models.Model):
     def phone(self) -> str:
         """Return the recipient's phone numbers as entered, separated by commas."""
         numbers = [each.phone for each in (self.user, self.contact) if each] + [self.service_phone]
-        return ", ".join(dict.fromkeys(filter(None, numbers)))
+        # "0639980001" and "+33 6 39 98 00 01" are one number.
+        return ", ".join({re.sub(r"\D", "", each)[-8:] or each: each for each in numbers if each}.values())
 
     @property
     def has_responded(self) -> bool:

@@ -1,9 +1,12 @@
 """Build printable documents: whole plan, role pack, action card, section, directory and blank debrief."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import groupby
 from typing import Any
 
 from django.urls import reverse
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
@@ -24,9 +27,12 @@ EMPTY_ROWS = 5
 
 def build_plan_document(whole_plan: PlanContent) -> Paper:
     introduction = Part(_("What it is for"), blocks=(blocks.Prose(Markdown(whole_plan.plan.introduction)),))
+    sections = [printing_parts.build_section_part(placed) for placed in whole_plan.sections]
+    if whole_plan.revised_at is None:  # the cover and every footer already say that the whole plan is a draft
+        sections = [replace(part, is_draft=False) for part in sections]
     parts = (
         *([introduction] if whole_plan.plan.introduction else []),
-        *(printing_parts.build_section_part(placed) for placed in whole_plan.sections),
+        *sections,
         *_list_map_parts(whole_plan, whole_plan.iter_entries()),
         *printing_parts.list_coverage_parts(coverage.list_coverage(whole_plan.plan)),
     )
@@ -69,7 +75,7 @@ def build_card_document(whole_plan: PlanContent, placed: NumberedSection, card: 
 
 
 def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Paper:
-    lede = _("All that this role does.")
+    lede = _("The action cards and measures given to this role. The plan’s free text is not repeated here.")
     return Paper(
         "pages",
         title=pack.role,
@@ -80,9 +86,9 @@ def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Paper:
 
 
 def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
-    yield Part(_("What to do, in order"), blocks=(_build_task_table(pack),))
     if pack.cards:
         yield Part(_("Action cards"), blocks=tuple(printing_parts.build_card_block(card) for card in pack.cards))
+    yield Part(_("What to do, in order"), blocks=tuple(_list_task_tables(pack)))
     if pack.messages:
         yield Part(_("Messages ready to paste"), blocks=tuple(printing_parts.list_message_blocks(pack.messages)))
     yield from _list_contact_parts(whole_plan, pack)
@@ -108,24 +114,30 @@ def _list_contact_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Par
         yield Part(_("Whom to call"), blocks=(blocks.Prose(Markdown(notice)),))
 
 
-def _build_task_table(pack: RolePack) -> blocks.Prose | blocks.Table:
+def _list_task_tables(pack: RolePack) -> Iterator[blocks.Prose | Table]:
+    """Yield a table per hazard, since only one of them applies in a given crisis."""
     if not pack.tasks:
-        return blocks.Prose(Markdown(_("No measure is written for this role: its action cards say what it does.")))
+        yield blocks.Prose(Markdown(_("No measure is written for this role: its action cards say what it does.")))
     head = (_("When"), _("Measure"), _("Section"))
-    return blocks.Table("", head, tuple(_build_task_row(pack_task) for pack_task in pack.tasks), is_ticked=True)
+    for hazard, grouped in groupby(pack.tasks, lambda task: task.placed.section.get_hazard_display()):
+        tasks = list(grouped)
+        titles = {task.placed.section.contribution.title for task in tasks}
+        caption = capfirst(hazard) or (titles.pop() if len(titles) == 1 else _("Any event"))
+        yield Table(caption, head, tuple(map(_build_task_row, tasks)), is_ticked=True)
 
 
 def _build_task_row(pack_task: PackTask) -> tuple[str, str, str]:
     return (
         printing_parts.format_timing(pack_task.measure),
         printing_parts.format_measure(pack_task.measure),
-        f"{pack_task.placed.number} {pack_task.placed.section.get_hazard_display()}".strip(),
+        pack_task.placed.number,
     )
 
 
 def _build_sources_table(pack: RolePack) -> blocks.Table:
     rows = tuple((placed.number, placed.section.contribution.title, placed.section.holder) for placed in pack.sections)
-    return blocks.Table("", (_("Number"), _("Section"), _("Held by")), rows)
+    width = 3 if any(holder for _number, _title, holder in rows) else 2
+    return blocks.Table("", (_("Number"), _("Section"), _("Held by"))[:width], [row[:width] for row in rows])
 
 
 def build_directory_document(whole_plan: PlanContent) -> Paper:

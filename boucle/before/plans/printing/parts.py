@@ -46,7 +46,8 @@ def _list_metadata(placed: NumberedSection) -> Iterator[str]:
         yield _("Kept by: %(name)s") % {"name": placed.section.holder}
     if contribution.review_on and not placed.is_draft:
         yield _("To review before %(day)s") % {"day": blocks.format_date(contribution.review_on)}
-    yield _("Revision %(number)s") % {"number": contribution.number}
+    if contribution.number > 1 or not placed.is_draft:
+        yield _("Revision %(number)s") % {"number": contribution.number}
 
 
 def _list_blocks(placed: NumberedSection) -> Iterator[Block]:

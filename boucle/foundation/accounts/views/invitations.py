@@ -10,7 +10,8 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.accounts import actions, forms, queries, rules
+from boucle.foundation.accounts import actions, candidates, forms, queries, rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.profile import get_form_status
@@ -33,7 +34,9 @@ def create_invitation(request: HttpRequest) -> HttpResponse:
             _("The invitation for %(email)s is created. Check below that its email is sent.") % form.cleaned_data,
         )
         return redirect("accounts:people")
-    context = {"form": form, "places": places.order_by("name", "code")[: forms.MAX_SUGGESTED_PLACES]}
+    context: dict[str, object] = {"form": form, "places": places.order_by("name", "code")[: forms.MAX_SUGGESTED_PLACES]}
+    if rules.can(user, Right.SEE, territory_id=own.territory_id, theme_id=None):
+        context |= {"territory": own.territory, "candidates": candidates.list_uninvited(own.territory, user)}
     return render(request, "accounts/invite.html", context, status=get_form_status(form))
 
 
@@ -44,6 +47,7 @@ def _submit_invitation(request: HttpRequest, form: forms.InviteForm) -> bool:
             email=form.cleaned_data["email"],
             offer=form.build_offer(),
             phone=form.cleaned_data["phone"],
+            name=form.cleaned_data["name"],
         )
     except ValidationError as error:
         form.add_error("email", forms.list_error_messages(error))
@@ -69,12 +73,11 @@ def invitation_detail(request: HttpRequest, secret: str) -> HttpResponse:
 
 def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpResponse:
     user = current_user.get_member(request)
-    form = forms.PhoneForm(
-        request.POST if request.method == "POST" else None, initial={"phone": user.phone or invitation.phone}
-    )
+    phone = user.phone or candidates.get_invitee_details(invitation)["phone"]
+    form = forms.PhoneForm(request.POST if request.method == "POST" else None, initial={"phone": phone})
     if form.is_valid():
+        actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or phone)
         actions.accept_invitation(invitation_id=invitation.pk, user=user)
-        actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or user.phone)
         messages.success(request, _("Thank you: the scope is yours."))
         return redirect("accounts:space")
     return render(
@@ -84,13 +87,15 @@ def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpRespo
 
 def sign_up(request: HttpRequest, invitation: Invitation, *, needs_password: bool) -> HttpResponse:
     form_data = request.POST if request.method == "POST" else None
-    form = forms.JoinForm(
-        form_data, email=invitation.email, needs_password=needs_password, initial={"phone": invitation.phone}
-    )
+    known = candidates.get_invitee_details(invitation)
+    form = forms.JoinForm(form_data, email=invitation.email, needs_password=needs_password, initial=known)
     if form.is_valid():
         data = form.cleaned_data
         user = actions.sign_up_with_invitation(
-            invitation_id=invitation.pk, name=data["name"], password=data["password"] or None, phone=data["phone"]
+            invitation_id=invitation.pk,
+            name=data["name"],
+            password=data["password"] or None,
+            phone=data["phone"] or known["phone"],
         )
         response: HttpResponse = perform_login(request, user, email_verification="none")
         return response

@@ -87,7 +87,11 @@ def resend_invitation(request: HttpRequest, number: int) -> HttpResponse:
     old = get_object_or_404(Invitation, pk=number, accepted_at=None)
     try:
         actions.invite(
-            by=current_user.get_member(request), email=old.email, offer=actions.build_offer(old), phone=old.phone
+            by=current_user.get_member(request),
+            email=old.email,
+            offer=actions.build_offer(old),
+            phone=old.phone,
+            name=old.name,
         )
     except ValidationError as error:
         messages.error(request, " ".join(error.messages))

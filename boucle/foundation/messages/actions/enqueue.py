@@ -1,5 +1,6 @@
 """Queue emails in the caller's transaction; the worker sends them."""
 
+import re
 from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
@@ -11,8 +12,8 @@ from django.urls import reverse
 from django.utils import translation
 
 from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, wakeup
+from boucle.foundation.accounts.models import Invitation, User
+from boucle.foundation.core import clock, ids, wakeup
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.enums import Origin, Purpose, Verb
 from boucle.foundation.lifecycle.models import Contact, Contribution, Transition
@@ -81,6 +82,15 @@ def delete_emails(*, template: str, contacts: QuerySet[Contact]) -> int:
 def cancel_unsent(*, prefix: str) -> int:
     """Delete the queued emails whose `dedupe` key starts with `prefix`, and return how many."""
     return cancel_emails(OutgoingEmail.objects.filter(dedupe__startswith=prefix))
+
+
+def cancel_invitation_email(*, invitation: Invitation, **kwargs: Any) -> None:
+    """Delete the queued email that carries an invitation's link, once that link no longer works."""
+    queued = OutgoingEmail.objects.filter(template=Template.PRERENDERED, contact__email=invitation.email, sent_at=None)
+    for email in queued:
+        secrets = re.findall(r"/invitation/([^/\s]+)/", email.once.get("text", ""))
+        if invitation.secret_hash in map(ids.hash_secret, secrets):
+            cancel_emails(queued.filter(pk=email.pk))
 
 
 def cancel_emails(emails: QuerySet[OutgoingEmail]) -> int:

@@ -43,11 +43,19 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
         return
     key, once = f"dropped:{task.uid}:{task.ended_at.timestamp()}", {"is_dropped": True, "reason_given": task.reason}
     for entrusted in task.entrusted.exclude(contact__email="").select_related("contact"):
-        link = {"private_path": queries.build_contact_path(entrusted.contact)}
-        _enqueue_task_email(task, f"{key}:{entrusted.contact_id}", once | link, contact=entrusted.contact)
-    if task.owner is not None and task.owner != user:
+        if _needs_cancellation(task, contact=entrusted.contact):
+            link = {"private_path": queries.build_contact_path(entrusted.contact)}
+            _enqueue_task_email(task, f"{key}:{entrusted.contact_id}", once | link, contact=entrusted.contact)
+    if task.owner is not None and task.owner != user and _needs_cancellation(task, user=task.owner):
         link = {"private_path": reverse("tasks:task", args=[task.uid])}
         _enqueue_task_email(task, key, once | link, user=task.owner)
+
+
+def _needs_cancellation(task: Task, **to: Any) -> bool:
+    """Return False for somebody who received no email about an exercise. A real task may have been given by phone."""
+    if task.situation is None or task.situation.nature in PUBLIC_NATURES:
+        return True
+    return OutgoingEmail.objects.filter(sent_at__gte=task.situation.activated_at, **to).exists()
 
 
 def _enqueue_task_email(task: Task, dedupe: str, extra: dict[str, Any], **to: Any) -> OutgoingEmail:

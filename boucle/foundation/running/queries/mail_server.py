@@ -12,8 +12,10 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.messages import engine
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.running.queries import os_errors
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.running.queries import os_errors, stored_settings
 
+QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
 SUBMISSION_PORTS = "465, 587"
 
 
@@ -131,3 +133,11 @@ def _check_reply(reply: tuple[int, bytes], what: str, remedy: str) -> None:
 def _format_reply(code: int, reply: bytes | str) -> str:
     text = reply.decode("utf-8", "replace") if isinstance(reply, bytes) else reply
     return f"{code} {' '.join(text.split())}"
+
+
+def is_missing() -> bool:
+    """Return whether the mail server is still the default one, and has never accepted an email."""
+    if settings.WAITING_MAIL != QUEUE_BACKEND or settings.EMAIL_HOST != "localhost":
+        return False
+    is_chosen = stored_settings.is_locked("BOUCLE_SMTP_HOST") or "BOUCLE_SMTP_HOST" in stored_settings.load()
+    return not is_chosen and not OutgoingEmail.objects.exclude(sent_at=None).exists()

@@ -13,28 +13,19 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.running.queries import mail_server
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 register = template.Library()
-QUEUE_BACKEND = "boucle.foundation.messages.backends.Waiting"
 
 
 @register.inclusion_tag("running/mail_outage.html")
 def mail_outage(otherwise: str = "") -> dict[str, object]:
     """Show a warning if emails are delayed or no mail server is set up, and else the notice `otherwise`."""
     stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
-    return {"is_down": OutgoingEmail.objects.filter(stuck).exists() or _lacks_mail_server(), "otherwise": otherwise}
-
-
-def _lacks_mail_server() -> bool:
-    """Return whether the mail server is still the default one, and has never accepted an email."""
-    if settings.WAITING_MAIL != QUEUE_BACKEND or settings.EMAIL_HOST != "localhost":
-        return False
-    is_chosen = stored_settings.is_locked("BOUCLE_SMTP_HOST") or "BOUCLE_SMTP_HOST" in stored_settings.load()
-    return not is_chosen and not OutgoingEmail.objects.exclude(sent_at=None).exists()
+    return {"is_down": OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_missing(), "otherwise": otherwise}
 
 
 @register.inclusion_tag("running/sms_outage.html")
@@ -54,7 +45,7 @@ def invitation_deliveries(
             "contact"
         )
     )
-    rows, lacks_server = [], _lacks_mail_server()
+    rows, lacks_server = [], mail_server.is_missing()
     for invitation in invitations:
         email = _find_invitation_email(invitation, queued)
         has_failed = lacks_server or email is None or email.delivery_state == DeliveryState.FAILED
@@ -70,7 +61,7 @@ def invitation_deliveries(
 def _find_invitation_email(invitation: Invitation, queued: list[OutgoingEmail]) -> OutgoingEmail | None:
     if invitation.send_failed:
         return None
-    if settings.WAITING_MAIL != QUEUE_BACKEND:  # the email was sent at once, so it has no row in the queue
+    if settings.WAITING_MAIL != mail_server.QUEUE_BACKEND:  # the email was sent at once, so it has no row in the queue
         return OutgoingEmail(sent_at=invitation.invited_at)
     later = (email for email in queued if email.created_at >= invitation.invited_at)
     return next((email for email in later if email.contact and email.contact.email == invitation.email), None)

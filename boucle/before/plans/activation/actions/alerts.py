@@ -9,13 +9,20 @@ from django.urls import reverse
 from django.utils import formats, timezone, translation
 
 from boucle.before.plans.activation.actions import call_out
-from boucle.before.plans.activation.recipients import ListedPerson, find_own_plan, list_crisis_staff, list_people
-from boucle.before.plans.models import Activation, Measure, Recipient
+from boucle.before.plans.activation.recipients import (
+    ListedPerson,
+    find_own_plan,
+    list_crisis_staff,
+    list_people,
+    match_accounts,
+)
+from boucle.before.plans.models import Activation, Measure, Plan, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.running.queries import mail_server
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
@@ -30,23 +37,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
     """Create the activation's recipients, email each of them once, and start the SMS call-out."""
     territory, email_context = activation.situation.territory, _build_email_context(activation)
     plan = activation.plan or find_own_plan(territory)
-    call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
-    members = {
-        user.email.casefold(): Recipient(activation=activation, user=user, call_at=call_at)
-        for user in list_crisis_staff(plan, territory)
-    }
-    members[by.email.casefold()] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
-    listed: list[tuple[ListedPerson, Recipient]] = []
-    for person in list_people(plan) if plan else ():
-        roles = sorted({task.role for measure, task in measure_tasks if person.is_responsible_for(measure)})
-        if person.email or roles or person.is_on_call_list or person.stands_in_for_id:
-            recipient = members.pop(person.email, None) or Recipient(activation=activation)
-            recipient.contact, recipient.function = person.contact, person.function
-            recipient.service_phone, recipient.roles = person.service_phone, roles
-            if (roles or person.is_on_call_list) and recipient.user != by:
-                recipient.call_at = call_at
-            listed.append((person, recipient))
-    recipients = Recipient.objects.bulk_create([*(recipient for _person, recipient in listed), *members.values()])
+    recipients, listed = _create_recipients(activation, plan, measure_tasks, by)
     call_out.arrange_deputies(listed, at=activation.started_at)
     own_tasks = {
         recipient.pk: [task for measure, task in measure_tasks if person.is_responsible_for(measure)]
@@ -56,6 +47,8 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
         if recipient.user is None:
             recipient.email = _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
         elif recipient.user != by:
+            if recipient.contact and recipient.contact.email.casefold() not in ("", recipient.user.email.casefold()):
+                _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])  # they may read either mailbox
             pages = {"private_path": reverse("plans:board", args=[activation.pk])}
             pages |= {"pack_path": reverse("plans:papers", args=[plan.slug])} if plan else {}
             recipient.email = _send_alert(
@@ -63,6 +56,35 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
             )
     Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer"])
     call_out.advance_call_out(activation)
+    if mail_server.is_missing():  # staff must see at once whom to phone, without waiting for the first attempt
+        emails = OutgoingEmail.objects.filter(dedupe__startswith=f"activated:{activation.pk}:", sent_at=None)
+        emails.update(trouble=ErrorType.CONNECTION)
+
+
+def _create_recipients(
+    activation: Activation, plan: Plan | None, measure_tasks: MeasureTasks, by: User
+) -> tuple[list[Recipient], list[tuple[ListedPerson, Recipient]]]:
+    """Create one recipient per person, and return them all, then those whom the plan lists."""
+    territory = activation.situation.territory
+    call_at = None if activation.situation.nature == Nature.PLANNED else max(activation.started_at, clock.now())
+    members = {
+        user: Recipient(activation=activation, user=user, call_at=call_at)
+        for user in list_crisis_staff(plan, territory)
+    }
+    members[by] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
+    people = list_people(plan) if plan else []
+    accounts = match_accounts(people, list(members), territory.country)
+    listed = []
+    for index, person in enumerate(people):
+        roles = sorted({task.role for measure, task in measure_tasks if person.is_responsible_for(measure)})
+        if index in accounts or person.email or roles or person.is_on_call_list or person.stands_in_for_id:
+            recipient = members.pop(accounts[index]) if index in accounts else Recipient(activation=activation)
+            recipient.contact, recipient.function = person.contact, person.function
+            recipient.service_phone, recipient.roles = person.service_phone, roles
+            if (roles or person.is_on_call_list) and recipient.user != by:
+                recipient.call_at = call_at
+            listed.append((person, recipient))
+    return Recipient.objects.bulk_create([*(each for _person, each in listed), *members.values()]), listed
 
 
 def _assign_and_alert(

@@ -17,12 +17,21 @@ TOPICS = {
     "refuges": re.compile(r"hebergement|accueil|refuge|\blits\b|\bplaces\b|repli|couchage|abri|shelter"),
     "stakes": re.compile(r"enjeu|sensible|vulnerable|\berp\b|etablissement|effectif|points? a risque|stakes"),
 }
+REGISTER_TITLE = re.compile(r"personnes (vulnerables|fragiles|isolees|agees)")
 PHONE_HEADER = re.compile(r"\b(tel|telephones?|portable|gsm|phone)\b")
 NAME_HEADER = re.compile(r"\b(nom|prenom)s?\b")
 
 
+def is_register(table: Table, heading: str) -> bool:
+    """Return whether a table names vulnerable residents, and not sites."""
+    words = " ".join(tokenize(" ".join([heading, *table.rows[0]])))
+    return bool(REGISTER_TITLE.search(words)) and not re.search(r"etablissement|\bsites?\b|\btype\b|effectif", words)
+
+
 def guess_content(table: Table, heading: str) -> str:
     """Return the list that the table most likely is, or "" to leave it in the text."""
+    if is_register(table, heading):
+        return ""
     header, title = " ".join(tokenize(" ".join(table.rows[0]))), " ".join(tokenize(heading))
     scores = {}
     for content, topic in TOPICS.items():

@@ -36,6 +36,7 @@
   set text(size: if ticked { 1em } else { 0.9em }, hyphenate: false)
   // Only a long word can overflow a narrow column.
   show regex("\\p{L}{12,}"): set text(hyphenate: true)
+  show regex("(\\+\\d{2} \\d|0\\d{1,3})( \\d{2,3}){3,4}"): box // a phone number stays on one line
   set par(justify: false)
   table(
     columns: if ticked { (1.6em,) + columns } else { columns },

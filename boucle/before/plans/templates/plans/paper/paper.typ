@@ -46,11 +46,12 @@
   if told != "" { block(below: 1em, sticky: true, par(justify: false, blocks.label(told))) }
   for shown in part.blocks { blocks.any(shown, words) }
 }
-// A short section of tasks stays on one page, so that its heading is not read without them.
+// A short section of tasks stays on one page with its heading, and so does an order, which is signed.
 #let set-part(part) = {
   if part.begins_page { pagebreak(weak: true) }
   let body = part-body(part)
-  if part.title != "" and part.blocks.any(shown => shown.at("is_ticked", default: false)) {
+  let is-order = lower(part.title).contains(regex("arrêté|ordonnance"))
+  if is-order or (part.title != "" and part.blocks.any(shown => shown.at("is_ticked", default: false))) {
     context block(above: 2.4em, breakable: measure(body, width: 16.5cm).height > 14cm, body)
   } else { body }
 }

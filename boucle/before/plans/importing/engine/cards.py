@@ -1,0 +1,57 @@
+"""Recognise the chapters that are a role's action card."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from boucle.before.plans.importing.engine import blocks
+from boucle.before.plans.importing.engine.blocks import Block, Paragraph
+from boucle.before.plans.importing.engine.outline import Chapter
+from boucle.foundation.core.text import tokenize
+
+MAX_STEPS = 30
+MAX_STEP_LENGTH = 300
+CARD_TITLE = re.compile(r"\bfiches? (de |d )?(reflexe|action|mission|role|poste|tache)s?\b|^fiches?\b")
+FILLER = re.compile(r"\b(d|de|des|du|l|la|le|les|a|et|m|mme|monsieur|madame|n|no|\d+|cellule|pole|responsable)\b")
+# What a heading may call each role of the model plan, without filler words.
+ROLE_NAMES = {
+    "director": r"((maire|bourgmestre|dos|directeur operations( secours)?) ?)+",
+    "coordinator": r"((rac|actions communales|coordinateur( planification urgence)?|planu) ?)+",
+    "secretary": r"secretariat|secretaire( mairie)?",
+    "information": r"((information|communication|relations publiques|d5) ?)+(population)?",
+    "logistics": r"((logistique|services? techniques?|d4) ?)+",
+    "care": r"((soutien|accueil|hebergement|population) ?)+|(coordinateur )?psychosocial( local)?",
+}
+
+
+@dataclass(frozen=True)
+class CardDraft:
+    role: str  # a key of ROLE_NAMES
+    steps: list[str]
+    rest: list[Block]  # what the chapter holds besides its steps
+
+
+def find_cards(chapters: Sequence[Chapter]) -> dict[Chapter, CardDraft | None]:
+    """Map each chapter that looks like an action card to its draft, or to None if its role or steps are unclear."""
+    found: dict[Chapter, CardDraft | None] = {}
+    above: list[str] = []
+    for chapter in chapters:
+        above = [*above[: chapter.depth - 1], " ".join(tokenize(chapter.title))]
+        if chapter.blocks and any(CARD_TITLE.search(title) for title in above[-2:]):
+            name = " ".join(FILLER.sub("", CARD_TITLE.sub("", above[-1])).split())
+            role = next((key for key, pattern in ROLE_NAMES.items() if re.fullmatch(pattern, name)), "")
+            found[chapter] = _build_draft(role, chapter.blocks) if role else None
+    return found
+
+
+def _build_draft(role: str, content: list[Block]) -> CardDraft | None:
+    paragraphs = [each for each in content if isinstance(each, Paragraph) and each.text and not each.is_aside]
+    items = [each for each in paragraphs if each.list_depth or re.match(r"[-–•☐]|\d{1,2}[.)] ", each.text)]
+    steps = [re.sub(r"^([-–•☐]|\d{1,2}[.)]) ?", "", each.text).replace(blocks.IMAGE, "").strip() for each in items]
+    if not 0 < len(steps) <= MAX_STEPS or not all(0 < len(step) <= MAX_STEP_LENGTH for step in steps):
+        return None
+    # Text between two steps (“Après la crise :”) says when they apply, which a flat list of tasks would lose.
+    first = content.index(items[0])
+    if content[first : first + len(items)] != items:
+        return None
+    return CardDraft(role, steps, content[:first] + content[first + len(items) :])

@@ -1,0 +1,87 @@
+"""Offer a plan's people for invitation, and fill the gaps of accounts and of the directory from each other."""
+
+from dataclasses import replace
+from typing import Any
+
+from boucle.before.plans.activation import recipients
+from boucle.before.plans.interview import queries as interview_queries
+from boucle.before.plans.models import Person, Plan
+from boucle.foundation.accounts import actions as accounts_actions
+from boucle.foundation.accounts.models import Invitation, Scope, User
+from boucle.foundation.accounts.registry import Candidate
+from boucle.foundation.core import identity, phones
+from boucle.foundation.core.identity import Identity
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.models import Territory
+
+MAX_CANDIDATES = 40
+LEADERS = 2  # the mayor and the head of the crisis cell come first in the call order
+
+
+def list_candidates(territory: Territory, reader: User | None) -> list[Candidate]:
+    """Return the named people of the territory's plan in call order, then those of an unfinished interview."""
+    plan, country = recipients.find_own_plan(territory), territory.country
+    people = _list_named_people(plan)[:MAX_CANDIDATES] if plan else []
+    if reader and people:
+        lifecycle_actions.log_contact_access(contacts=[each.contact for each in people if each.contact], reader=reader)
+    first_ids = people[0].entry_ids if people else frozenset()
+    found = [
+        Candidate(
+            each.identify(country),
+            each.function,
+            is_leader=(each.is_on_call_list and index < LEADERS) or each.stands_in_for_id in first_ids,
+        )
+        for index, each in enumerate(people)
+    ]
+    answers = interview_queries.get_answers(territory)
+    team = interview_queries.list_team(territory, answers).values() if "team" in answers else ()
+    typed = [Identity(**each, country=country) for each in team if each["name"] != each["email"]]
+    pairs = identity.pair(typed, [each.identity for each in found])
+    for index, other in pairs.items():
+        found[other] = replace(found[other], identity=typed[index])
+    found += [Candidate(each) for index, each in enumerate(typed) if index not in pairs]
+    return [replace(each, identity=replace(each.identity, phone=_pick_phone(each.identity))) for each in found]
+
+
+def copy_invited_email(*, invitation: Invitation, **kwargs: Any) -> None:
+    """Give an invitation's address to the invitee's directory entries that have none."""
+    invitee = Identity(invitation.name, invitation.phone, invitation.email, invitation.territory.country)
+    for plan in Plan.objects.filter(territory=invitation.territory).select_related("territory"):
+        people = _list_named_people(plan)
+        for index in identity.pair([invitee], [each.identify(invitee.country) for each in people]).values():
+            _fill_email(people[index], invitation.email)
+
+
+def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
+    if plan := recipients.find_own_plan(scope.territory):
+        link_accounts(plan)
+
+
+def link_accounts(plan: Plan, *, replaced_phone: str = "") -> None:
+    """Give the directory's number to the crisis staff who have none, or who still have `replaced_phone`."""
+    country, people = plan.territory.country, _list_named_people(plan)
+    if not people:
+        return
+    outdated = set(phones.list_numbers(replaced_phone, country))
+    staff = recipients.list_crisis_staff(plan, plan.territory)
+    for index, user in recipients.match_accounts(people, staff, country).items():
+        listed = people[index].identify(country)
+        is_outdated = recipients.identify(user, country).numbers & (outdated - listed.numbers)
+        if (phone := _pick_phone(listed)) and (not user.phone or is_outdated):
+            accounts_actions.set_phone(user=user, phone=phone)
+
+
+def _list_named_people(plan: Plan) -> list[recipients.ListedPerson]:
+    return [each for each in recipients.list_people(plan) if each.entry_ids and each.contact and each.contact.name]
+
+
+def _fill_email(person: recipients.ListedPerson, email: str) -> None:
+    entries = Person.objects.filter(pk__in=person.entry_ids)
+    Contact.objects.filter(pk__in=entries.values("contact"), email="").update(email=email)
+
+
+def _pick_phone(person: Identity) -> str:
+    """Return one number, preferably a mobile, since an account holds only one."""
+    number = min(person.mobiles or person.numbers, default="")
+    return phones.format_for_display(number, person.country)

@@ -1,0 +1,23 @@
+"""Lets the plans app name the people of a territory who could be invited."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core.identity import Identity
+from boucle.foundation.territories.models import Territory
+
+
+@dataclass(frozen=True)
+class Candidate:
+    identity: Identity
+    function: str = ""
+    is_leader: bool = False  # must be able to activate the plan
+
+
+CANDIDATE_PROVIDERS: list[Callable[[Territory, User | None], list[Candidate]]] = []
+
+
+def list_candidates(territory: Territory, reader: User | None = None) -> list[Candidate]:
+    """Return the people whom the territory's plans name. Access to their details is logged under `reader`."""
+    return [each for provider in CANDIDATE_PROVIDERS for each in provider(territory, reader)]
