@@ -51,7 +51,7 @@ def start_and_protect(page):
     page.get_by_role("radio", name="Réelle").check()
     page.get_by_label("Que se passe-t-il").select_option(label="Crue du Rhône")
     page.get_by_label("Numéro de la commune").fill("04 65 71 00 00")
-    press(page, "Déclencher et rappeler")
+    press(page, "Activer et rappeler")
     page.get_by_label("Nouvelle entrée").fill("Le quai est sous l’eau")
     page.get_by_label("Nouvelle entrée").press("Enter")
     press(page, "Gymnase Léo-Lagrange")

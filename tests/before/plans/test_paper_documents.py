@@ -181,8 +181,8 @@ def test_a_pack_lists_measures_in_chronological_order(plan: Plan) -> None:
     made = packs.build_pack(whole, "LOGISTIQUE")
     assert made is not None
     result = documents.build_pack_document(whole, made)
-    first = result.parts[0].blocks[0]
-    assert isinstance(first, blocks.Table)
+    first = result.parts[1].blocks[0]  # after the action cards
+    assert isinstance(first, blocks.Table) and first.caption
     assert [row[1] for row in first.rows] == [
         "Amener et essayer le groupe n° 2",
         "Citerne à la maison de repos\nDix mètres cubes, raccord DN 45.",

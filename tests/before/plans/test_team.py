@@ -21,8 +21,9 @@ from boucle.foundation.core import clock, identity
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories.models import Territory
-from tests.before.plans.test_interview import open_town
+from tests.before.plans.test_interview import answer, open_town
 from tests.factories import accounts, plan_pages
 
 CELL = "Fonction|Nom|Téléphone;Maire|Hélène Le Goff|06 39 98 10 01;Logistique|Marc Tanguy|06 39 98 10 05"
@@ -71,6 +72,10 @@ def test_a_member_whom_the_plan_names_is_called_once_on_the_directorys_number(is
     )
     rows = activations.activate_cell(situation=opened, scenario=None, user=user, start=clock.now()).recipients
     assert rows.count() == 3 and (str(rows.get(user=mayor)), rows.get(user=mayor).phone) == ("Maire", "0639981009")
+    draft = tasks_actions.TaskDraft(title="Informer le préfet", owner=mayor)
+    task = tasks_actions.create_task(territory=place, draft=draft, by=user, situation=opened)
+    tasks_actions.drop_task(task=task, by=user, reason="Fin")
+    assert not OutgoingEmail.objects.filter(dedupe__contains=str(task.uid)).exists()  # she never heard of it
 
 
 @pytest.mark.django_db
@@ -112,3 +117,16 @@ def test_an_imported_card_gives_its_role_tasks_and_replaces_the_model_card() -> 
     Interview.objects.create(territory=place, answers={}, updated_at=clock.now())
     accounts_actions.set_administrator(user=user, is_administrator=True)
     assert "Reprendre le questionnaire" in plan_pages.client_for(user).get("/account/").text
+
+
+@pytest.mark.django_db
+def test_somebody_who_joins_during_the_interview_keeps_their_roles() -> None:
+    place, user = open_town("FR")
+    client, offer = plan_pages.client_for(user), accounts_actions.build_offer(user.scopes.get())
+    answer(client, place, "risks", hazards=["heat"])
+    answer(client, place, "team", person1_name="Anne Roy", person1_email="ar@exemple.fr")
+    answer(client, place, "roles", director="person1", coordinator="person1")
+    assert 'value="ar@exemple.fr"' in client.get("/account/invite/").text
+    invitation = accounts_actions.invite(by=user, email="ar@exemple.fr", offer=offer)
+    accounts_actions.sign_up_with_invitation(invitation_id=invitation.pk, name="Mme Roy", password=None)
+    assert client.get(f"/t/{place.slug}/plans/interview/").context["step"] == "places"

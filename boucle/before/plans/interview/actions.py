@@ -34,7 +34,10 @@ def save_step(*, territory: Territory, user: User, step: str, data: dict[str, An
     accounts_rules.check_coordinate(user, territory.pk)
     interviews = Interview.objects.select_for_update()
     interview, _is_new = interviews.get_or_create(territory=territory, defaults={"updated_at": clock.now()})
-    interview.answers[step], interview.updated_at = data, clock.now()
+    interview.answers = queries.rekey_people(territory, interview.answers) | {step: data}
+    interview.updated_at = clock.now()
+    if step in ("team", "roles"):
+        interview.answers["people"] = queries.list_team(territory, interview.answers)
     interview.save()
 
 
@@ -48,7 +51,7 @@ def create_plans(*, territory: Territory, user: User) -> Plan:
     interview = Interview.objects.select_for_update().filter(territory=territory).first()
     if interview is None:
         raise NotAllowedError(_("This plan has already been created."))
-    draft = Draft(territory, interview.answers)
+    draft = Draft(territory, queries.rekey_people(territory, interview.answers))
     plan = draft.imported.plan or _create_plan(draft, draft.country, user)
     _add_model_sections(draft, plan, draft.country, user)
     if draft.imported.directory:

@@ -7,7 +7,7 @@ from boucle.before.plans.models import Interview
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, phones
-from boucle.foundation.core.identity import MAILBOX_ONLY, Identity, score_match
+from boucle.foundation.core.identity import MAILBOX_ONLY, Identity, pair, score_match
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.territories.models import KnownRisk, Territory
 
@@ -17,7 +17,33 @@ PERSON_PREFIX = "person"
 
 
 def get_answers(territory: Territory) -> Answers:
-    return Interview.objects.filter(territory=territory).values_list("answers", flat=True).first() or {}
+    answers = Interview.objects.filter(territory=territory).values_list("answers", flat=True).first() or {}
+    return rekey_people(territory, answers)
+
+
+def rekey_people(territory: Territory, answers: Answers) -> Answers:
+    """Make the answers follow each person whose key changed because they were invited or joined meanwhile."""
+    if not (before := answers.get("people")):
+        return answers
+    typed, known = dict(answers.get("team", {})), list_known_people(territory, answers)
+    for old, new in _map_keys(before, known, territory.country).items():
+        for name in ("name", "phone", "email"):
+            if not old.startswith(PERSON_PREFIX) and not known[new][name]:
+                typed.setdefault(f"{new}_{name}", before[old][name])
+    answers = answers | ({"team": typed} if "team" in answers else {})
+    if "roles" in answers:
+        moved = _map_keys(before, list_team(territory, answers), territory.country)
+        answers["roles"] = {role: moved.get(key, key) for role, key in answers["roles"].items()}
+    return answers
+
+
+def _map_keys(before: Team, after: Team, country: str) -> dict[str, str]:
+    gone = {key: person for key, person in before.items() if key not in after}
+    old, new = (
+        [Identity(each["name"].replace(each["email"], ""), each["phone"], each["email"], country) for each in team]
+        for team in (gone.values(), after.values())
+    )
+    return {list(gone)[index]: list(after)[other] for index, other in pair(old, new).items()}
 
 
 def list_known_risks(territory: Territory) -> list[KnownRisk]:
@@ -60,7 +86,7 @@ def list_team(territory: Territory, answers: Answers) -> Team:
     """Return the name, phone and email of everyone who can be given a role."""
     data = answers.get("team", {})
     known = {
-        key: {name: data.get(f"{key}_{name}", value) for name, value in person.items()}
+        key: {name: data.get(f"{key}_{name}") or value for name, value in person.items()}
         for key, person in list_known_people(territory, answers).items()
     }
     for key, person in known.items():

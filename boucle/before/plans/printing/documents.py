@@ -122,7 +122,7 @@ def _list_task_tables(pack: RolePack) -> Iterator[blocks.Prose | Table]:
     for hazard, grouped in groupby(pack.tasks, lambda task: task.placed.section.get_hazard_display()):
         tasks = list(grouped)
         titles = {task.placed.section.contribution.title for task in tasks}
-        caption = capfirst(hazard) or (titles.pop() if len(titles) == 1 else _("Any event"))
+        caption = titles.pop() if len(titles) == 1 else capfirst(hazard) or _("Any event")
         yield Table(caption, head, tuple(map(_build_task_row, tasks)), is_ticked=True)
 
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.interview import queries as interview_queries
-from boucle.before.plans.models import Person, Plan
+from boucle.before.plans.models import Person, PersonPhoneKey, Plan
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.accounts.registry import Candidate
@@ -54,8 +54,15 @@ def copy_invited_email(*, invitation: Invitation, **kwargs: Any) -> None:
 
 
 def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
-    if plan := recipients.find_own_plan(scope.territory):
-        link_accounts(plan)
+    """Fill a new member's missing number from the directory, or the directory's from their account."""
+    if (plan := recipients.find_own_plan(scope.territory)) is None:
+        return
+    link_accounts(plan)
+    people, staff = _list_named_people(plan), recipients.list_crisis_staff(plan, scope.territory)
+    for index, user in recipients.match_accounts(people, staff, scope.territory.country).items():
+        if user == scope.user:
+            _fill_email(people[index], user.email)
+            _fill_phone(people[index], user.phone)
 
 
 def link_accounts(plan: Plan, *, replaced_phone: str = "") -> None:
@@ -79,6 +86,13 @@ def _list_named_people(plan: Plan) -> list[recipients.ListedPerson]:
 def _fill_email(person: recipients.ListedPerson, email: str) -> None:
     entries = Person.objects.filter(pk__in=person.entry_ids)
     Contact.objects.filter(pk__in=entries.values("contact"), email="").update(email=email)
+
+
+def _fill_phone(person: recipients.ListedPerson, phone: str) -> None:
+    entries = list(Person.objects.filter(pk__in=person.entry_ids, contact__phone=""))
+    Contact.objects.filter(pk__in=[each.contact_id for each in entries]).update(phone=phone)
+    keys = phones.list_index_keys([phone])
+    PersonPhoneKey.objects.bulk_create(PersonPhoneKey(person=each, key=key) for each in entries for key in keys)
 
 
 def _pick_phone(person: Identity) -> str:
