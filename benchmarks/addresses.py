@@ -84,7 +84,7 @@ def _measure_search(cases: list[Any]) -> bool:
         times.append(read_clock() - started)
         right = [_is_correct(address, case, territories) for address in response.addresses]
         is_misled = response.only is not None and not right[0]
-        by_variant[case.way].append((right[:1] == [True], any(right), is_misled))
+        by_variant[case.variant].append((right[:1] == [True], any(right), is_misled))
         if "-v" in sys.argv and right[:1] != [True]:
             print(case, "→", [(address.label, round(address.score, 3)) for address in response.addresses[:3]])
     for variant, results in sorted(by_variant.items()):

@@ -25,6 +25,8 @@ HEADER = "id;numero;rep;nom_voie;code_postal;code_insee;nom_commune;nom_ancienne
 ABBREVIATIONS = {"Avenue": "av", "Boulevard": "bd", "Rue": "r", "Allee": "all", "Place": "pl", "Impasse": "imp",
            "Chemin": "ch", "Route": "rte", "Square": "sq", "Maréchal": "mal", "Général": "gal", "Docteur": "dr",
            "Saint": "st", "Sainte": "ste", "Président": "pdt"}  # fmt: skip
+VARIANTS = ("as it is", "abbreviated", "one typo", "missing space", "misspelt kind", "number in words",
+            "without the kind", "without number")  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -157,15 +159,20 @@ def generate_queries(seed: int, number: int) -> list[Query]:
 
 def _generate_query(rng: random.Random, house: str, suffix: str, street: str, place: tuple[str, str, str]) -> Query:
     code, postal_code, commune = place
-    variant = rng.choice(["as it is", "abbreviated", "one typo", "one typo", "without the kind", "without number"])
+    variant = rng.choice(VARIANTS)
     street_text = street
     if variant == "abbreviated":
         street_text = " ".join(ABBREVIATIONS.get(word, word) for word in street.split())
     elif variant == "one typo":
         street_text = _add_typo(rng, street)
+    elif variant == "misspelt kind":
+        kind, _space, name = street.partition(" ")
+        street_text = f"{_misspell(rng, kind, rng.randrange(len(kind) - 1))} {name}"
     elif variant == "without the kind" and len(tokens.select_keywords(tokens.tokenize_street(street))) > 1:
         street_text = street.partition(" ")[2]
     number = "" if variant == "without number" else f"{house}{rng.choice(['', ' ']) if suffix else ''}{suffix}"
+    if variant == "number in words" and not suffix and house.isdigit() and 0 < int(house) < 200:
+        number = _spell_number(int(house))
     is_last = code.startswith("BE") and rng.random() < 0.7
     line = (
         f"{street_text} {number}"
@@ -176,6 +183,9 @@ def _generate_query(rng: random.Random, house: str, suffix: str, street: str, pl
     )
     where = rng.choice(["", f", {postal_code} {commune}", f" {commune.lower()}", f" {postal_code}"])
     line = rng.choice([str, str.lower, str.lower, str.upper])(line + where)
+    if variant == "missing space" and (spaces := [at for at, each in enumerate(line) if each == " "]):
+        at = rng.choice(spaces)
+        line = line[:at] + line[at + 1 :]
     inside = "" if where and rng.random() < 0.3 else code
     return Query(
         line.strip(), normalize_street(street), code, number and f"{house}{suffix}", inside, f"labelled, {variant}"
@@ -187,11 +197,30 @@ def _add_typo(rng: random.Random, street: str) -> str:
     word = max(street.replace("-", " ").split(), key=len)
     if len(word) < 5:
         return street
-    at = rng.randrange(1, len(word) - 1)
-    changed = rng.choice([
+    return street.replace(word, _misspell(rng, word, rng.randrange(1, len(word) - 1)), 1)
+
+
+def _spell_number(number: int) -> str:
+    if number <= 16:
+        return tokens.UNITS[number]
+    bases = {
+        100: "cent",
+        80: "quatre-vingt",
+        60: "soixante",
+        50: "cinquante",
+        40: "quarante",
+        30: "trente",
+        20: "vingt",
+    }
+    base = next((each for each in bases if each <= number), 10)
+    link = " et " if number - base in (1, 11) and base < 80 else "-"
+    return bases.get(base, "dix") + (link + _spell_number(number - base) if number > base else "")
+
+
+def _misspell(rng: random.Random, word: str, at: int) -> str:
+    return rng.choice([
         word[:at] + word[at + 1 :],
         word[:at] + word[at] + word[at:],
         word[:at] + rng.choice("aeinorst") + word[at + 1 :],
         word[:at] + word[at + 1] + word[at] + word[at + 2 :],
     ])  # fmt: skip
-    return street.replace(word, changed, 1)

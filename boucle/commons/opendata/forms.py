@@ -30,10 +30,15 @@ class UploadForm(forms.Form):
         label=gettext_lazy("The file"),
         help_text=gettext_lazy("A spreadsheet (xlsx, xls, ods), CSV, GeoJSON, KML or a JSON list. At most 50 MB."),
         widget=forms.FileInput(attrs={"accept": f"{files_forms.SPREADSHEET_EXTENSIONS},.json,.geojson,.kml,.kmz,.zip"}),
-        error_messages={
-            "required": gettext_lazy("Choose the file to import."),
-            "too_large": gettext_lazy("The file weighs more than 50 MB: cut it in several."),
-        },
+        required=False,
+        error_messages={"too_large": gettext_lazy("The file weighs more than 50 MB: cut it in several.")},
+    )
+    url = forms.CharField(
+        label=gettext_lazy("Or the URL of a partner’s file"),
+        help_text=gettext_lazy("It can then be followed: Boucle imports it again when it changes."),
+        required=False,
+        max_length=900,
+        widget=forms.URLInput,
     )
     situation = forms.ModelChoiceField(
         label=gettext_lazy("For which situation"),
@@ -59,6 +64,12 @@ class UploadForm(forms.Form):
         situation.initial = active[0].pk if active else None
         kind.choices = [(each.code, each.plural) for each in imports.list_importable_kinds()]
 
+    def clean(self) -> dict[str, Any]:
+        cleaned: dict[str, Any] = super().clean() or self.cleaned_data
+        if not cleaned.get("file") and not cleaned.get("url") and not self.errors:
+            self.add_error("file", _("Choose the file to import."))
+        return cleaned
+
 
 class MappingForm(files_forms.ColumnMappingForm):
     source = forms.CharField(
@@ -81,6 +92,18 @@ class MappingForm(files_forms.ColumnMappingForm):
         required=False,
     )
 
+    hours = forms.TypedChoiceField(
+        label=gettext_lazy("Download the file again"),
+        help_text=gettext_lazy("New and changed rows are imported with these choices. Removed rows are flagged."),
+        choices=[
+            (24, gettext_lazy("Every day")),
+            (1, gettext_lazy("Every hour")),
+            (168, gettext_lazy("Every week")),
+            (0, gettext_lazy("Never")),
+        ],
+        coerce=int,
+    )
+
     def __init__(self, *args: Any, run: ImportRun, **options: Any) -> None:
         mapping = {column: run.mapping.get(column, "") for column in run.columns}
         targets = {"": _("left out, never shown"), **imports.get_column_targets(run.kind)}
@@ -89,13 +112,21 @@ class MappingForm(files_forms.ColumnMappingForm):
         if run.stage != Stage.DRY_RUN_DONE or not run.rows.filter(has_personal_data=True).exists():
             # This option is offered only once the personal data has been previewed.
             del self.fields["publishes_personal_data"]
+        if run.followed is None:
+            del self.fields["hours"]
+        elif run.stage != Stage.READ:
+            self.fields["hours"].initial = run.followed.hours
         for name in ("source", "licence", "default_theme", "publishes"):
             self.fields[name].initial = getattr(run, name)
         self.categories = list(run.themes)
         themes = _list_theme_choices(run.situation)
+        guessed = imports.list_guessed_themes(run)
         for index, category in enumerate(self.categories):
             self.fields[f"theme_{index}"] = forms.ChoiceField(
                 label=category or _("Rows whose theme nothing tells"),
+                help_text=_("guessed, to be checked")
+                if category in guessed or (run.themes[category] and not category)
+                else "",
                 choices=themes,
                 required=False,
                 initial=run.themes[category],

@@ -15,12 +15,35 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 
+class FollowedFile(models.Model):
+    """A partner's file at a URL. It is imported again when it changes, with the choices of its `last_run`."""
+
+    url = models.URLField(max_length=1000)
+    sheet = models.CharField(max_length=100, blank=True)
+    hours = models.PositiveSmallIntegerField(default=0)  # between downloads; 0: not followed
+    last_run = models.ForeignKey("ImportRun", models.SET_NULL, null=True, blank=True, related_name="+")  # completed
+    etag = models.CharField(max_length=300, blank=True)
+    last_modified = models.CharField(max_length=100, blank=True)  # as the server sent it
+    digest = models.CharField(max_length=64, blank=True)  # of the content, for servers that send neither header
+    checked_at = models.DateTimeField()  # the last successful download
+    tried_at = models.DateTimeField()
+    error = models.CharField(max_length=500, blank=True)  # of the last attempt
+    vanished = models.ManyToManyField(Contribution, related_name="+")  # fiches whose row has left the file
+
+    class Meta:
+        ordering = ["-id"]
+
+    def __str__(self) -> str:
+        return self.url
+
+
 class ImportRun(models.Model):
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     situation = models.ForeignKey(Situation, models.CASCADE, null=True, blank=True, related_name="+")
     kind = models.CharField(max_length=20)
     user = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
+    followed = models.ForeignKey(FollowedFile, models.SET_NULL, null=True, blank=True, related_name="runs")
     file_name = models.CharField(max_length=200)
     encoding = models.CharField(max_length=20)
     delimiter = models.CharField(max_length=1, blank=True)  # CSV only
@@ -55,6 +78,11 @@ class ImportRun(models.Model):
     def __str__(self) -> str:
         return self.file_name
 
+    @property
+    def ordered_mapping(self) -> dict[str, str]:
+        """The mapping in the order of the file's columns, which PostgreSQL does not keep in a JSON object."""
+        return {column: self.mapping[column] for column in self.columns if self.mapping.get(column)}
+
 
 class ImportRow(models.Model):
     run = models.ForeignKey(ImportRun, models.CASCADE, related_name="rows")
@@ -62,6 +90,7 @@ class ImportRow(models.Model):
     cells = models.JSONField(default=dict)  # cleared when the run ends: may hold personal data
     problem = models.CharField(max_length=10, blank=True)  # parser error code, see `files.Row`
     key = models.CharField(max_length=200, blank=True)  # its identifier, or a hash of its title and place
+    digest = models.CharField(max_length=64, blank=True)  # of the imported content, to tell whether the row has changed
     outcome = models.CharField(max_length=7, choices=Outcome.choices, blank=True)  # empty: not processed yet
     sentence = models.CharField(max_length=500, blank=True)  # why it was skipped, or what was fixed
     has_personal_data = models.BooleanField(default=False)  # in its public fields

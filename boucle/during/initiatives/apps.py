@@ -32,6 +32,7 @@ class InitiativesConfig(AppConfig):
                 model=Initiative,
                 content=fields.serialize_initiative,
                 apply=content.save_initiative,
+                build=content.build_initiative,
                 labels=exports.LABELS,
                 search_text=fields.get_search_text,
                 filters=filters.FILTERS,

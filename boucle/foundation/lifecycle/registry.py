@@ -43,6 +43,8 @@ class Kind:
     content: Callable[[Contribution], dict[str, Any]]  # the kind's own public fields, as JSON values
     # Saves the fields that `content` returns, creating the row if needed.
     apply: Callable[[Contribution, dict[str, Any]], None]
+    # Like `apply` for a new contribution, but returns the rows unsaved, parents first. It lets imports insert in bulk.
+    build: Callable[[Contribution, dict[str, Any]], list[models.Model]] | None = None
     labels: dict[str, Any] = field(default_factory=dict)  # field name → lazy label, for diffs
     search_text: Callable[[Contribution], str] = lambda contribution: ""  # extra text for the search index
     # `whole` returns the public page as Markdown, with headings from level 4, for publications.

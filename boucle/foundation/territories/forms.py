@@ -4,6 +4,8 @@ Addresses are geocoded where an address database is loaded. If an address is amb
 (see `AddressChoiceForm`), while imports and the API save it without a point.
 """
 
+from collections.abc import Callable
+from functools import cache, cached_property, partial
 from typing import Any
 
 from django import forms
@@ -118,13 +120,17 @@ class PlaceForm(GeocodingMixin, forms.Form):
 
     def resolve_commune(self, code: str, name: str, point: tuple[float, float] | None) -> Territory | None:
         if code:
-            chosen = queries.find_by_code(code)
-            if chosen is not None and queries.is_within(chosen.pk, self.home.pk):
+            if chosen := self.find_inside(code):
                 return chosen
             if not name:
                 self.add_error("commune", self.format_unknown_commune(code))
                 return None
         return self.find_commune(name, point) if name else None
+
+    @cached_property
+    def find_inside(self) -> Callable[[str], Territory | None]:
+        """A lookup by code within `home`. It is cached, because an import validates all its rows with one form."""
+        return cache(partial(_find_inside, self.home))
 
     def find_commune(self, name: str, point: tuple[float, float] | None) -> Territory | None:
         inside = tuple(
@@ -148,6 +154,11 @@ class PlaceForm(GeocodingMixin, forms.Form):
             "name": name,
             "territory": self.home.name,
         }
+
+
+def _find_inside(home: Territory, code: str) -> Territory | None:
+    found = queries.find_by_code(code)
+    return found if found is not None and queries.is_within(found.pk, home.pk) else None
 
 
 class AddressChoiceForm(forms.Form):

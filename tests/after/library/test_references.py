@@ -6,7 +6,7 @@ import pytest
 from django.test import Client
 
 from boucle.after.library.articles.forms import ArticleForm
-from boucle.after.library.engine import citations, formats, items
+from boucle.after.library.engine import bibtex, citations, formats, items
 from boucle.after.library.models import Article
 from boucle.after.library.references import actions as references_actions
 from boucle.foundation.territories.models import Territory
@@ -98,7 +98,13 @@ def test_a_text_without_any_reference_is_reported() -> None:
 
 @pytest.mark.parametrize(
     ("value", "parts"),
-    [("2020-05-12", [2020, 5, 12]), ("2020/05", [2020, 5]), ("2020-13", [2020]), ("mai 2020", [2020]), ("s. d.", [])],
+    [
+        ("2020-05-12", [2020, 5, 12]),
+        ("2020/05", [2020, 5]),
+        ("2020-13", [2020]),
+        ("mai 2020", [2020, 5]),
+        ("s. d.", []),
+    ],
 )
 def test_partial_dates_are_parsed(value: str, parts: list[int]) -> None:
     assert items.parse_date(value) == parts
@@ -255,3 +261,25 @@ def test_a_reference_copied_from_a_page_keeps_its_fields() -> None:
     assert (form.name, [(each["title"], items.format_names(each)) for each in reading.items]) == (
         "ris", [("La soif des villes", ["Grandpré, Octave"])],
     )  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("tags", "parts"),
+    [
+        ("DA  - 14 juillet 2021", [2021, 7, 14]),
+        ("DA  - July 2021", [2021, 7]),
+        ("DA  - 2021-07-14T09:30:00Z", [2021, 7, 14]),
+        ("PY  - 2021\nY1  - 2021/07/14/", [2021, 7, 14]),
+        ("PY  - 2021\nDA  - Jul", [2021]),
+    ],
+)
+def test_the_fullest_date_is_kept(tags: str, parts: list[int]) -> None:
+    [item] = formats.FORMATS["ris"].parse(f"TY  - JOUR\nTI  - Crue\n{tags}\nER  - \n").items
+    assert item["issued"]["date-parts"] == [parts]
+
+
+def test_unnamed_authors_survive_an_export() -> None:
+    source = "@book{a, title={Crue}, year=2021, author={Exemple, Alice and Fictif, Bruno and others}}"
+    [item] = bibtex.parse(source).items
+    assert "{Bruno} and others" in bibtex.serialize([item])
+    assert "Bruno et al." in citations.format_citations([item])[0]

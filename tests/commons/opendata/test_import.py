@@ -328,7 +328,7 @@ def test_ignored_and_unknown_columns_are_displayed_nowhere(bron: Territory, clie
         pass
     texts = dict(Contribution.objects.values_list("title", "text"))
     assert texts["Thé"] == "Thé"
-    assert "- capacité : 12" in texts["Soupe"] and texts["Pain"] == "Du pain."
+    assert "- capacité : 12" in texts["Soupe"] and texts["Pain"] == "Du pain.\n\n- capacité : 8"
     pages = [f"/t/{bron.slug}/list/", *(f"/t/{bron.slug}/list/?format={each}" for each in ("json", "csv", "geojson"))]
     pages += [f"/f/{reference}/" for reference in Contribution.objects.values_list("reference", flat=True)]
     for page in pages:

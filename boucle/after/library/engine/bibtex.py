@@ -7,7 +7,7 @@ from bibtexparser import middlewares, model
 from bibtexparser.entrypoint import parse_string, write_string
 from bibtexparser.library import Library
 
-from boucle.after.library.engine import bibtex_mappings, items, latex
+from boucle.after.library.engine import bibtex_mappings, items, latex, names
 from boucle.after.library.engine.items import Item, ParseResult
 from boucle.after.library.engine.latex import strip_braces
 from boucle.foundation.core import text as core_text
@@ -80,7 +80,7 @@ def _entry_to_item(entry: model.Entry) -> Item:
     for role in bibtex_mappings.NAME_FIELDS:
         if values.get(role):
             people = [_parse_person(each) for each in _as_list(values[role])]
-            csl_item[role] = [each for each in people if each.get("literal", "").lower() != OTHERS]
+            csl_item[role] = [names.ET_AL if each.get("literal", "").lower() == OTHERS else each for each in people]
     csl_item["issued"] = _parse_issued_date(values)
     for csl, name in (("accessed", "urldate"), ("event-date", "eventdate")):
         if values.get(name):
@@ -119,7 +119,8 @@ def _parse_issued_date(values: dict[str, Any]) -> Any:
     month = core_text.fold(strip_braces(values.get("month", ""))).strip(" .")
     number = dates.MONTH_NUMBERS.get(month) or (int(month) if month.isdecimal() and len(month) < 3 else 0)
     year = strip_braces(values.get("year", ""))
-    return f"{year}-{number:02}" if number and len(year) == 4 else year
+    day = strip_braces(values.get("day", ""))
+    return "-".join(filter(None, (year, f"{number:02}", day))) if number and len(year) == 4 else year
 
 
 def serialize(given: list[Item]) -> str:
@@ -165,6 +166,8 @@ def _build_date_fields(item: Item) -> dict[str, str]:
 
 def _format_name(name: Item) -> str:
     """Format as `von Family, Jr, Given`, bracing organisations and family names that BibTeX would split."""
+    if name == names.ET_AL:
+        return OTHERS
     if name.get("literal"):
         return f"{{{latex.escape(name['literal'])}}}"
     particle, family = name.get("non-dropping-particle", ""), name["family"]

@@ -24,6 +24,7 @@ PUNCTUATION_FIXES = (
     (re.compile(r"\. \.(?= )"), "."),
     (re.compile(r"\s+([.,])(?= |$)"), r"\1"),
     (re.compile(r"\s{2,}"), " "),
+    (re.compile(r"(?:,| et) et al\.", re.IGNORECASE), " et al."),  # `names.ET_AL` is rendered as one more author
 )
 GENRES = {
     "article-journal": ("journal", "article"),

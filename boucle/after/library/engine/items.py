@@ -10,6 +10,7 @@ from typing import Any
 
 from boucle.after.library.engine import names
 from boucle.foundation.core import text
+from boucle.foundation.files.cells import dates
 
 Item = dict[str, Any]
 
@@ -124,14 +125,16 @@ def format_iso_date(parts: list[int], separator: str = "-") -> str:
 
 
 def parse_date(value: str) -> list[int]:
-    """Parse `2020-05-12` or `2020/05`; from other text, such as `12 mai 2020`, take the year only."""
-    numbers = [int(part) for part in re.findall(r"\d+", value)]
-    if re.match(r"^\s*\d{4}([-/]\d{1,2}){0,2}/*\s*$", value):
-        year, *rest = numbers
+    """Parse `2020-05-12`, `2020/05` or `12 mai 2020` into a year, a month and a day, as far as they are given."""
+    if numeric := re.fullmatch(r"(\d{4}(?:[-/]\d{1,2}){0,2})(?:/+\D*|[T ]\d\d:.*)?", value.strip()):
+        year, *rest = map(int, re.findall(r"\d+", numeric[1]))
         month = rest[:1] if rest and 1 <= rest[0] <= 12 else []
         day = rest[1:2] if month and len(rest) > 1 and 1 <= rest[1] <= 31 else []
         return [year, *month, *day]
     match = YEAR_PATTERN.search(value)
+    parsed = dates.parse_date(value)
+    if match and parsed.value and parsed.value.year == int(match[1]):
+        return [parsed.value.year, parsed.value.month, *([] if parsed.note else [parsed.value.day])]
     return [int(match[1])] if match else []
 
 
@@ -150,7 +153,7 @@ def parse_name(name: str) -> Item:
 
 
 def format_names(item: Item, role: str = "author") -> list[str]:
-    return [names.format_name(each) for each in item.get(role, [])]
+    return [names.format_name(each) for each in item.get(role, []) if each != names.ET_AL]
 
 
 def get_year(item: Item) -> str:

@@ -5,6 +5,7 @@ from typing import Any
 from boucle.foundation.core import text
 
 MAX_NAME_LENGTH = 200
+ET_AL = {"literal": "et al."}  # stands for unnamed authors, since CSL has no way to record them
 PARTS = ("family", "given", "literal", "suffix", "non-dropping-particle", "dropping-particle")
 
 

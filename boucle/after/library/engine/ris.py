@@ -100,7 +100,8 @@ def _record_to_item(values: dict[str, Any]) -> Item:
         data[role] = [items.parse_name(each) for each in values.get(name) or []]
     data["author"] = data["author"] or [items.parse_name(each) for each in values.get("first_authors") or []]
     data["page"] = "-".join(filter(None, (values.get("start_page"), values.get("end_page"))))
-    data["issued"] = (values.get("date") or values.get("year") or values.get("publication_year") or "").rstrip("/")
+    issued = (values.get(name) or "" for name in ("date", "year", "publication_year"))
+    data["issued"] = max(issued, key=lambda each: (len(items.parse_date(each)), bool(each))).rstrip("/")
     data["accessed"] = values.get("access_date", "")
     data["URL"] = next(iter(values.get("urls") or []), "")
     data["keyword"] = ", ".join(values.get("keywords") or [])

@@ -6,15 +6,17 @@ from django.db import IntegrityError, connection, transaction
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import rules
-from boucle.commons.opendata.actions.rows import RowImporter, RowResult
+from boucle.commons.opendata.actions import follow
+from boucle.commons.opendata.actions.fiches import RowResult
+from boucle.commons.opendata.actions.rows import RowImporter
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 
-BATCH_SIZE = 50  # rows per transaction, so that other writers do not wait long
+BATCH_SIZE = 200  # rows per transaction, so that other writers do not wait long
 MAX_MESSAGE_LENGTH = 500
-RESULT_FIELDS = ("outcome", "sentence", "title", "contribution", "key", "has_personal_data")
+RESULT_FIELDS = ("outcome", "sentence", "title", "contribution", "key", "digest", "has_personal_data")
 MAX_PLACES = 200  # unresolved places saved for the user to correct
 
 
@@ -44,16 +46,27 @@ def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
     run = _lock_run(run_id)
     if run is None or run.stage not in (Stage.DRY_RUNNING, Stage.WAITING):
         return 0
+    try:
+        count = _import_rows(run, limit, is_bulk=True)
+    except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError, IntegrityError):
+        count = _import_rows(run, limit, is_bulk=False)  # one by one, so that only the refused row is skipped
+    if count < limit:
+        _finish_run(run)
+    return count
+
+
+@transaction.atomic
+def _import_rows(run: ImportRun, limit: int, *, is_bulk: bool) -> int:
     rows = list(run.rows.filter(outcome="").order_by("number")[:limit])
     importer = RowImporter(run, rows)
+    importer.writer.is_bulk &= is_bulk
     for row in rows:
         _set_row_result(row, _try_import_row(importer, row))
+    importer.writer.flush()
     ImportRow.objects.bulk_create(  # three times faster than `bulk_update`
         rows, update_conflicts=True, unique_fields=["id"], update_fields=RESULT_FIELDS
     )
     _save_unknown_places(run, importer.communes.unknown)
-    if len(rows) < limit:
-        _finish_run(run)
     return len(rows)
 
 
@@ -65,10 +78,8 @@ def _lock_run(run_id: int) -> ImportRun | None:
 
 
 def _try_import_row(importer: RowImporter, row: ImportRow) -> RowResult:
-    """Import a row in a savepoint, so that an error rolls back this row only."""
     try:
-        with transaction.atomic():
-            return importer.import_row(row)
+        return importer.import_row(row)
     except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError) as error:
         return RowResult(Outcome.SKIPPED, str(error))
     except IntegrityError:
@@ -96,3 +107,4 @@ def _finish_run(run: ImportRun) -> None:
     run.save(update_fields=["stage", "finished_at"])
     if not is_dry_run:
         run.rows.update(cells={})
+        follow.record_import(run=run)

@@ -1,64 +1,97 @@
-"""Resolve the commune names and postal codes of an import, cached per batch."""
+"""Resolve the commune names and postal codes of an import."""
 
-from collections.abc import Mapping
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
 
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import Candidate
+
+LEADING_CODE = re.compile(r"(\d{4,5})[ -]+(\D.*)")
+MAX_CANDIDATES = 60  # some postal codes serve over forty communes
+
+
+@dataclass(frozen=True)
+class Resolution:
+    """The commune's code and what was assumed to find it, or else why the row must be skipped.
+
+    Everything is empty if several communes match, because the row's coordinates may still decide.
+    """
+
+    code: str = ""
+    note: str = ""
+    error: str = ""
 
 
 class CommuneResolver:
     """Finds the commune that a postal code and a name refer to, within one territory.
 
-    `answers` holds the user's corrections. `unknown` collects the places that were not found. If the named commune's
-    postal codes start with other digits than the given code, the name wins and the pair is added to `overruled`.
+    `answers` holds the user's corrections. `unknown` collects the places that were not found.
     """
 
     def __init__(self, territory: Territory, answers: Mapping[str, str]) -> None:
         self.territory = territory
         self.answers = answers
-        self.cache: dict[tuple[str, str], str] = {}
+        self.cache: dict[tuple[str, str], Resolution] = {}
         self.unknown: dict[str, str] = {}
-        self.overruled: set[tuple[str, str]] = set()
 
-    def resolve(self, postal_code: str, name: str) -> str:
+    def resolve(self, postal_code: str, name: str) -> Resolution:
         query = f"{postal_code} {name}".strip()
         if not query:
-            return ""
+            return Resolution()
         if (postal_code, name) not in self.cache:
             answer = self.answers.get(query, "")
             self.cache[postal_code, name] = (
-                self.lookup_code(answer) if answer else self.match_code_and_name(postal_code, name)
+                Resolution(self._match([], answer).code) if answer else self._match_cells(postal_code, name)
             )
-        code = self.cache[postal_code, name]
-        if not code:
+        resolution = self.cache[postal_code, name]
+        if not resolution.code:
             self.unknown[query] = self.answers.get(query, "")
-        return code
+        return resolution
 
-    def match_code_and_name(self, postal_code: str, name: str) -> str:
-        """Return the code of the commune that matches both the postal code and the name, or else the name alone.
+    def _match_cells(self, postal_code: str, name: str) -> Resolution:
+        if found := LEADING_CODE.fullmatch(name):
+            postal_code, name = postal_code or found[1], found[2]
+        codes = scalars.list_postal_codes(name if name.isdecimal() else postal_code)
+        return self._match(codes, "" if name.isdecimal() else name)
 
-        Return "" if no commune matches.
-        """
-        codes = scalars.list_postal_codes(postal_code)
-        if not name or name.isdecimal():
-            return next(filter(None, map(self.lookup_code, scalars.list_postal_codes(name) or codes)), "")
-        for query in [*(f"{code} {name}" for code in codes), name]:
-            commune = self.find_candidate(query)
-            if commune is not None:
-                departments = {code[:2] for code in commune.postal_codes}
-                if codes and departments and not {code[:2] for code in codes} & departments:
-                    self.overruled.add((postal_code, name))
-                return commune.territory.code
-        return ""
+    def _match(self, codes: list[str], name: str) -> Resolution:
+        """Prefer a commune that has both the name and the code, then the exact name, the code, and a similar name."""
+        if name.casefold() == self.territory.name.casefold() and not codes:
+            return Resolution(self.territory.code)
+        named, coded = self._search(name), [each for code in codes for each in self._search(code) if each.is_exact]
+        exact = [each for each in named if each.is_exact]
+        both = [each for each in coded if each.territory in [other.territory for other in exact]]
+        values = {"code": "/".join(codes[:1]), "name": name}
+        if both or not name:
+            return self._choose(both or coded)
+        if any(each.is_inside for each in exact):
+            note = _("%(code)s is not the postal code of %(name)s: the name was followed.") % values
+            return self._choose(exact, note if codes and exact[0].postal_codes else "")
+        agreed = [each for each in named if each.territory in [other.territory for other in coded]]
+        if agreed or (coded and not exact):
+            return self._choose(agreed or coded, guessed_from=name)
+        return self._choose(exact or named, guessed_from=name)
 
-    def lookup_code(self, said: str) -> str:
-        if said.casefold() == self.territory.name.casefold():
-            return self.territory.code
-        commune = self.find_candidate(said)
-        return commune.territory.code if commune else ""
+    def _search(self, query: str) -> tuple[Candidate, ...]:
+        if not query:
+            return ()
+        return territories_queries.search_places(query, inside=self.territory, limit=MAX_CANDIDATES).candidates
 
-    def find_candidate(self, said: str) -> territories_queries.Candidate | None:
-        """Return the only matching commune inside the territory, or None."""
-        exact = territories_queries.search_places(said, inside=self.territory).best_inside
-        return exact[0] if len(exact) == 1 else None
+    def _choose(self, candidates: Sequence[Candidate], note: str = "", *, guessed_from: str = "") -> Resolution:
+        inside = {each.territory.code: each for each in candidates if each.is_inside}
+        if len(inside) == 1:
+            [(code, commune)] = inside.items()
+            guess = _("Commune: “%(said)s” is read as %(name)s.") % {
+                "said": guessed_from,
+                "name": commune.territory.name,
+            }
+            return Resolution(code, guess if guessed_from else note)
+        if candidates and not inside:
+            values = {"commune": candidates[0].label, "territory": self.territory.name}
+            return Resolution(error=_("%(commune)s is outside %(territory)s.") % values)
+        return Resolution()

@@ -1,59 +1,162 @@
-"""Match import rows to existing fiches: by identifier, then by title and place, then by title alone."""
+"""Match import rows to the fiches of earlier imports. In doubt a row is new, since a wrong match overwrites."""
 
+import re
 import uuid
-from collections import Counter, defaultdict
-from collections.abc import Collection, Iterable
+from collections import defaultdict
+from collections.abc import Collection
+from functools import cache, lru_cache, partial
+from itertools import islice
+from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
+from rapidfuzz import fuzz
 
+from boucle.commons.opendata.engine import cells
 from boucle.commons.opendata.engine.drafts import Draft
-from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.enums import Origin
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories import queries as territories_queries
 
-SAMPLE_ROWS = 500  # rows compared to recognise a file
-MAX_EARLIER_RUNS = 50  # previous imports of the territory to compare with
+MIN_SIMILARITY, MIN_SIMILARITY_ALONE = 60, 88  # of two titles, in percent: with another clue, and without one
+MAX_RENAME_CANDIDATES = 2000
+
+Content = dict[str, Any]
 
 
 class FicheMatcher:
-    """Finds the existing fiches for a batch of rows.
-
-    A title that several rows share (`run.namesakes`) is not enough to match a fiche.
-    """
+    """Finds the existing fiches for a batch of rows: by key, then by title, then as a corrected title."""
 
     def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
         self.run = run
+        self.claimed: set[int] = set()
+        self.is_inside = cache(partial(territories_queries.is_within, outside_id=run.territory_id))
         self.uids = {draft.key: uid for draft in drafts if draft.has_identifier and (uid := _parse_uid(draft.key))}
-        sources = {self.get_source(draft) for draft in drafts}
         # These exclusions let the database use the partial indexes. Without them, each batch scans every fiche.
-        of_sources = Contribution.objects.filter(source__in=sources).exclude(source="")
-        of_rows = of_sources.filter(source_key__in={draft.key for draft in drafts}).exclude(source_key="")
-        keyed = _select_with_relations(of_rows)
+        self.of_sources = Contribution.objects.filter(source__in=set(map(self.get_source, drafts))).exclude(source="")
+        keys = {key for draft in drafts for key in (draft.key, draft.spare_key)}
+        keyed = _select_with_relations(self.of_sources.filter(source_key__in=keys).exclude(source_key=""))
         self.by_key = {(fiche.source, fiche.source_key): fiche for fiche in keyed}
         own = Contribution.objects.filter(uid__in=self.uids.values(), kind=run.kind) if self.uids else ()
         self.by_uid = {fiche.uid: fiche for fiche in (_select_with_relations(own) if own else ())}
-        titles = {draft.data["title"] for draft in drafts if not draft.has_identifier and not self.has_key(draft)}
+        self.earlier = self.of_sources.filter(created_at__lte=run.created_at)
         self.by_title: dict[tuple[str, str], list[Contribution]] = defaultdict(list)
-        for fiche in (
-            _select_with_relations(of_sources.filter(title__in=titles - {""} - set(run.namesakes))) if titles else ()
-        ):
+        for fiche in _select_with_relations(self.earlier.filter(self._match_titles(drafts))):
             self.by_title[fiche.source, fiche.title].append(fiche)
+
+    def _match_titles(self, drafts: Collection[Draft]) -> Q:
+        """Match the batch's titles. A shared title also needs its address, or a common one would load every fiche."""
+        titles, shared = {draft.data["title"] for draft in drafts} - {""}, set(self.run.namesakes)
+        addresses = {draft.data.get("address", "") for draft in drafts}
+        return Q(title__in=titles) & (Q(title__in=titles - shared) | Q(address__in=addresses))
 
     def get_source(self, draft: Draft) -> str:
         return draft.source[:200] or self.run.source
 
-    def has_key(self, draft: Draft) -> bool:
-        return (self.get_source(draft), draft.key) in self.by_key
+    def choose_key(self, draft: Draft) -> str:
+        """Return the key of a new fiche. It is the spare one if another fiche of the source has the row's number."""
+        return draft.spare_key if (self.get_source(draft), draft.key) in self.by_key else draft.key
 
-    def find(self, draft: Draft) -> Contribution | None:
-        fiche = self.by_key.get((self.get_source(draft), draft.key))
+    def find(self, draft: Draft, content: Content) -> Contribution | None:
+        keyed = (self.by_key.get((self.get_source(draft), key)) for key in (draft.spare_key, draft.key))
+        fiche = next((each for each in keyed if each and self._is_same(each, draft, content)), None)
         if fiche is None and draft.key in self.uids:
             fiche = self.by_uid.get(self.uids[draft.key])
-        if fiche is None and not draft.has_identifier:
-            of_title = self.by_title.get((self.get_source(draft), draft.data["title"]), [])
-            fiche = of_title[0] if len(of_title) == 1 else None
+        if fiche is None and not draft.has_stable_identifier:
+            fiche = self._find_by_title(draft, content) or self._find_renamed(draft, content)
+        if fiche is None or not self.is_inside(fiche.territory_id):
+            return None
+        self.claimed.add(fiche.pk)
         return fiche
+
+    def _is_same(self, fiche: Contribution, draft: Draft, content: Content) -> bool:
+        """Return whether the fiche that has the row's key is really the same thing."""
+        if draft.has_stable_identifier or not draft.has_identifier:
+            return fiche.pk not in self.claimed
+        if not self._is_free(fiche) or not (_is_in_same_commune(fiche, content) or _shares_a_detail(fiche, content)):
+            return False
+        if text.fold(fiche.title) == text.fold(content["title"]):
+            return content["title"] not in self.run.namesakes or _has_same_place_and_day(fiche, content)
+        is_close = _shares_a_detail(fiche, content) or _compare_titles(fiche, content) >= MIN_SIMILARITY
+        return is_close and not self._is_listed(fiche)
+
+    def _find_by_title(self, draft: Draft, content: Content) -> Contribution | None:
+        named = self.by_title.get((self.get_source(draft), content["title"]), [])
+        candidates = [each for each in named if _has_same_place_and_day(each, content)]
+        if not candidates and len(named) == 1 and content["title"] not in self.run.namesakes:
+            candidates = [
+                each for each in named if _is_in_same_commune(each, content) or _shares_a_detail(each, content)
+            ]
+        return next(filter(self._is_free, candidates), None)
+
+    def _find_renamed(self, draft: Draft, content: Content) -> Contribution | None:
+        """Return the one fiche that has left the list and whose title the row seems to correct."""
+        missing = _list_missing(self.run.uid, self.get_source(draft), _get_title_columns(self.run))
+        similar = [pk for pk, title in missing if fuzz.ratio(title, text.fold(content["title"])) >= MIN_SIMILARITY]
+        candidates = [
+            each
+            for each in (_select_with_relations(Contribution.objects.filter(pk__in=similar)) if similar else ())
+            if _has_same_place_and_day(each, content)
+            and re.findall(r"\d+|\b\w$", each.title) == re.findall(r"\d+|\b\w$", content["title"])  # “Salle B”
+            and (_shares_a_detail(each, content) or _compare_titles(each, content) >= MIN_SIMILARITY_ALONE)
+            and self._is_free(each)
+        ]
+        return candidates[0] if len(candidates) == 1 else None
+
+    def _is_free(self, fiche: Contribution) -> bool:
+        return fiche.pk not in self.claimed and not ImportRow.objects.filter(contribution=fiche, run=self.run).exists()
+
+    def _is_listed(self, fiche: Contribution) -> bool:
+        return hash(text.fold(fiche.title)) in _hash_titles(self.run.uid, _get_title_columns(self.run))
+
+
+def _is_in_same_commune(fiche: Contribution, content: Content) -> bool:
+    return bool(fiche.territory.code == content.get("territory", fiche.territory.code))
+
+
+def _shares_a_detail(fiche: Contribution, content: Content) -> bool:
+    """Return whether both have the same point, or the same description and address. A bare title proves nothing."""
+    has_description = not content["text"].startswith("- ") and content["text"] != content["title"]
+    has_same_text = has_description and fiche.text == content["text"] and fiche.address == content.get("address", "")
+    return has_same_text or (
+        fiche.lat is not None and (fiche.lat, fiche.lon) == (content.get("lat"), content.get("lon"))
+    )
+
+
+def _has_same_place_and_day(fiche: Contribution, content: Content) -> bool:
+    stored = max(fiche.revisions.all(), key=lambda revision: revision.number).content
+    is_same_place = _is_in_same_commune(fiche, content) and text.fold(fiche.address) == text.fold(
+        content.get("address", "")
+    )
+    is_same_point = bool(fiche.address) or (fiche.lat, fiche.lon) == (content.get("lat"), content.get("lon"))
+    return is_same_place and is_same_point and stored.get("starts_on") == content.get("starts_on")
+
+
+def _compare_titles(fiche: Contribution, content: Content) -> float:
+    return fuzz.ratio(text.fold(fiche.title), text.fold(content["title"]))
+
+
+def _get_title_columns(run: ImportRun) -> tuple[str, ...]:
+    return tuple(column for column in run.columns if run.mapping.get(column) == "title")
+
+
+@lru_cache(maxsize=1)
+def _hash_titles(run_uid: uuid.UUID, columns: tuple[str, ...]) -> frozenset[int]:
+    """Return the hashes of every title in the file. They are cached, because each batch needs them."""
+    rows = ImportRow.objects.filter(run__uid=run_uid).values_list("cells", flat=True).iterator(chunk_size=2000)
+    titles = (" ".join(row[column] for column in columns if row.get(column)) for row in rows)
+    return frozenset(hash(text.fold(cells.truncate_title(title)[0])) for title in titles)
+
+
+@lru_cache(maxsize=4)
+def _list_missing(run_uid: uuid.UUID, source: str, columns: tuple[str, ...]) -> list[tuple[int, str]]:
+    """Return the id and folded title of the source's fiches whose title is no longer in the file."""
+    fiches = Contribution.objects.filter(source=source, origin=Origin.IMPORT).exclude(source="")
+    titles = ((pk, text.fold(title)) for pk, title in fiches.values_list("pk", "title").iterator(chunk_size=2000))
+    return list(
+        islice((each for each in titles if hash(each[1]) not in _hash_titles(run_uid, columns)), MAX_RENAME_CANDIDATES)
+    )
 
 
 def _parse_uid(key: str) -> uuid.UUID | None:
@@ -65,21 +168,3 @@ def _parse_uid(key: str) -> uuid.UUID | None:
 
 def _select_with_relations(contributions: QuerySet[Contribution]) -> QuerySet[Contribution]:
     return contributions.select_related("territory", "theme").prefetch_related("revisions")
-
-
-def find_earlier_source(run: ImportRun, drafts: Iterable[Draft]) -> str:
-    """Return the name of an earlier import's source that already has at least half of these rows, or ""."""
-    titles = {draft.key: text.fold(draft.data["title"]) for draft in drafts if not draft.source}
-    earlier = ImportRun.objects.filter(territory=run.territory, kind=run.kind).exclude(pk=run.pk)
-    sources = set(earlier.order_by("-pk").values_list("source", flat=True)[:MAX_EARLIER_RUNS])
-    rows = Contribution.objects.filter(source__in=sources, source_key__in=titles, origin=Origin.IMPORT)
-    rows = rows.exclude(source_key="")  # lets the database use the partial index
-    same = Counter(
-        source
-        for source, key, title in rows.values_list("source", "source_key", "title")
-        if titles[key] == text.fold(title)
-    )
-    if not same or run.source in same:
-        return ""
-    source, count = same.most_common(1)[0]
-    return source if 2 * count >= len(titles) else ""

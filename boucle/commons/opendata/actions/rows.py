@@ -1,37 +1,27 @@
-"""Import one row: validate it with its kind's form, then create, revise or skip a fiche."""
+"""Validate an import's rows with their kind's form."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from functools import lru_cache
 from typing import Any
+from uuid import UUID
 
-from django.core.exceptions import ValidationError
-from django.core.validators import validate_email
 from django.forms import Form, MultipleChoiceField
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.actions.communes import CommuneResolver
-from boucle.commons.opendata.actions.matching import FicheMatcher
+from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
 from boucle.commons.opendata.engine import drafts, mapping, privacy
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.lifecycle.enums import Origin, State
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
 
-OPEN_LICENCE = "etalab-2.0"
 THEME_HINT_LENGTH = 200  # characters of the description used to guess a theme
 POINT_FIELDS = ("lat", "lon", "point")
-
-
-@dataclass(frozen=True)
-class RowResult:
-    outcome: Outcome
-    message: str = ""
-    title: str = ""
-    contribution: Contribution | None = None
 
 
 class RowImporter:
@@ -45,14 +35,13 @@ class RowImporter:
         form_class: Any = imports.get_form_class(run.kind)  # takes a territory and a situation
         self.form = form_class({}, territory=run.territory, situation=run.situation)
         self.labels = imports.get_column_targets(run.kind)
-        self.communes = CommuneResolver(run.territory, run.places)
+        self.communes = _get_resolver(run.uid, run.territory, tuple(item for item in run.places.items() if item[1]))
         self.choices = imports.get_choice_labels(run.kind)
         self.theme_words = imports.list_theme_names(run.situation)
-        self.by = lifecycle_rules.Principal(user=run.user, is_system=True)
-        shared = frozenset(run.namesakes)
-        self.drafts = {row.pk: drafts.build_draft(row.cells, run.mapping, shared) for row in rows if not row.problem}
+        shared, columns = frozenset(run.namesakes), run.ordered_mapping
+        self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in rows if not row.problem}
         keys = {draft.key for draft in self.drafts.values()}
-        self.known = FicheMatcher(run, self.drafts.values())
+        self.writer = FicheWriter(run, self.drafts.values())
         self.first: dict[str, ImportRow] = {}
         earlier = run.rows.filter(key__in=keys, number__lt=rows[0].number) if rows else run.rows.none()
         for row in earlier.select_related("contribution").order_by("-number"):
@@ -71,7 +60,9 @@ class RowImporter:
                 draft.data["title"],
                 first.contribution,
             )
-        notes: list[str] = []
+        if error := self.communes.resolve(draft.postal_code, draft.commune).error:
+            return RowResult(Outcome.SKIPPED, error, draft.data["title"])
+        notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.readings)]
         data = self.build_form_data(draft, notes)
         self.form.data = data
         self.form.full_clean()
@@ -84,10 +75,13 @@ class RowImporter:
         )
         row.has_personal_data = bool(details)
         publishes = self.run.publishes and (self.run.publishes_personal_data or not details)
-        result = self.save_fiche(self.form, draft, notes, publishes=publishes)
-        return self._add_privacy_warning(result, details) if details else result
+        content, place = self.form.content(), self.form.place
+        if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
+            notes.append(_("No commune was found: the fiche is listed for all of %(name)s.") % {"name": place})
+        result = self.writer.save(row, draft, content, place, " ".join(notes), publishes=publishes)
+        return self._add_privacy_warning(result, details, publishes=publishes) if details else result
 
-    def _add_privacy_warning(self, verdict: RowResult, details: list[str]) -> RowResult:
+    def _add_privacy_warning(self, verdict: RowResult, details: list[str], *, publishes: bool) -> RowResult:
         """Warn in a row's result that the row contains personal data.
 
         The warning quotes the data only in a dry run, because the report of a real import is stored.
@@ -95,7 +89,12 @@ class RowImporter:
         fiche = verdict.contribution
         if self.run.stage == Stage.DRY_RUNNING:
             warning = _("Personal details that publication would show: %(details)s.") % {"details": ", ".join(details)}
-        elif self.run.publishes and fiche and (fiche.state == State.PROPOSED or fiche.has_waiting_revision):
+        elif (
+            self.run.publishes
+            and not publishes
+            and fiche
+            and (fiche.state == State.PROPOSED or fiche.has_waiting_revision)
+        ):
             warning = _("Not published: it may show personal details. A referent decides.")
         else:
             return verdict
@@ -103,12 +102,11 @@ class RowImporter:
 
     def build_form_data(self, draft: drafts.Draft, notes: list[str]) -> dict[str, Any]:
         data: dict[str, Any] = {**draft.data, "theme": self.choose_theme(draft, notes)}
-        data["territory"] = self.communes.resolve(draft.postal_code, draft.commune)
-        if not data["territory"]:
+        commune = self.communes.resolve(draft.postal_code, draft.commune)
+        data["territory"] = commune.code
+        notes += filter(None, [commune.note])
+        if not commune.code:
             data["commune"] = f"{draft.postal_code} {draft.commune}".strip()
-        elif (draft.postal_code, draft.commune) in self.communes.overruled:
-            values = {"code": draft.postal_code, "name": draft.commune}
-            notes.append(_("%(code)s is not the postal code of %(name)s: the name was followed.") % values)
         for name, offered in self.choices.items():
             if data.get(name):
                 matched, unmatched = mapping.match_choices(data[name], offered)
@@ -155,9 +153,9 @@ class RowImporter:
             names = next(theme.names for theme in self.theme_words if theme.slug == (guessed or usual))
             raw = {"theme": names[0]}
             notes.append(
-                _("Theme: understood as “%(theme)s” from its words.") % raw
+                _("Theme: “%(theme)s” is a guess from its words, to be checked.") % raw
                 if guessed
-                else _("Theme: “%(theme)s”, as most of the list.") % raw
+                else _("Theme: “%(theme)s” is a guess from the rest of the list, to be checked.") % raw
             )
         return guessed or usual
 
@@ -171,83 +169,11 @@ class RowImporter:
             parts.append(label + " ".join(map(str, errors)))
         return " ".join(parts)
 
-    def save_fiche(self, form: Any, draft: drafts.Draft, extra_notes: Sequence[str], *, publishes: bool) -> RowResult:
-        content = form.content()
-        contribution = self.known.find(draft)
-        if contribution is not None:
-            return self.update_existing(contribution, content, draft, publishes=publishes)
-        notes = " ".join(
-            [
-                *(_format_fix_note(code) for code in draft.fixes),
-                *map(files_queries.format_cell_note, draft.readings),
-                *extra_notes,
-            ]
-        )
-        if self.run.stage == Stage.DRY_RUNNING:
-            return RowResult(Outcome.IMPORTED, notes, content["title"])
-        created = lifecycle_actions.propose(
-            kind=self.run.kind,
-            territory=form.place,
-            content=content,
-            by=lifecycle_rules.SYSTEM,
-            situation=self.run.situation,
-            contact=_build_contact(draft.contact),
-            origin=Origin.IMPORT,
-            source=self.known.get_source(draft),
-            source_key=draft.key,
-        ).contribution
-        if self.run.licence != OPEN_LICENCE:
-            Contribution.objects.filter(pk=created.pk).update(licence=self.run.licence)
-        if publishes:
-            created = lifecycle_actions.publish(contribution=created, by=self.by)
-        return RowResult(Outcome.IMPORTED, notes, content["title"], created)
 
-    def update_existing(
-        self, contribution: Contribution, content: dict[str, Any], draft: drafts.Draft, *, publishes: bool
-    ) -> RowResult:
-        """Revise an already imported fiche, unless one of its revisions has the same content as the row."""
-        title = content["title"]
-        if contribution.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or contribution.merged_into_id:
-            message = _("Already there, and now: %(state)s.") % {"state": contribution.get_state_display().lower()}
-            return RowResult(Outcome.KNOWN, message, title, contribution)
-        if any(_has_same_content(revision.content, content) for revision in contribution.revisions.all()):
-            is_released = publishes and self.run.publishes_personal_data and self.run.stage != Stage.DRY_RUNNING
-            if is_released and contribution.state == State.PROPOSED:  # an earlier import left it for moderation
-                contribution = lifecycle_actions.publish(contribution=contribution, by=self.by)
-            return RowResult(Outcome.KNOWN, "", title, contribution)
-        if self.run.user is None:
-            return RowResult(
-                Outcome.SKIPPED,
-                _("Changed since the last import: only a coordinator corrects it."),
-                title,
-                contribution,
-            )
-        if self.run.stage != Stage.DRY_RUNNING:
-            by = lifecycle_rules.Principal(user=self.run.user)
-            contribution = lifecycle_actions.revise(contribution=contribution, content=content, by=by)
-            if contribution.source_key and not draft.has_identifier:  # the key depends on the place, which has changed
-                Contribution.objects.filter(pk=contribution.pk).update(source_key=draft.key)
-            if publishes:
-                contribution = lifecycle_actions.publish(contribution=contribution, by=by)
-        return RowResult(Outcome.REVISED, "", title, contribution)
-
-
-def _has_same_content(stored: dict[str, Any], content: dict[str, Any]) -> bool:
-    return all(stored.get(name) == value for name, value in content.items())
-
-
-def _build_contact(given: dict[str, str]) -> lifecycle_actions.ContactDetails:
-    email = given.get("email", "")
-    try:
-        validate_email(email)
-    except ValidationError:
-        email = ""
-    return lifecycle_actions.ContactDetails(
-        name=given.get("name", "")[:80],
-        email=email,
-        phone=given.get("phone", "")[:30],
-        street=given.get("street", "")[:200],
-    )
+@lru_cache(maxsize=1)
+def _get_resolver(_run_uid: UUID, territory: Territory, answers: tuple[tuple[str, str], ...]) -> CommuneResolver:
+    """Return the same resolver for each batch of a run, so that every place is searched once."""
+    return CommuneResolver(territory, dict(answers))
 
 
 def format_parse_error(problem: str) -> str:

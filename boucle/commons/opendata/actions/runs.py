@@ -9,13 +9,14 @@ from typing import BinaryIO
 
 from django.db import transaction
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_noop
 
 from boucle.commons.opendata import rules
-from boucle.commons.opendata.actions import matching
-from boucle.commons.opendata.engine import drafts, mapping, privacy
+from boucle.commons.opendata.actions.communes import CommuneResolver
+from boucle.commons.opendata.engine import column_content, drafts, mapping, privacy, synonyms
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
-from boucle.commons.opendata.queries import imports
+from boucle.commons.opendata.queries import imports, sources
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
@@ -28,7 +29,8 @@ STALE_RUN_AGE = timedelta(days=7)  # an abandoned run's cells may hold personal 
 OPEN_LICENCE = "etalab-2.0"
 LICENCES = {"odbl": "ODbL-1.0", "cc0": "CC0-1.0", "cc by": "CC-BY-4.0", "cc-by": "CC-BY-4.0"}
 MAX_CELL_LENGTH = 10_000
-MAX_NOTES = 20
+MAX_NOTES = 60
+HEADING_COLUMN = gettext_noop("Heading above the row")
 
 
 @dataclass(frozen=True)
@@ -100,6 +102,10 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
             raise rules.ImportRefusedError(
                 _("The file has more than %(most)s rows: cut it in several.") % {"most": MAX_ROWS}
             )
+        for row in batch:
+            if row.heading:
+                row.cells[_(HEADING_COLUMN)] = row.heading
+                run.columns = list(dict.fromkeys([*run.columns, _(HEADING_COLUMN)]))
         ImportRow.objects.bulk_create(
             ImportRow(
                 run=run,
@@ -122,10 +128,8 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     """
     targets = imports.get_column_targets(run.kind)
     _check_columns(run, choices, targets)
-    columns, sample = (
-        mapping.guess_columns(run.columns, frozenset(targets)),
-        imports.list_privacy_sample_rows(run),
-    )
+    sample = imports.list_privacy_sample_rows(run)
+    columns = _guess_columns(run, sample, frozenset(targets))
     run.lists_people = privacy.is_list_of_people(columns, run.columns, sample)
     run.mapping = choices.columns or (
         privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
@@ -135,7 +139,7 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
     theme_names = imports.list_theme_names(run.situation)
     categories, run.namesakes = imports.find_categories_and_duplicates(run)
-    run.source = text.clean_line(choices.source)[:200] or _guess_source(run) or run.source
+    run.source = text.clean_line(choices.source)[:200] or _guess_source(run)
     guessed = {raw: mapping.guess_theme(raw, theme_names) for raw in categories}
     if "theme" not in run.mapping.values():
         guessed[""] = imports.guess_default_theme(run, theme_names)
@@ -145,10 +149,25 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     return run
 
 
+def _guess_columns(run: ImportRun, sample: list[dict[str, str]], targets: frozenset[str]) -> dict[str, str]:
+    columns = mapping.guess_columns(run.columns, targets)
+    if set(run.columns) >= synonyms.EXPORT_SIGNATURE:
+        return columns
+    heading = _(HEADING_COLUMN)
+    columns = column_content.complete_mapping(
+        columns, [each for each in run.columns if each != heading], sample, targets
+    )
+    headings = {cells[heading] for cells in sample if heading in cells}
+    resolver = CommuneResolver(run.territory, {})
+    resolved = [resolver.resolve("", each) for each in headings]
+    target = "commune" if all(each.code and not each.note for each in resolved) else "theme"
+    return {**columns, heading: target} if headings and target not in columns.values() else columns
+
+
 def _guess_source(run: ImportRun) -> str:
-    """Return the source name of an earlier import of the same list, so that a renamed file creates no duplicates."""
-    rows = run.rows.filter(problem="").values_list("cells", flat=True)[: matching.SAMPLE_ROWS]
-    return matching.find_earlier_source(run, [drafts.build_draft(cells, run.mapping, run.namesakes) for cells in rows])
+    rows = run.rows.filter(problem="").values_list("cells", flat=True)[: sources.SAMPLE_ROWS]
+    sample = [drafts.build_draft(cells, run.ordered_mapping, run.namesakes) for cells in rows]
+    return sources.guess_source(run, text.clean_line(PurePath(run.file_name).stem), sample)
 
 
 def _check_columns(run: ImportRun, choices: ImportChoices, targets: dict[str, object]) -> None:

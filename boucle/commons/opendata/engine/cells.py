@@ -3,14 +3,19 @@
 import hashlib
 import re
 from collections.abc import Iterable, Mapping
-from datetime import date
+from datetime import UTC, date, datetime
 
 from boucle.foundation.core import text
+from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import dates, scalars
 from boucle.foundation.files.cells.result import ParsedCell
 
 DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
 MAX_TITLE_LENGTH = 120
+PERIOD = re.compile(r"(?:du |from )?(.+?)\s+(?:au|to|jusqu.au|[-–→>]+)\s+(?!\d+ ?[h:])(.*\d.*)", re.IGNORECASE)
+OPEN_PERIOD = re.compile(r"[àa] partir|d[èe]s |depuis|from |since ", re.IGNORECASE)
+NEITHER_NOTE = _("“%(cell)s” is neither yes nor no: the place is not marked as full.")
+REMARK_NOTE = _("In “%(cell)s”, only the yes or no is imported.")
 
 
 def normalize_degrees(value: str) -> str:
@@ -21,11 +26,11 @@ def normalize_degrees(value: str) -> str:
 
 def parse_start_date(value: str) -> ParsedCell[str]:
     """Convert a date such as `31/12/2026` to `2026-12-31`. An unclear date is left for the form to reject."""
-    return _to_iso_date(value, dates.parse_date(value))
+    return _to_iso_date(value, dates.parse_date(value, near=datetime.now(UTC).date()))
 
 
 def parse_end_date(value: str) -> ParsedCell[str]:
-    return _to_iso_date(value, dates.parse_date(value, is_end=True))
+    return _to_iso_date(value, dates.parse_date(value, near=datetime.now(UTC).date(), is_end=True))
 
 
 def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
@@ -33,9 +38,23 @@ def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
     return ParsedCell(day, parsed.note, parsed.values)
 
 
-def normalize_boolean(value: str) -> str:
-    """Return "true" or "false", because the form would treat any other word as true."""
-    return "false" if scalars.parse_boolean(value) is False else "true"
+def split_period(value: str) -> tuple[str, str]:
+    """Return the first and last day of `du 3 au 5 janvier 2027`. A single date is both."""
+    found = PERIOD.fullmatch(value.strip()[:100])
+    if found is None:
+        return value, "" if OPEN_PERIOD.match(value) else value
+    first, last = (re.split(r"([/ ])", part) for part in found.groups())
+    first, last = first[2:] if first[0].isalpha() else first, last[2:] if last[0].isalpha() else last  # weekdays
+    return "".join(first + last[len(first) :]), found[2]
+
+
+def parse_is_full(value: str) -> ParsedCell[str]:
+    """Return "true" only for a clear yes, because a place wrongly marked as full turns people away."""
+    words = text.tokenize(value)
+    answer = True if words in (["complet"], ["complete"], ["plein"], ["full"]) else scalars.parse_boolean(value)
+    if answer is None:
+        return ParsedCell("false", NEITHER_NOTE, {"cell": value[:60]})
+    return ParsedCell("true" if answer else "false", REMARK_NOTE if len(words) > 1 else "", {"cell": value[:60]})
 
 
 def truncate_title(title: str) -> tuple[str, str]:

@@ -1,29 +1,39 @@
 """Turn a row's cells into form data, recording every automatic fix."""
 
+import re
 from collections.abc import Callable, Container, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from boucle.commons.opendata.engine import cells as opendata_cells
 from boucle.commons.opendata.engine import synonyms
+from boucle.foundation.core import text
 from boucle.foundation.files.cells import opening_hours, scalars
 from boucle.foundation.files.cells.result import ParsedCell
 
-SEPARATORS = {"address": " ", "text": "\n\n", "keywords": ", ", "theme": ", ", "contact_phone": ", "}
+SEPARATORS = {
+    "address": " ",
+    "text": "\n\n",
+    "keywords": ", ",
+    "theme": ", ",
+    "contact_phone": ", ",
+    "public_phone": ", ",
+}
 CLEANERS: dict[str, Callable[[str], str]] = {
     "lat": opendata_cells.normalize_degrees,
     "lon": opendata_cells.normalize_degrees,
     "postal_code": opendata_cells.normalize_postal_code,
-    "is_full": opendata_cells.normalize_boolean,
     "public_phone": scalars.format_phones,
     "contact_phone": scalars.format_phones,
 }
 PARSERS: dict[str, Callable[[str], ParsedCell[str]]] = {  # may add a note on how the cell was read
     "starts_on": opendata_cells.parse_start_date,
     "ends_on": opendata_cells.parse_end_date,
+    "is_full": opendata_cells.parse_is_full,
     "hours": opening_hours.parse_opening_hours,
 }
 NON_FORM_TARGETS = {
     synonyms.ID,
+    synonyms.DATES,
     synonyms.KEYWORDS,
     synonyms.DETAILS,
     synonyms.POSTAL_CODE,
@@ -31,6 +41,11 @@ NON_FORM_TARGETS = {
     *synonyms.CONTACTS,
 }
 DESCRIPTION_FALLBACKS = ("theme", synonyms.KEYWORDS, synonyms.DETAILS)  # the columns used when a row has no description
+MIN_STABLE_LENGTH = 6  # a shorter identifier may be a row number, which changes when the list is sorted
+TOWN_IN_ADDRESS = re.compile(
+    r"(?:(.*?)[\s,–-]+)?(?:[FB]-)?(\d{4,5})\s+([^\d,]{2,60}?)(?:\s+cedex\s*\d*)?(?:, ?(?:France|Belgique))?",
+    re.IGNORECASE,
+)
 
 
 @dataclass
@@ -52,12 +67,14 @@ class Draft:
     source: str
     fixes: list[str] = field(default_factory=list)
     readings: list[ParsedCell[str]] = field(default_factory=list)
+    has_stable_identifier: bool = False
+    spare_key: str = ""  # used if another fiche of the source has the same identifier
 
 
 def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Container[str] = ()) -> Draft:
     """Convert a row's cells to a draft, using the column mapping. The theme is not resolved yet.
 
-    `shared` lists the identifiers that several rows use. For those, the row's title is appended to make its key unique.
+    `shared` lists the titles and identifiers that several rows use. The key of such a row also has its dates and hours.
     """
     readings: list[ParsedCell[str]] = []
     fields = _group_cells(cells, mapping, readings)
@@ -68,23 +85,35 @@ def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Co
     data["text"] = _build_text(fields, cells, mapping, fixes)
     data.pop("commune", None)
     identifier = fields.get(synonyms.ID, "")
+    where = [fields.get(name, "") for name in ("commune", "address", "lat", "lon", "point")]
+    when = [fields[name] for name in ("starts_on", "ends_on", "hours") if fields.get(name)]
+    own_key = opendata_cells.make_row_key([data["title"], *where, *(when if data["title"] in shared else ())])
     if identifier in shared:
         identifier = f"{identifier[:100]} {data['title'][:90]}"
-    where = [fields.get(name, "") for name in ("commune", "address", "lat", "lon", "point")]
-    contact = {name.removeprefix("contact_"): fields[name] for name in synonyms.CONTACTS if fields.get(name)}
+    postal_code, commune = fields.get(synonyms.POSTAL_CODE, ""), fields.get("commune", "")
+    if not commune and (town := _find_town(data.get("address", ""))):
+        data["address"], postal_code, commune = town[1] or "", postal_code or town[2], town[3]
     return Draft(
         data,
         category,
-        fields.get(synonyms.POSTAL_CODE, ""),
-        fields.get("commune", ""),
+        postal_code,
+        commune,
         fields.get(synonyms.KEYWORDS, ""),
-        contact,
-        identifier[:200] or opendata_cells.make_row_key([data["title"], *where]),
+        {name.removeprefix("contact_"): fields[name] for name in synonyms.CONTACTS if fields.get(name)},
+        identifier[:200] or own_key,
         bool(identifier),
         fields.get(synonyms.SOURCE, ""),
         fixes,
         readings,
+        has_stable_identifier=len(fields.get(synonyms.ID, "")) >= MIN_STABLE_LENGTH,
+        spare_key=opendata_cells.make_row_key([identifier, own_key]),
     )
+
+
+def _find_town(address: str) -> re.Match[str] | None:
+    """Match an address that ends with a postal code and a town. “1250 route de Lyon” does not."""
+    found = TOWN_IN_ADDRESS.fullmatch(address[:300])
+    return found if found and not (not found[1] and synonyms.STREET.search(text.fold(found[3]))) else None
 
 
 def _group_cells(
@@ -93,7 +122,10 @@ def _group_cells(
     found: dict[str, list[str]] = {}
     for column, target in mapping.items():
         value = cells.get(column, "")
-        if target and value:
+        if target == synonyms.DATES and value:
+            for name, part in zip(("starts_on", "ends_on"), opendata_cells.split_period(value), strict=True):
+                found.setdefault(name, [_clean_cell(name, part, readings)])
+        elif target and value:
             found.setdefault(target, []).append(_clean_cell(target, value, readings))
     return {target: SEPARATORS.get(target, " ").join(parts) for target, parts in found.items()}
 
@@ -102,7 +134,7 @@ def _clean_cell(target: str, value: str, readings: list[ParsedCell[str]]) -> str
     if target not in PARSERS:
         return CLEANERS.get(target, str)(value)
     reading = PARSERS[target](value)
-    if reading.note:
+    if reading.note and str(reading) not in map(str, readings):
         readings.append(reading)
     return reading.value or ""
 
@@ -131,10 +163,13 @@ def _build_text(
     parts: Iterable[str] = [fields.get("text", "")]
     if not fields.get("text"):
         listed = opendata_cells.format_cell_list(
-            cells, (column for column in cells if mapping.get(column) in DESCRIPTION_FALLBACKS)
+            cells, (column for column, target in mapping.items() if target in DESCRIPTION_FALLBACKS)
         )
         parts = [listed or fields.get("title", "")]
         fixes += ["text_made"] if any(parts) else []
+    else:
+        details = (column for column, target in mapping.items() if target == synonyms.DETAILS)
+        parts = [*parts, opendata_cells.format_cell_list(cells, details)]
     if "title_cut" in fixes:
         parts = [fields["title"], *parts]
     return "\n\n".join(dict.fromkeys(part for part in parts if part))

@@ -1,7 +1,10 @@
 """French and English synonyms for the column headers and categories of real files."""
 
+import re
+
 ID, KEYWORDS, POSTAL_CODE, SOURCE = "id", "keywords", "postal_code", "source"
-DETAILS = "details"  # a column with this target replaces a missing description
+DETAILS = "details"  # listed in the description
+DATES = "dates"  # a single day, or a period
 CONTACTS = ("contact_name", "contact_email", "contact_phone", "contact_street")
 
 # The folded headers of each target. The first one found in the file is used.
@@ -28,8 +31,9 @@ HEADERS: dict[str, str] = {
     "lon": "lon|lng|long|longitude|x|lon wgs84|x wgs84|longitude wgs84|bf longitude",
     "hours": "opening hours|openhours|openhoursmoreinfos|openhours more infos|horaires|horaire|hours"
     "|horaires ouverture|horaires d ouverture|heures d ouverture|horaires accueil|jours et horaires|ouverture|quand",
-    "starts_on": "debut|date debut|date de debut|start|start date|starts on|du|a partir du|date|date de l evenement",
+    "starts_on": "debut|date debut|date de debut|start|start date|starts on|du|a partir du",
     "ends_on": "fin|date fin|date de fin|end|end date|ends on|jusqu au|au",
+    "dates": "date|dates|date de l evenement|periode|date et heure",
     "access": "acces|accessibilite|access|modalites d acces|modalites acces",
     "organisation": "organisation|organisme|porteur|association|structure|operator|organization|organisateur"
     "|nom du porteur|porteur de projet|nom de la structure|nom structure|nom de l association|nom association"
@@ -55,6 +59,35 @@ HEADERS: dict[str, str] = {
     "|quantite|quantity|nombre",
 }
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
+
+# For the headers that are not listed above: a folded header that matches goes to the first such target that is free.
+HEADER_PATTERNS = {
+    target: re.compile(pattern)
+    for target, pattern in {
+        "": r"horodat|timestamp|\bmaj\b|mise a jour|modifi|creation|saisi|interne|confidenti|observation|remarque|fax"
+        r"|siret|rgpd|consent|code (d acces|porte|alarme)|digicode|\bcles?\b",
+        "postal_code": r"\bcode post|\bcp\b|\bzip\b",
+        "lat": r"\b(lat|latitude|y)\b(?! a)(?!.*\w{9})",
+        "lon": r"\b(lon|lng|longitude|x)\b(?!.*\w{9})",
+        "public_email": r"\b(e?mails?|courriels?|mel)\b",
+        "public_phone": r"\b(tel|telephones?|phone|standard)\b",
+        "public_url": r"\b(web|internet|url|website|facebook)\b",
+        "commune": r"\b(commune|ville|localite|village|town|city|gemeente)\b",
+        "address": r"\b(adresse|address|rue|voie|adres|straat|localisation)\b",
+        "hours": r"\b(horaires?|hours|permanences?|jours? d ouverture)\b",
+        "starts_on": r"\b(debut|start|date d ouverture|a partir)\b",
+        "ends_on": r"\b(fin|end|date de fermeture|jusqu)\b",
+        "dates": r"^dates? ",
+        "is_full": r"^(est )?(complet|plein|sature)\b",
+        "theme": r"\b(themes?|thematiques?|categories?|rubriques?|type d|type de|nature|domaine)\b",
+        "details": r"\b(capacite|places|lits|tarifs?|prix|quantite|conditions?)\b",
+        "text": r"\b(descripti\w+|presentation|proposez|proposes?|offres?|precisions?|infos?|informations?)\b",
+        "title": r"^(nom|name|naam|intitule|titre|enseigne)\b|^(commerce|magasin|boutique|salle|entreprise|lieu d)\b",
+    }.items()
+}
+HOUSE_NUMBER_HEADER = re.compile(r"(n|no|num|numero|nr|number)(?P<street> (de |dans )?(la )?(rue|voie|maison|police))?")
+STREET_HEADER = re.compile(r"(nom |libelle |type )?(de )?(la )?(rue|voie|street|adresse|straat)")
+STREET = re.compile(r"\b(rue|avenue|av|boulevard|bd|place|chemin|route|impasse|allee|quai|chaussee|square|cours)\b")
 
 # These columns serve as the title if the file has an address column and no title column.
 PLACE_HEADERS = frozenset("lieu place site location endroit".split())

@@ -7,13 +7,14 @@ from typing import Any
 from django import forms
 from django.db.models import Count, Q
 from django.utils.module_loading import import_string
-from django.utils.translation import gettext, override
+from django.utils.translation import get_language, gettext, override
 from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.opendata.engine import mapping, synonyms
 from boucle.commons.opendata.engine.cells import truncate_title
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.foundation.core import text
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations_queries
@@ -22,8 +23,9 @@ from boucle.foundation.situations.models import Situation
 IMPORT_ONLY_TARGETS = {
     synonyms.ID: _("identifier in the file"),
     synonyms.POSTAL_CODE: _("postal code"),
-    synonyms.KEYWORDS: _("keywords"),
-    synonyms.DETAILS: _("details, shown where a row has no description"),
+    synonyms.KEYWORDS: _("keywords, used to guess the theme"),
+    synonyms.DETAILS: _("details, listed in the description"),
+    synonyms.DATES: _("date or period"),
     "contact_name": _("who to reach, never shown"),
     "contact_email": _("private email, never shown"),
     "contact_phone": _("private telephone, never shown"),
@@ -90,6 +92,11 @@ def list_privacy_sample_rows(run: ImportRun) -> list[dict[str, str]]:
 
 def format_run_notes(run: ImportRun) -> list[str]:
     notes = [gettext(message) % values for message, values in run.notes]
+    if unused := [column for column in run.columns if not run.mapping.get(column)]:
+        notes.append(gettext("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
+    if guesses := list_guessed_themes(run):
+        listed = ", ".join(f"{category} → {theme}" for category, theme in guesses.items())
+        notes.append(gettext("Themes that were guessed, to be checked: %(names)s.") % {"names": listed})
     if run.lists_people:
         notes.append(gettext("This looks like a list of people: their contact details are private by default."))
     if (
@@ -101,6 +108,20 @@ def format_run_notes(run: ImportRun) -> list[str]:
     return notes
 
 
+def list_guessed_themes(run: ImportRun) -> dict[str, str]:
+    """Map the file's categories to their theme's name, if it was guessed from other words than that name."""
+    themes = list_theme_names(run.situation)
+    names = {theme.slug: theme.names for theme in themes}
+    return {
+        category: names[slug][get_language() == "en"]
+        for category, slug in run.themes.items()
+        if category
+        and slug in names
+        and text.fold(category) not in map(text.fold, (slug, *names[slug]))
+        and slug == mapping.guess_theme(category, themes)
+    }
+
+
 def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]]:
     """Return two lists: the file's categories, and the titles and identifiers that several rows share."""
     categories: dict[str, None] = {}
@@ -108,14 +129,14 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
     named: dict[str, int] = {}  # identifier → hash of its first title, to save memory
     shared: dict[str, None] = {}
     columns = {
-        target: [column for column, each in run.mapping.items() if each == target]
+        target: [column for column, each in run.ordered_mapping.items() if each == target]
         for target in ("theme", "title", synonyms.ID)
     }
     for cells in run.rows.filter(problem="").values_list("cells", flat=True).iterator(chunk_size=500):
         content = ", ".join(cells[column] for column in columns["theme"] if cells.get(column))
         if content and len(categories) < MAX_CATEGORIES:
             categories.setdefault(content)
-        title = "".join(truncate_title(cells[column])[0] for column in columns["title"] if cells.get(column))
+        title = truncate_title(" ".join(cells[column] for column in columns["title"] if cells.get(column)))[0]
         titles.update([title] if title else [])
         for column in columns[synonyms.ID]:
             if cells.get(column) and named.setdefault(cells[column], hash(title)) != hash(title):

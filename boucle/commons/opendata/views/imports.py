@@ -12,11 +12,12 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.commons.opendata import rules
-from boucle.commons.opendata.actions import batches
+from boucle.commons.opendata.actions import batches, follow
 from boucle.commons.opendata.actions import runs as opendata_runs
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.forms import MappingForm, UploadForm
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries import followed as followed_queries
 from boucle.commons.opendata.queries import imports
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation.accounts.views import current_user
@@ -48,9 +49,11 @@ class FicheImport(ImportWizard[ImportRun]):
     def accept_upload(self, form: UploadForm) -> HttpResponse:
         upload, user = form.cleaned_data["file"], current_user.get_member(self.request)
         options = {name: form.cleaned_data[name] for name in ("situation", "kind", "sheet")}
-        run = opendata_runs.create_run(
-            file=upload.file, name=upload.name, territory=self.territory, user=user, **options
-        )
+        options |= {"territory": self.territory, "user": user}
+        if upload:
+            run = opendata_runs.create_run(file=upload.file, name=upload.name, **options)
+        else:
+            run = follow.create_run_from_url(url=form.cleaned_data["url"], **options)
         return redirect("opendata:import_run", self.territory.slug, run.uid)
 
     def build_mapping_form(self, upload: ImportRun, data: QueryDict | None) -> MappingForm:
@@ -65,12 +68,15 @@ class FicheImport(ImportWizard[ImportRun]):
 
     def save(self, upload: ImportRun, form: MappingForm, *, is_dry_run: bool = False) -> HttpResponse:
         opendata_runs.save_choices(run=upload, choices=form.get_import_choices())
+        if upload.followed is not None:
+            follow.set_interval(followed=upload.followed, hours=form.cleaned_data["hours"])
         (batches.start_dry_run if is_dry_run else batches.start_import)(run=upload)
         return redirect("opendata:import_run", self.territory.slug, upload.uid)
 
     def render_page(self, template: str, context: dict[str, Any], status: int) -> HttpResponse:
         runs = ImportRun.objects.filter(territory=self.territory)[:MAX_RECENT_RUNS]
-        return render(self.request, template, {"runs": runs, **context}, status=status)
+        followed = followed_queries.select_followed().filter(last_run__territory=self.territory)
+        return render(self.request, template, {"runs": runs, "followed_files": followed, **context}, status=status)
 
 
 @login_required
@@ -141,7 +147,7 @@ def _iter_report_lines(run: ImportRun) -> Iterator[list[object]]:
 @login_required
 @require_POST
 def stop_or_delete_run(request: HttpRequest, slug: str, uid: uuid.UUID) -> HttpResponse:
-    """Stop a running import, or delete one that is not running. Imported fiches stay."""
+    """Stop a running import, or delete one that is not running, which ends the following of its URL. Fiches stay."""
     run = _get_run_or_404(request, slug, uid)
     if run.stage in RUNNING_STAGES:
         opendata_runs.stop_run(run=run)

@@ -33,7 +33,8 @@ class ImportWizard(ABC, Generic[Upload]):
             try:
                 return self.accept_upload(form)
             except NotAllowedError as error:
-                form.add_error("file" if "file" in form.fields else None, str(error))
+                is_about_file = "file" in form.fields and not form.cleaned_data.get("url")
+                form.add_error("file" if is_about_file else None, str(error))
         return self.render_step(self.upload_template, {"form": form})
 
     def handle_review(self, upload: Upload, data: QueryDict | None) -> HttpResponse:

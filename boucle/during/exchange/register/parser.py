@@ -94,7 +94,7 @@ def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegi
     """Parse every worksheet. Raise NotAllowedError if the file lists nobody, or too many people."""
     parsed = ParsedRegister()
     try:
-        first = files.read_table(file, name=name, known=_KnownHeaders())
+        first = files.read_table(file, name=name, known=_KnownHeaders(), has_headings=False)
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(first.worksheets) > MAX_WORKSHEETS:
@@ -103,7 +103,12 @@ def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegi
         _parse_table(first, "", country, parsed)
     for sheet in first.worksheets if len(first.worksheets) > 1 else ():
         try:
-            _parse_table(files.read_table(file, name=name, sheet=sheet, known=_KnownHeaders()), sheet, country, parsed)
+            _parse_table(
+                files.read_table(file, name=name, sheet=sheet, known=_KnownHeaders(), has_headings=False),
+                sheet,
+                country,
+                parsed,
+            )
         except files.UnreadableFileError:
             parsed.warnings.append(_format_skipped_worksheet(sheet))
     if _has_cell_comments(file):
@@ -126,10 +131,6 @@ def parse_phones(cell: str, country: str) -> list[str]:
 def _classify_header(header: str) -> str:
     folded = " ".join(text.tokenize(header))
     return next((role for role, pattern in COLUMN_ROLES.items() if re.search(pattern, folded)), "other")
-
-
-def _is_ditto(cell: str) -> bool:
-    return text.fold(cell).strip(" .") in ("idem", "id", "ditto", "meme adresse", '"', "''", "〃")
 
 
 def _has_cell_comments(file: BinaryIO) -> bool:
@@ -177,9 +178,7 @@ def _format_skipped_worksheet(sheet: str) -> str:
 def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedRegister) -> None:
     roles = _classify_columns(table.columns)
     people = []
-    above: dict[str, str] = {}
     for row in table.rows:
-        above = {column: above.get(column, cell) if _is_ditto(cell) else cell for column, cell in row.cells.items()}
         source = _("line %(line)d") % {"line": row.line}
         source = f"{sheet}, {source}" if sheet else source
         if row.problem in ("quote", "cells", "json"):
@@ -190,7 +189,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             warning = _("“%(heading)s” (%(source)s) was read as a heading, not as a person.")
             parsed.warnings.append(warning % {"heading": heading, "source": source})
         elif row.cells:
-            people.append(_parse_row(above, roles, source, country))
+            people.append(_parse_row(row.cells, roles, source, country))
             parsed.warnings += _list_row_warnings(people[-1], country)
         if len(parsed.people) + len(parsed.skipped) + len(people) > MAX_PEOPLE:
             raise NotAllowedError(

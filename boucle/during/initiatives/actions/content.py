@@ -4,6 +4,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Model
 
 from boucle.during.initiatives import enums
 from boucle.during.initiatives.engine import hours, semantics
@@ -18,6 +19,19 @@ CHUNK_SIZE = 500
 def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None:
     initiative = fields.get_initiative(contribution) or Initiative(contribution=contribution)
     old_hours = initiative.hours
+    _set_fields(initiative, content)
+    initiative.save(force_insert=initiative._state.adding)
+    if initiative.hours != old_hours:
+        _rebuild_spans(initiative)
+
+
+def build_initiative(contribution: Contribution, content: dict[str, Any]) -> list[Model]:
+    initiative = Initiative(contribution=contribution)
+    _set_fields(initiative, content)
+    return [initiative, *_build_spans(initiative)]
+
+
+def _set_fields(initiative: Initiative, content: dict[str, Any]) -> None:
     for name in fields.TEXT_FIELDS:
         if name in content:
             setattr(initiative, name, text.clean_line(content[name]))
@@ -29,18 +43,18 @@ def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None
     initiative.is_full = content.get("is_full", initiative.is_full)
     initiative.photo_key = content.get("photo", initiative.photo_key)
     initiative.has_varying_hours = bool(initiative.hours) and semantics.varies_by_week(initiative.hours)
-    initiative.save(force_insert=initiative._state.adding)
-    if initiative.hours != old_hours:
-        _rebuild_spans(initiative)
 
 
 def _rebuild_spans(initiative: Initiative) -> None:
     initiative.spans.all().delete()
-    if initiative.hours:
-        spans = hours.list_week_spans(initiative.hours, _get_week_start(), initiative.contribution.territory.country)
-        OpenSpan.objects.bulk_create(
-            OpenSpan(initiative=initiative, opens=opens, closes=closes) for opens, closes in spans
-        )
+    OpenSpan.objects.bulk_create(_build_spans(initiative))
+
+
+def _build_spans(initiative: Initiative) -> list[OpenSpan]:
+    if not initiative.hours:
+        return []
+    spans = hours.list_week_spans(initiative.hours, _get_week_start(), initiative.contribution.territory.country)
+    return [OpenSpan(initiative=initiative, opens=opens, closes=closes) for opens, closes in spans]
 
 
 def _get_week_start() -> date:

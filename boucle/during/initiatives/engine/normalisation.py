@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from functools import lru_cache
 
 from opening_hours import OpeningHours, ParserError  # type: ignore[attr-defined]  # missing from the stubs
 
@@ -14,6 +15,7 @@ MAX_EXPRESSION_LENGTH = 300
 ANY_MONDAY = date(2024, 1, 1)
 
 
+@lru_cache(maxsize=512)  # the rows of an import repeat the same few hours
 def normalise(expression: str) -> str:
     """Return an expression in its stored form. Raise HoursError if it is invalid or too long.
 

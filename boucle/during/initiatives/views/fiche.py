@@ -13,6 +13,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.views.decorators.http import require_safe
 
 from boucle.commons.maps.queries import static_map
+from boucle.commons.opendata.queries import followed
 from boucle.during.initiatives import enums
 from boucle.during.initiatives.queries import fiche, fields, hours, json_ld
 from boucle.foundation.accounts.views import current_user
@@ -135,6 +136,7 @@ def _build_context(contribution: Contribution) -> dict[str, Any]:
             contribution.territory, contribution.lat, contribution.lon, contribution.title
         ),
         "history": lines,
+        "followed": followed.find_for_fiche(contribution),
         "audiences": [audience.label for audience in enums.Audience if initiative.audiences & audience],
         "shown_url": initiative.public_url.split("://", 1)[-1].rstrip("/"),
         "reviewer": fiche.get_last_reviewer(lines),

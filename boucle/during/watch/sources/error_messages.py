@@ -1,28 +1,13 @@
 """User-facing messages for source fetch errors."""
 
-from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-SERVER_ERROR = 500
+from boucle.foundation.core import http_errors
+
 ERROR_MESSAGES = {
-    "address": gettext_lazy("This is no address of a web page. Copy it from your browser, with its https://."),
     "hashtag": gettext_lazy(
         "Say on which server: paste the address of this hashtag, such as https://piaille.fr/tags/bron."
     ),
-    "inner": gettext_lazy("This address leads into the network of this server, where nothing is read."),
-    "name": gettext_lazy("No server has this name: check the address."),
-    "silence": gettext_lazy("The server does not answer."),
-    "slow": gettext_lazy("The server takes too long to answer."),
-    "heavy": gettext_lazy("The answer is too heavy to be read."),
-    "certificate": gettext_lazy("The server cannot prove who it is: its certificate is not valid."),
-    "broken": gettext_lazy("The answer was cut short."),
-    "redirections": gettext_lazy("The address leads from page to page without an end."),
-    "401": gettext_lazy("The server answers only to people who sign in."),
-    "403": gettext_lazy("The server lets no program read this address."),
-    "404": gettext_lazy("Nothing is at this address."),
-    "410": gettext_lazy("The server says that this is gone for good."),
-    "422": gettext_lazy("The server answers only to people who sign in."),
-    "429": gettext_lazy("The server asks to be left alone for a while."),
     "no source": gettext_lazy(
         "This page names no feed. Look on it for a link called RSS, Atom or feed, and paste that."
     ),
@@ -45,6 +30,6 @@ ERROR_MESSAGES = {
 
 
 def format_error(code: str) -> str:
-    if code.isdecimal() and int(code) >= SERVER_ERROR:
-        return _("The server has a problem of its own (%(code)s).") % {"code": code}
+    if code.isdecimal() or code in http_errors.MESSAGES:
+        return http_errors.format_error(code)
     return str(ERROR_MESSAGES.get(code, ERROR_MESSAGES["unexpected"])) if code else ""

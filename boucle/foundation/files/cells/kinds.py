@@ -12,6 +12,7 @@ PLACE_ALIASES: Mapping[str, str] = {
     "nursery": "creche|micro creche|halte garderie|garderie|jardin d enfants|nursery|kindergarten|day care"
     "|maison d assistantes maternelles|mam",
     "care_home": "ehpad|maison de repos|maison de retraite|residence autonomie|residence senior"
+    "|etablissement pour personnes agees"
     "|residence seniors|residence services|foyer logement|foyer d accueil|foyer de vie|foyer pour personnes agees"
     "|mr|mrs|mrpa|mas|usld|nursing home|care home|retirement home|rest home",
     "hospital": "hopital|clinique|polyclinique|centre hospitalier|chu|chr|ch|maternite|hospital|clinic|urgences",

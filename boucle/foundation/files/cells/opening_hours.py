@@ -6,6 +6,7 @@ Text without hours (`sur rendez-vous`, `tous les jours`) becomes a comment in th
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 from opening_hours import OpeningHours, ParserError  # type: ignore[attr-defined]  # missing from the stubs
 
@@ -58,6 +59,7 @@ class Rule:
         return bool(self.spans) or self.is_closed
 
 
+@lru_cache(maxsize=512)  # the rows of an import repeat the same few hours
 def parse_opening_hours(cell: str) -> ParsedCell[str]:
     """Return an OpenStreetMap expression; unparsable text becomes a comment, with `is_unclear` set."""
     value = " ".join(text.clean(cell).split())

@@ -6,11 +6,13 @@ from boucle.foundation.core import phones, text
 
 YES = frozenset("oui o yes y x vrai true 1 ok ✓ ✔ ☑ coche checked".split())
 NO = frozenset("non no n faux false 0 - ☐ ✗ ✘ aucun aucune none".split())
+REMARK = re.compile(r"(?:(?<=^oui)|(?<=^non)|(?<=^yes)|(?<=^no))\s*[(,;:–-]\s*(?<!\w-).*", re.DOTALL)
 PHONE_NUMBER = re.compile(r"\+?\(?\d[\d\s.()\u00a0\u202f-]*")
 
 
 def parse_boolean(cell: str) -> bool | None:
-    folded = text.fold(cell).strip().rstrip(".")
+    """Return the cell's yes or no, even if a remark follows it: “non (reste 12 places)”."""
+    folded = REMARK.sub("", text.fold(cell).strip()).rstrip(". !")
     return True if folded in YES else False if folded in NO else None
 
 

@@ -4,15 +4,28 @@ import io
 import os
 import zipfile
 from collections.abc import Container
+from dataclasses import replace
 from typing import BinaryIO
 
 import orjson
 
 from boucle.foundation.core.errors import gettext_noop as _
-from boucle.foundation.files.engine import delimited, encodings, geojson, json_records, layout, markup, workbooks
+from boucle.foundation.files.engine import (
+    conventions,
+    delimited,
+    encodings,
+    geojson,
+    headings,
+    json_records,
+    layout,
+    markup,
+    workbooks,
+)
 from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError
 
 MAX_FILE_BYTES = 256 * 1024 * 1024
+# JSON, XML and archives are held in memory, where each node takes many times its size in the file.
+MAX_IN_MEMORY_BYTES, MAX_NODES = 96 * 1024 * 1024, 4_000_000
 ZIP_MAGIC, OLE_MAGIC = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
 STRAY_BYTE_NOTE = _(
     "%(count)s letter of another encoding, the first on line %(line)s: read as in “%(word)s”. Check it."
@@ -28,18 +41,26 @@ MAX_LISTED_WORKSHEETS = 5
 WORKSHEET_NOTE = _("The sheet “%(sheet)s” was read. The workbook has others: %(others)s.")
 
 
-def read_table(file: BinaryIO, *, name: str = "", sheet: str = "", known: Container[str] = ()) -> Table:
+def read_table(
+    file: BinaryIO, *, name: str = "", sheet: str = "", known: Container[str] = (), has_headings: bool = True
+) -> Table:
     """Return a file's table, or raise UnreadableFileError. The file must stay open while rows are read.
 
     `sheet` defaults to the most list-like worksheet. `known` holds likely column names, normalized by
-    `normalize_header`, and helps to find the header.
+    `normalize_header`, and helps to find the header. Without `has_headings`, a lone cell is always a row.
     """
+    table = _read_any_format(file, name, sheet, known)
+    rows = headings.apply_headings(table.rows, table.notes) if has_headings and len(table.columns) > 2 else table.rows
+    return replace(table, rows=conventions.resolve_cells(rows, table.columns, table.notes))
+
+
+def _read_any_format(file: BinaryIO, name: str, sheet: str, known: Container[str]) -> Table:
     if file.seek(0, os.SEEK_END) > MAX_FILE_BYTES:
         raise UnreadableFileError("heavy", most=MAX_FILE_BYTES // 1024 // 1024)
     file.seek(0)
     head = file.read(2048)
     if head.startswith(ZIP_MAGIC) and not isinstance(file, ExtractedFile) and (extracted := _extract_single_file(file)):
-        return read_table(extracted, name=extracted.name, sheet=sheet, known=known)
+        return _read_any_format(extracted, extracted.name, sheet, known)
     if head.startswith((ZIP_MAGIC, OLE_MAGIC)):
         return _read_workbook(file, sheet, known)
     start = head.removeprefix(b"\xef\xbb\xbf").replace(b"\x00", b"").removeprefix(b"\xff\xfe").lstrip()
@@ -73,7 +94,12 @@ def _is_text_document(file: BinaryIO) -> bool:
         return False
     with zipfile.ZipFile(file) as archive:
         names = archive.namelist()
-        return "word/document.xml" in names or ("mimetype" in names and archive.read("mimetype").endswith(b".text"))
+        return "word/document.xml" in names or ("mimetype" in names and _read_mimetype(archive).endswith(b".text"))
+
+
+def _read_mimetype(archive: zipfile.ZipFile) -> bytes:
+    with archive.open("mimetype") as member:
+        return member.read(100)
 
 
 def _read_csv(file: BinaryIO, known: Container[str]) -> Table:
@@ -165,8 +191,8 @@ def _extract_single_file(file: BinaryIO) -> BinaryIO | None:
         extracted = [each for each in members if each.filename.lower().endswith(".kml")] or members
         if not members or (len(members) > 1 and extracted == members):
             return None
-        if extracted[0].file_size > MAX_FILE_BYTES:
-            raise UnreadableFileError("heavy", most=MAX_FILE_BYTES // 1024 // 1024)
+        if extracted[0].file_size > MAX_IN_MEMORY_BYTES:
+            raise UnreadableFileError("heavy", most=MAX_IN_MEMORY_BYTES // 1024 // 1024)
         try:
             content = ExtractedFile(archive.read(extracted[0]))
         except RuntimeError as error:
@@ -182,4 +208,9 @@ class ExtractedFile(io.BytesIO):
 
 
 def _decode_file(file: BinaryIO) -> str:
-    return "".join(encodings.decode_lines(file, encodings.detect(file).name)).removeprefix("\ufeff")
+    if file.seek(0, os.SEEK_END) > MAX_IN_MEMORY_BYTES:
+        raise UnreadableFileError("heavy", most=MAX_IN_MEMORY_BYTES // 1024 // 1024)
+    text = "".join(encodings.decode_lines(file, encodings.detect(file).name)).removeprefix("\ufeff")
+    if sum(map(text.count, "{[<,")) > MAX_NODES:
+        raise UnreadableFileError("memory")
+    return text

@@ -17,6 +17,9 @@ ERROR_MESSAGES = {
     "json": _("This file is cut short, or is no list of places: export it again, or save it as CSV."),
     "xml": _("This map file cannot be read: export it again as KML or GeoJSON."),
     "heavy": _("The file weighs more than %(most)s MB: cut it in several."),
+    "memory": _(
+        "This file is too large or too complex to read. Copy its table alone into a new file, or save it as CSV."
+    ),
     "sheet": _("The workbook has no sheet “%(sheet)s”. Its sheets: %(sheets)s."),
 }
 
@@ -53,11 +56,13 @@ class Row:
     """A row's non-empty cells by column name. `line` is its line number, or its position in map data.
 
     `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "empty" or "".
+    `heading` is the last heading that stands between the rows above it.
     """
 
     line: int
     cells: dict[str, str]
     problem: str = ""
+    heading: str = ""
 
 
 @dataclass(frozen=True)

@@ -4,6 +4,7 @@ Each action locks the row, checks the rules and records a transition, in one tra
 """
 
 from boucle.foundation.lifecycle.actions.archive import archive, merge, restore, undo_archive, withdraw
+from boucle.foundation.lifecycle.actions.bulk import Proposal, propose_many
 from boucle.foundation.lifecycle.actions.claim import claim, release_claim
 from boucle.foundation.lifecycle.actions.contact import (
     ContactDetails,
@@ -22,6 +23,7 @@ from boucle.foundation.lifecycle.actions.routing import set_assignee_and_deadlin
 
 __all__ = [
     "ContactDetails",
+    "Proposal",
     "ProposalResult",
     "access_contacts",
     "archive",
@@ -31,6 +33,7 @@ __all__ = [
     "log_contact_access",
     "merge",
     "propose",
+    "propose_many",
     "publish",
     "purge_contacts",
     "reject",

@@ -79,10 +79,14 @@ def build_contact(contribution: Contribution | None, purpose: Purpose) -> Contac
 
 
 def save_details(contact: Contact, details: ContactDetails) -> Contact:
+    set_details(contact, details).save()
+    return contact
+
+
+def set_details(contact: Contact, details: ContactDetails) -> Contact:
     contact.name, contact.email, contact.phone = details.name, text.clean_email(details.email), details.phone
     contact.street = details.street
     contact.keep_until = compute_retention_date(contact.contribution)
-    contact.save()
     return contact
 
 

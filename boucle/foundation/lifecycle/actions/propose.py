@@ -36,6 +36,7 @@ class ProposalOptions(TypedDict, total=False):
     origin: Origin
     source: str  # provenance, shown to the public
     source_key: str  # the row's own identifier in that source
+    licence: str
     form_key: UUID | None  # idempotency key
     is_urgent: bool
 

@@ -1,6 +1,7 @@
 """Steps shared by every verb: lock the row, check the move and record the transition."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from typing import Any
 
 from django.db import connection
 
@@ -43,34 +44,40 @@ def record_transition(
     Pass `is_first` for a contribution that was just inserted, to skip reading its history and saving it again.
     """
     last = None if is_first else queries.get_last_transition(contribution)
-    transition = Transition(
-        contribution=contribution,
-        number=last.number + 1 if last else 1,
-        verb=verb,
-        source=contribution.state if last else "",
-        target=target,
-        role=role,
-        actor=by.user,
-        at=clock.now(),
-        reason=reason,
-        note=note,
-        changed=list(changed),
-        previous_hash=last.hash if last else "",
-    )
-    transition.hash = engine.compute_hash(
-        queries.build_chain_entry(transition, str(contribution.uid)), transition.previous_hash
-    )
+    details = {"reason": reason, "note": note, "changed": list(changed)}
+    source = contribution.state if last else ""
+    transition = build_transition(contribution, last, by, verb=verb, source=source, target=target, role=role, **details)
     if not is_first:
         contribution.state = target
         contribution.save()
     transition.save(force_insert=True)
-    _enqueue_jobs(transition)
+    enqueue_jobs([transition])
     return transition
 
 
-def _enqueue_jobs(transition: Transition) -> None:
-    jobs = registry.list_jobs(transition.verb, transition.contribution.kind)
-    Delivery.objects.bulk_create(Delivery(transition=transition, job=job.name, next_at=transition.at) for job in jobs)
+def build_transition(
+    contribution: Contribution, last: Transition | None, by: rules.Principal, **fields: Any
+) -> Transition:
+    """Return the unsaved transition that follows `last` in the contribution's hash chain."""
+    transition = Transition(
+        contribution=contribution,
+        number=last.number + 1 if last else 1,
+        actor=by.user,
+        at=clock.now(),
+        previous_hash=last.hash if last else "",
+        **fields,
+    )
+    entry = queries.build_chain_entry(transition, str(contribution.uid))
+    transition.hash = engine.compute_hash(entry, transition.previous_hash)
+    return transition
+
+
+def enqueue_jobs(transitions: Iterable[Transition]) -> None:
+    Delivery.objects.bulk_create(
+        Delivery(transition=transition, job=job.name, next_at=transition.at)
+        for transition in transitions
+        for job in registry.list_jobs(transition.verb, transition.contribution.kind)
+    )
     wakeup.wake_workers()
 
 

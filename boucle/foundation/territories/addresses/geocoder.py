@@ -4,12 +4,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from boucle.foundation.territories.addresses import address_parser, house_numbers, lookups, similarity, tokens
+from boucle.foundation.territories.addresses import address_parser, house_numbers, lookups, repairs, similarity, tokens
 from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.models import Street, Territory
 from boucle.foundation.territories.queries import revision_cache
 
 GOOD_SCORE = 0.9  # the search stops at a match with this score
+EXACT_SCORE = 0.94  # below it, corrected spellings of the input are tried too
+MIN_REPAIR_GAIN = 0.03
 CONFIDENT_SCORE = 0.88
 MIN_SCORE = 0.7
 MIN_LEAD = 0.04  # a match that beats the next by this much is chosen without asking the user
@@ -102,8 +104,18 @@ def find_point(text: str, *, inside: Territory) -> tuple[float, float] | None:
 
 def geocode(text: str, *, inside: Territory | None = None, limit: int = DEFAULT_LIMIT) -> GeocodeResult:
     """Match an address, tolerating typos, abbreviations and a missing number or commune. Never raises on input."""
+    best = _match_line(text, inside, limit)
+    for line in repairs.list_repairs(text, lookups.select_known_words) if best.score < EXACT_SCORE else ():
+        repaired = _match_line(line, inside, limit)
+        if repaired.score >= max(GOOD_SCORE, best.score + MIN_REPAIR_GAIN):
+            best = repaired
+        if best.score >= EXACT_SCORE:
+            break
+    return best
+
+
+def _match_line(line: str, inside: Territory | None, limit: int) -> GeocodeResult:
     best = GeocodeResult()
-    line = text
     for attempt in range(MAX_PARSE_ATTEMPTS):
         query = address_parser.parse_address(line)
         query = replace(query, has_extra_text=query.has_extra_text or attempt > 0)

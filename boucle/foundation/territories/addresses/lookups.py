@@ -125,6 +125,14 @@ def _fetch_streets(ids: Collection[int]) -> list[StreetRow]:
     return [StreetRow(*row) for row in rows]
 
 
+def select_known_words(words: Collection[str]) -> set[str]:
+    """Return those of the words that occur in a street name."""
+    if not words:
+        return set()
+    query = f"SELECT word FROM territories_streetword WHERE word IN ({_build_placeholders(words)})"
+    return {word for (word,) in _fetch_all(query, list(words))}
+
+
 def list_similar_words(entered: Collection[str]) -> set[str]:
     """Return the indexed words that are a typo or two away from the entered ones."""
     prefixes = []

@@ -14,6 +14,7 @@ SLASH_FORMS = re.compile(r"\bs/s?\s?|\bs/", re.IGNORECASE)
 POSTAL_CODE = re.compile(r"(?<!\d)(?:(?:F|B|FR|BE)[-\s])?(\d{2}\s?\d{3}|\d{4})(?!\d)", re.IGNORECASE)
 DEPARTMENT = re.compile(r"(?<!\w)\(?(\d{2,3}|2[ab])\)?$", re.IGNORECASE)
 HINT = re.compile(r"^(?:.*,)?([^,(]+)[,(]([^,)]+)\)?$")
+TRAILING_ARTICLE = re.compile(r"^(\d{4,5} )?(\D+?)\s*\((l['’]?|le|la|les)\)$", re.IGNORECASE)  # LONDE (LA)
 OFFICIAL_CODE = re.compile(r"^(?:BE-\d{5}|\d{5}|2[AB]\d{3}|\d{9})$", re.IGNORECASE)
 MAX_INTERPRETATIONS = 6
 ORDINAL = re.compile(r"^(\d+)(?:er|e|eme|ere|nd|nde)$")
@@ -41,7 +42,7 @@ def strip_article(folded: str) -> str:
 
 def parse_place_queries(value: str) -> list[PlaceQuery]:
     """Return the possible interpretations of a place search, most likely first."""
-    line = text.clean_line(value[:MAX_INPUT_LENGTH])
+    line = TRAILING_ARTICLE.sub(r"\1\3 \2", text.clean_line(value[:MAX_INPUT_LENGTH]))
     plain, hinted = [PlaceQuery(name=fold(line))], _parse_department_queries(line)
     candidates = [*_parse_postal_queries(line), *(hinted + plain if line.endswith(")") else plain + hinted)]
     if "," in line:

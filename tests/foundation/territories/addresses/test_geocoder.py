@@ -38,6 +38,9 @@ def geocode_label(text: str, inside: Territory | None) -> str:
         ("Salle des fêtes, 4 rue du Lavoir, 2e étage", "4 Rue du Lavoir, 69003 Lyon"),
         ("10 rue gambetta lyon", "10 Rue Gambetta, 69003 Lyon"),
         ("10 rue gambetta villeurbane", "10 Rue Gambetta, 69100 Villeurbanne"),
+        ("10 rueGambetta lyon", "10 Rue Gambetta, 69003 Lyon"),
+        ("10rue GambettaVilleurbanne", "10 Rue Gambetta, 69100 Villeurbanne"),
+        ("dix re Gambetta 69003", "10 Rue Gambetta, 69003 Lyon"),
         ("10 rue gambetta", ""),  # in two communes
         ("salle des fêtes", ""),
         ("12", ""),
@@ -78,7 +81,7 @@ def test_an_address_of_elsewhere_is_not_found_here(lyon: Territory) -> None:
 def test_an_address_takes_few_queries(lyon: Territory, django_assert_max_num_queries: DjangoAssertNumQueries) -> None:
     with django_assert_max_num_queries(3):
         assert geocode_label("3 rue de la République", lyon)
-    with django_assert_max_num_queries(6):
+    with django_assert_max_num_queries(7):  # one looks for misplaced spaces
         assert geocode_label("3 rue de la Repulbique", lyon)
 
 

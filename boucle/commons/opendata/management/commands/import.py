@@ -59,7 +59,7 @@ class Command(BaseCommand):
         except rules.ImportRefusedError as error:
             raise CommandError(str(error)) from None
         (batches.start_dry_run if options["dry_run"] else batches.start_import)(run=run)
-        while batches.process_batch(run_id=run.pk, limit=200):
+        while batches.process_batch(run_id=run.pk):
             if options["verbosity"] > 1:
                 self.stderr.write(f"{run.total - imports.count_outcomes(run)['waiting']} / {run.total}")
         run.refresh_from_db(fields=["stage"])
@@ -91,7 +91,7 @@ class Command(BaseCommand):
         for note in imports.format_run_notes(run):
             self.stdout.write(note)
         for row in imports.iter_report_rows(run):
-            if row.outcome == Outcome.SKIPPED or (row.has_personal_data and row.sentence):
+            if row.sentence:
                 self.stdout.write(f"{row.number}\t{row.title}\t{row.sentence}")
         summary = ", ".join(f"{Outcome(name).label} {count}" for name, count in _count_processed(run).items())
         self.stdout.write(_("%(total)s rows: %(words)s.") % {"total": run.total, "words": summary})

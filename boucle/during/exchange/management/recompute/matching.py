@@ -11,7 +11,8 @@ from django.utils.translation import gettext as _
 from boucle.during.exchange.engine import pairing
 from boucle.during.exchange.enums import ANY_TIME_SLOT
 from boucle.foundation import files
-from boucle.foundation.core import errors
+from boucle.foundation.core import errors, text
+from boucle.foundation.files.cells import numbers
 from boucle.foundation.files.engine.layout import normalize_header
 
 HELP = "Match needs with offers at the least total cost, from two anonymous CSV files, and explain each pair."
@@ -35,15 +36,31 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 
 def run(options: dict[str, Any]) -> dict[str, Any]:
-    needs, offers = _load_rows(options["needs"], NEED_DEFAULTS), _load_rows(options["offers"], OFFER_DEFAULTS)
+    notes: list[str] = []
+    needs, offers = (
+        _load_rows(options["needs"], NEED_DEFAULTS, notes),
+        _load_rows(options["offers"], OFFER_DEFAULTS, notes),
+    )
+    if needs and offers and needs[0]["has_point"] != offers[0]["has_point"]:
+        notes.append(_("Distances are ignored, because one of the files gives no coordinates."))
+        for row in (*needs, *offers):
+            row["lat"] = row["lon"] = 0
     if not _has_themes(needs) or not _has_themes(offers):
         for row in (*needs, *offers):
             row["themes"] = ["-"]
+        notes.append(_("Themes are ignored, because one of the files gives none."))
+    notes += [
+        _("“%(id)s” has no theme, so it cannot be matched.") % row for row in (*needs, *offers) if not row["themes"]
+    ]
     themes = {
         theme: 1 << index for index, theme in enumerate(sorted({each for row in needs for each in row["themes"]}))
     }
     if len(themes) > MAX_THEMES:
         raise CommandError(_("There are more than %(most)d themes: join some.") % {"most": MAX_THEMES})
+    return {**_match(needs, offers, themes), "notes": notes}
+
+
+def _match(needs: list[dict[str, Any]], offers: list[dict[str, Any]], themes: dict[str, int]) -> dict[str, Any]:
     need_arrays = pairing.Needs(*_build_arrays(needs, themes, "moments", "trust", "waited"))
     offer_arrays = pairing.Offers(
         *_build_arrays(offers, themes, "moments", "trust", "reach", "people", "helped", "asked")
@@ -68,7 +85,8 @@ def run(options: dict[str, Any]) -> dict[str, Any]:
 
 
 def _has_themes(rows: list[dict[str, Any]]) -> bool:
-    return all(row["themes"] and max(map(len, row["themes"])) <= MAX_THEME_LENGTH for row in rows)
+    """Return whether the theme column holds themes, rather than nothing or free text."""
+    return 0 < max((len(theme) for row in rows for theme in row["themes"]), default=0) <= MAX_THEME_LENGTH
 
 
 def _build_arrays(rows: list[dict[str, Any]], themes: dict[str, int], *names: str) -> list[np.ndarray]:
@@ -77,11 +95,11 @@ def _build_arrays(rows: list[dict[str, Any]], themes: dict[str, int], *names: st
     return [
         *(np.array(column, dtype=float) for column in columns),
         np.array(bits, dtype=np.int64),
-        *(np.array([row[name] for row in rows], dtype=np.int64) for name in names),
+        *(np.array([row[name] for row in rows], dtype=float if name == "reach" else np.int64) for name in names),
     ]
 
 
-def _load_rows(path: str, defaults: dict[str, int]) -> list[dict[str, Any]]:
+def _load_rows(path: str, defaults: dict[str, int], notes: list[str]) -> list[dict[str, Any]]:
     wanted = {"id", "lat", "lon", "theme", *defaults}
     try:
         with Path(path).open("rb") as file:
@@ -90,26 +108,25 @@ def _load_rows(path: str, defaults: dict[str, int]) -> list[dict[str, Any]]:
                 column: COLUMN_ALIASES.get(normalize_header(column), normalize_header(column))
                 for column in table.columns
             }
-            return [
-                _parse_row(path, row.line, {names[column]: cell for column, cell in row.cells.items()}, defaults)
-                for row in table.rows
-            ]
+            rows = [(row.line, {names[column]: cell for column, cell in row.cells.items()}) for row in table.rows]
     except OSError as error:
         message = _("“%(path)s” cannot be read: %(reason)s.")
         raise CommandError(message % {"path": path, "reason": error.strerror}) from None
     except errors.TranslatableError as refusal:
         raise CommandError(_(refusal.message) % refusal.values) from None
+    notes += [f"{Path(path).name}: {_(note.message) % note.values}" for note in table.notes]
+    has_point = any("lat" in cells or "lon" in cells for _line, cells in rows)
+    return [_parse_row(path, line, cells, defaults, has_point=has_point) for line, cells in rows]
 
 
-def _parse_row(path: str, line: int, cells: dict[str, str], defaults: dict[str, int]) -> dict[str, Any]:
-    try:
-        return {
-            "id": cells.get("id") or str(line),
-            "lat": float(cells.get("lat", "0").replace(",", ".")),
-            "lon": float(cells.get("lon", "0").replace(",", ".")),
-            "themes": [theme.strip() for theme in cells.get("theme", "").split("|") if theme.strip()],
-            **{name: int(float(cells.get(name) or default)) for name, default in defaults.items()},
-        }
-    except ValueError:
-        message = _("“%(path)s”, line %(line)s: places and quantities are numbers. Correct them, then try again.")
-        raise CommandError(message % {"path": path, "line": line}) from None
+def _parse_row(
+    path: str, line: int, cells: dict[str, str], defaults: dict[str, int], *, has_point: bool
+) -> dict[str, Any]:
+    values: dict[str, Any] = {"lat": None if has_point else 0, "lon": None if has_point else 0, **defaults}
+    values |= {name: numbers.parse_number(cells[name]).value for name in values if name in cells}
+    for name, value in values.items():
+        if value is None or (name in defaults and name != "reach" and value != int(value)):
+            message = _("“%(path)s”, line %(line)s: “%(column)s” is missing or is not a valid number.")
+            raise CommandError(message % {"path": path, "line": line, "column": name})
+    themes = {text.fold(theme).strip() for theme in cells.get("theme", "").split("|")} - {""}
+    return {"id": cells.get("id") or str(line), "themes": sorted(themes), "has_point": has_point, **values}

@@ -82,7 +82,7 @@ def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: s
 
 def _parse_rows(file: BinaryIO, name: str) -> Iterator[tuple[int, dict[str, Any]]]:
     fields = {name: field for field, names in COLUMN_ALIASES.items() for name in names}
-    table = files.read_table(file, name=name, known=list(fields))
+    table = files.read_table(file, name=name, known=list(fields), has_headings=False)
     columns = {column: fields.get(files.normalize_header(column), "") for column in table.columns}
     for row in table.rows:
         data: dict[str, Any] = {}

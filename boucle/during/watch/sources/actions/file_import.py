@@ -50,7 +50,7 @@ def parse_file(file: BinaryIO, name: str) -> ParsedFile:
     aliases = {each: field_name for field_name, names in COLUMN_ALIASES.items() for each in names.split("|")}
     parsed = ParsedFile()
     try:
-        table = files.read_table(file, name=name, known=aliases)
+        table = files.read_table(file, name=name, known=aliases, has_headings=False)
         rows = list(islice(table.rows, MAX_ROWS + 1))
     except errors.TranslatableError as error:
         raise NotAllowedError(_(error.message) % error.values) from error

@@ -1,0 +1,129 @@
+"""Create or revise the fiches of an import's valid rows."""
+
+import hashlib
+from collections.abc import Collection
+from dataclasses import dataclass, replace
+from typing import Any
+
+import orjson
+from django.core.exceptions import ValidationError
+from django.core.validators import validate_email
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata.actions.matching import FicheMatcher
+from boucle.commons.opendata.engine.drafts import Draft
+from boucle.commons.opendata.enums import Outcome, Stage
+from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.enums import Origin, State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.models import Territory
+
+Content = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class RowResult:
+    outcome: Outcome
+    message: str = ""
+    title: str = ""
+    contribution: Contribution | None = None
+
+
+class FicheWriter:
+    """Saves a batch of rows. With `is_bulk`, new fiches exist only after `flush`. A dry run writes none."""
+
+    def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
+        self.run, self.is_dry_run = run, run.stage == Stage.DRY_RUNNING
+        self.matcher = FicheMatcher(run, drafts)
+        self.by = lifecycle_rules.Principal(user=run.user, is_system=True)
+        self.is_bulk = registry.get_kind(run.kind).build is not None
+        self.pending: list[lifecycle_actions.Proposal] = []
+
+    def save(
+        self, row: ImportRow, draft: Draft, content: Content, place: Territory, notes: str, *, publishes: bool
+    ) -> RowResult:
+        digest = hashlib.sha256(orjson.dumps(content)).hexdigest()
+        if fiche := self.matcher.find(draft, content):
+            result = self._update(fiche, content, draft, digest, publishes=publishes)
+        else:
+            created = None if self.is_dry_run else self._create(draft, content, place, publishes=publishes)
+            result = RowResult(Outcome.IMPORTED, "", content["title"], created)
+        row.digest = "" if self.is_dry_run or result.outcome == Outcome.SKIPPED else digest
+        return replace(result, message=notes) if result.outcome in (Outcome.IMPORTED, Outcome.REVISED) else result
+
+    def flush(self) -> None:
+        lifecycle_actions.propose_many(proposals=self.pending, publisher=self.by)
+
+    def _create(self, draft: Draft, content: Content, place: Territory, *, publishes: bool) -> Contribution:
+        fields: dict[str, Any] = {
+            "kind": self.run.kind,
+            "territory": place,
+            "situation": self.run.situation,
+            "origin": Origin.IMPORT,
+            "source": self.matcher.get_source(draft),
+            "source_key": self.matcher.choose_key(draft),
+            "licence": self.run.licence,
+        }
+        contact = _build_contact(draft.contact)
+        if self.is_bulk:
+            self.pending.append(lifecycle_actions.Proposal(Contribution(**fields), content, contact, publishes))
+            return self.pending[-1].contribution
+        with transaction.atomic():
+            new = lifecycle_actions.propose(content=content, by=lifecycle_rules.SYSTEM, contact=contact, **fields)
+            return (
+                lifecycle_actions.publish(contribution=new.contribution, by=self.by) if publishes else new.contribution
+            )
+
+    @transaction.atomic
+    def _update(
+        self, fiche: Contribution, content: Content, draft: Draft, digest: str, *, publishes: bool
+    ) -> RowResult:
+        """Revise an already imported fiche if its row has changed."""
+        title = content["title"]
+        if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
+            message = _("Already there, and now: %(state)s.") % {"state": fiche.get_state_display().lower()}
+            return RowResult(Outcome.KNOWN, message, title, fiche)
+        if _is_unchanged(fiche, content, digest):
+            is_released = publishes and self.run.publishes_personal_data and not self.is_dry_run
+            if is_released and fiche.state == State.PROPOSED:  # an earlier import left it for moderation
+                fiche = lifecycle_actions.publish(contribution=fiche, by=self.by)
+            return RowResult(Outcome.KNOWN, "", title, fiche)
+        if self.run.user is None:
+            message = _("Changed since the last import: only a coordinator corrects it.")
+            return RowResult(Outcome.SKIPPED, message, title, fiche)
+        if not self.is_dry_run:
+            by = lifecycle_rules.Principal(user=self.run.user)
+            fiche = lifecycle_actions.revise(contribution=fiche, content=content, by=by)
+            if fiche.source_key not in ("", draft.key) and not draft.has_identifier:  # its title or place changed
+                Contribution.objects.filter(pk=fiche.pk).update(source_key=self.matcher.choose_key(draft))
+            if publishes:
+                fiche = lifecycle_actions.publish(contribution=fiche, by=by)
+        return RowResult(Outcome.REVISED, "", title, fiche)
+
+
+def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:
+    """Return whether the row is as it was last imported, so that later edits on the site are not undone."""
+    revisions = sorted(fiche.revisions.all(), key=lambda revision: revision.number)
+    matches = [all(each.content.get(name) == value for name, value in content.items()) for each in revisions]
+    if matches[-1]:
+        return True
+    last = ImportRow.objects.filter(contribution=fiche).exclude(digest="").order_by("-pk").values_list("digest").first()
+    return last == (digest,) if last else any(matches)
+
+
+def _build_contact(given: dict[str, str]) -> lifecycle_actions.ContactDetails:
+    email = given.get("email", "")
+    try:
+        validate_email(email)
+    except ValidationError:
+        email = ""
+    return lifecycle_actions.ContactDetails(
+        name=given.get("name", "")[:80],
+        email=email,
+        phone=given.get("phone", "")[:30],
+        street=given.get("street", "")[:200],
+    )

@@ -1,0 +1,140 @@
+"""Download a partner's file by URL, and import it again on a schedule. A failed download changes no fiche."""
+
+import hashlib
+import io
+import logging
+from http import HTTPStatus
+from pathlib import PurePosixPath
+from typing import Any
+from urllib.parse import unquote, urlsplit
+
+from django.conf import settings
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata import rules
+from boucle.commons.opendata.actions import runs
+from boucle.commons.opendata.enums import Stage
+from boucle.commons.opendata.models import FollowedFile, ImportRun
+from boucle.commons.opendata.queries import followed as followed_queries
+from boucle.foundation.core import background, clock, http_client, http_errors
+from boucle.foundation.lifecycle.enums import Origin, State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories import queries as territories_queries
+
+MAX_BYTES, TIMEOUT_SECONDS = 50 * 1024 * 1024, 60
+THREAD_NAME = "followed files"
+logger = logging.getLogger(__name__)
+
+
+def create_run_from_url(*, url: str, sheet: str = "", **options: Any) -> ImportRun:
+    """Download a file into a run, which takes the options of `create_run`. Raise ImportRefusedError if that fails."""
+    followed = FollowedFile(url=http_client.normalize_url(url), sheet=sheet, tried_at=clock.now())
+    content = _download(followed) or b""
+    with transaction.atomic():
+        followed.save()
+        return _create_run(followed, content, **options)
+
+
+def _download(followed: FollowedFile) -> bytes | None:
+    """Return the content, or None if it has not changed. Set the file's validators without saving them."""
+    conditions = {"If-None-Match": followed.etag, "If-Modified-Since": followed.last_modified}
+    try:
+        response = http_client.fetch(
+            followed.url,
+            user_agent=f"Boucle (+{settings.ORIGIN})",
+            headers={name: value for name, value in conditions.items() if value},
+            timeout=TIMEOUT_SECONDS,
+            max_bytes=MAX_BYTES,
+        )
+    except http_client.FetchError as error:
+        raise rules.ImportRefusedError(http_errors.format_error(error.reason)) from error
+    if response.status not in (HTTPStatus.OK, HTTPStatus.NOT_MODIFIED):
+        raise rules.ImportRefusedError(http_errors.format_error(str(response.status)))
+    followed.checked_at, followed.error = clock.now(), ""
+    if response.status == HTTPStatus.NOT_MODIFIED:
+        return None
+    previous, followed.digest = followed.digest, hashlib.sha256(response.content).hexdigest()
+    followed.etag = response.headers.get("etag", "")[:300]
+    followed.last_modified = response.headers.get("last-modified", "")[:100]
+    return None if followed.digest == previous else response.content
+
+
+def _create_run(followed: FollowedFile, content: bytes, **options: Any) -> ImportRun:
+    parts = urlsplit(followed.url)
+    name = PurePosixPath(unquote(parts.path)).name or parts.netloc
+    run = runs.create_run(file=io.BytesIO(content), name=name, sheet=followed.sheet, **options)
+    run.followed = followed
+    run.save(update_fields=["followed"])
+    return run
+
+
+def set_interval(*, followed: FollowedFile, hours: int) -> None:
+    FollowedFile.objects.filter(pk=followed.pk).update(hours=hours)
+
+
+def start_refresh_thread() -> int:
+    """Refresh the files that are due in a background thread, because a download may take a minute."""
+    if background.is_running(THREAD_NAME) or not (due := followed_queries.list_due()):
+        return 0
+    background.start(THREAD_NAME, refresh_due_files)
+    return len(due)
+
+
+def refresh_due_files() -> None:
+    with translation.override(settings.LANGUAGE_CODE):
+        for followed in followed_queries.list_due():
+            rows = FollowedFile.objects.filter(pk=followed.pk)
+            if not rows.filter(tried_at=followed.tried_at).update(tried_at=clock.now()):
+                continue  # another worker has taken it
+            try:
+                _refresh(followed)
+            except rules.ImportRefusedError as error:
+                rows.update(error=str(error)[:500])
+            except Exception:  # one partner's file must not stop the others
+                logger.exception("a followed file could not be imported")
+                rows.update(error=_("The file could not be imported. It will be tried again."))
+
+
+def _refresh(followed: FollowedFile) -> None:
+    last = followed.last_run
+    assert last is not None, "only a file that was imported once is due"
+    if not rules.can_import(last.user, last.territory):
+        raise rules.ImportRefusedError(_("The person who added this file no longer coordinates here: add it again."))
+    content = _download(followed)
+    # Nobody previews these rows, so those with personal details always go to the referents.
+    choices = runs.ImportChoices(
+        columns=last.ordered_mapping,
+        **{
+            name: getattr(last, name)
+            for name in ("themes", "places", "default_theme", "source", "licence", "publishes")
+        },
+    )
+    options = {name: getattr(last, name) for name in ("territory", "situation", "kind", "user")}
+    with transaction.atomic():
+        if content is not None:
+            run = _create_run(followed, content, choices=choices, **options)
+            ImportRun.objects.filter(pk=run.pk).update(stage=Stage.WAITING)
+        followed.save(update_fields=["etag", "last_modified", "digest", "checked_at", "error"])
+
+
+def record_import(*, run: ImportRun) -> None:
+    """After a followed file's import, flag the fiches whose row has left it, and make their review due."""
+    if run.followed is None:
+        return
+    followed, matched = run.followed, run.rows.exclude(contribution=None).values("contribution")
+    fiches = Contribution.objects.filter(source=run.source, origin=Origin.IMPORT, state=State.PUBLISHED)
+    fiches = fiches.filter(territories_queries.match_within([run.territory_id], "territory"))
+    gone = fiches.exclude(pk__in=matched) if followed.last_run_id else fiches.none()
+    gone.exclude(pk__in=followed.vanished.values("pk")).update(review_on=clock.today())
+    followed.vanished.set(gone.values_list("pk", flat=True))
+    followed.last_run = run
+    followed.save(update_fields=["last_run"])
+    followed.runs.filter(pk__lt=run.pk).delete()
+    territories_actions.bump_revision(territory_id=run.territory_id)
+
+
+def purge_unused() -> int:
+    return FollowedFile.objects.filter(runs=None).delete()[0]

@@ -1,0 +1,73 @@
+"""Complete a column mapping from the words of the remaining headers, and from what the cells contain."""
+
+import re
+from collections.abc import Callable, Collection, Mapping, Sequence
+
+from boucle.commons.opendata.engine import synonyms
+from boucle.foundation import files
+from boucle.foundation.core import text
+
+Rows = Sequence[Mapping[str, str]]
+MIN_SHARE = 0.7  # of a column's filled cells
+MIN_DESCRIPTION_WORDS = 7
+# Without a header that says so, a phone number or an email address is not known to be public.
+CONTENT_PATTERNS = {
+    "contact_email": re.compile(r"^\S+@\S+\.\w+$"),
+    "contact_phone": re.compile(r"^(?:\+|0)(?:[\s./()-]*\d){8,12}$"),
+    "public_url": re.compile(r"^(?:https?://|www\.)\S+$"),
+    "postal_code": re.compile(r"^\d{5}$"),
+    "address": re.compile(rf"^\d+\w{{0,3}},? (?:\w+ )?{synonyms.STREET.pattern}|^{synonyms.STREET.pattern}.*\d"),
+}
+
+
+def complete_mapping(
+    mapping: Mapping[str, str], columns: Sequence[str], rows: Rows, targets: Collection[str]
+) -> dict[str, str]:
+    guessed = dict(mapping)
+    cells = {column: [row[column] for row in rows if row.get(column)] for column in columns}
+    headers = {column: files.normalize_header(column) for column in columns}
+    guessed |= dict.fromkeys(_find_house_numbers(headers, cells), "address")
+    private = {column for column in columns if synonyms.PERSON_WORDS & set(headers[column].split())}
+    unknown = []
+    for column in [each for each in columns if each not in guessed and each not in private and cells[each]]:
+        target = next((each for each, words in synonyms.HEADER_PATTERNS.items() if words.search(headers[column])), None)
+        if target is None:
+            unknown.append(column)
+        elif target in targets and (target == synonyms.DETAILS or target not in guessed.values()):
+            guessed[column] = target
+    for target, fits in _list_content_tests():
+        column = next((each for each in unknown if each not in guessed and fits(cells[each])), "")
+        if column and target in targets and target not in guessed.values():
+            guessed[column] = target
+    if "ends_on" in guessed.values() and "starts_on" not in guessed.values():
+        guessed |= {column: "starts_on" for column, target in guessed.items() if target == synonyms.DATES}
+    return {column: guessed[column] for column in columns if column in guessed}
+
+
+def _list_content_tests() -> list[tuple[str, Callable[[Sequence[str]], bool]]]:
+    def match(pattern: re.Pattern[str]) -> Callable[[Sequence[str]], bool]:
+        return lambda cells: sum(bool(pattern.search(text.fold(cell))) for cell in cells) >= MIN_SHARE * len(cells)
+
+    def is_title(cells: Sequence[str]) -> bool:
+        return len(set(cells)) >= MIN_SHARE * len(cells) and match(re.compile(r"^[^@]*[a-z]{3}[^@]*$"))(cells)
+
+    def is_description(cells: Sequence[str]) -> bool:
+        return sum(len(cell.split()) for cell in cells) >= MIN_DESCRIPTION_WORDS * len(cells)
+
+    by_pattern = [(target, match(pattern)) for target, pattern in CONTENT_PATTERNS.items()]
+    return [*by_pattern, ("text", is_description), ("title", is_title)]
+
+
+def _find_house_numbers(headers: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> list[str]:
+    """Return the column of house numbers and the street columns beside it. A column that counts the rows is not one."""
+    columns = list(headers)
+    streets = [column for column in columns if synonyms.STREET_HEADER.fullmatch(headers[column])]
+    if not streets or any(re.search(r"^\d|\d$", cell) for column in streets for cell in cells[column][:3]):
+        return []
+    for index, column in enumerate(columns):
+        found = synonyms.HOUSE_NUMBER_HEADER.fullmatch(re.sub(r" \d+$", "", headers[column]))
+        is_beside = bool(set(columns[max(0, index - 1) : index + 2]) & set(streets))
+        is_counter = index == 0 and list(cells[column]) == [str(each + 1) for each in range(len(cells[column]))]
+        if found and (found["street"] or (is_beside and not is_counter)):
+            return [column, *streets]
+    return []

@@ -1,0 +1,62 @@
+"""Name the source of an import. Rows are matched only to fiches of their source, so a file name is not enough."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from itertools import count
+
+from boucle.commons.opendata.engine.drafts import Draft
+from boucle.commons.opendata.models import ImportRun
+from boucle.foundation.core import text
+from boucle.foundation.lifecycle.enums import Origin
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.engine import names
+
+SAMPLE_ROWS = 500  # rows compared to recognise a list
+MAX_EARLIER_RUNS = 50
+
+
+def guess_source(run: ImportRun, name: str, drafts: Collection[Draft]) -> str:
+    """Return the source of an earlier version of this list. Otherwise return `name`, numbered if it is in use."""
+    if earlier := _find_earlier_source(run, name, [draft for draft in drafts if not draft.source]):
+        return earlier
+    used = Contribution.objects.exclude(source="")
+    candidates = (f"{name[:190]} ({number})" if number > 1 else name for number in count(1))
+    return next(each for each in candidates if not used.filter(source=each).exists())
+
+
+def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -> str:
+    """Return the source that shares the most rows with the file, if that is at least half of the shorter list."""
+    runs = ImportRun.objects.filter(territory=run.territory, kind=run.kind).exclude(pk=run.pk).order_by("-pk")
+    sources = {name, *runs.values_list("source", flat=True)[:MAX_EARLIER_RUNS]}
+    fiches = Contribution.objects.filter(source__in=sources, origin=Origin.IMPORT).exclude(source="")
+    fiches = fiches.filter(territories_queries.match_within([run.territory_id], "territory"))
+    by_title: dict[str, list[Draft]] = defaultdict(list)
+    for draft in drafts:
+        by_title[draft.data["title"]].append(draft)
+    shared: dict[str, set[str]] = defaultdict(set)
+    columns = ("source", "title", "territory__name", "address", "text")
+    for source, title, *details in fiches.filter(title__in=by_title).values_list(*columns)[: 20 * SAMPLE_ROWS]:
+        shared[source] |= {draft.key for draft in by_title[title] if _may_be_same(draft, *details)}
+    by_key = {draft.key: draft for draft in drafts if draft.has_identifier}
+    keyed = fiches.filter(source_key__in=by_key).exclude(source_key="")
+    for source, key, address, description in keyed.values_list("source", "source_key", "address", "text"):
+        data = by_key[key].data
+        if by_key[key].has_stable_identifier or (description, address) == (data["text"], data.get("address", "")):
+            shared[source] |= {key} if source == name else set()  # its title was corrected
+    for source in sorted(shared, key=lambda each: (-len(shared[each]), each != name)):
+        size = fiches.filter(source=source)[:SAMPLE_ROWS].count()
+        if shared[source] and 2 * len(shared[source]) >= min(len(drafts), size):
+            return source
+    return ""
+
+
+def _may_be_same(draft: Draft, commune: str, address: str, description: str) -> bool:
+    """Return whether a row and a fiche with the same title agree on the commune, and on the address or description."""
+    is_same_commune = (
+        not draft.commune
+        or draft.commune.isdecimal()
+        or set(names.fold(commune).split()) <= set(names.fold(draft.commune).split())
+    )
+    own_address = text.fold(draft.data.get("address", ""))
+    return is_same_commune and (own_address in text.fold(address) or not address or description == draft.data["text"])

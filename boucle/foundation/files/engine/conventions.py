@@ -1,0 +1,87 @@
+"""Resolve the cells that cannot be read alone: ditto marks, month-first dates and Lambert coordinates."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, islice
+
+from boucle.foundation.core import text
+from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.cells import numbers
+from boucle.foundation.files.engine import lambert
+from boucle.foundation.files.engine.table import Note, Row
+
+DITTO_MARKS = frozenset(
+    {"idem", "idem.", "id.", "ditto", '"', "''", "〃", "”", "»", "id", "même adresse", "meme adresse", "idem ci-dessus"}
+)
+DATE = re.compile(r"(\d{1,2})([/-])(\d{1,2})(\2(?:\d{4}|\d{2})(?:,? .{0,14})?)")
+DATE_SAMPLE_ROWS = 2000
+EAST_WORDS, NORTH_WORDS = frozenset({"x", "lon", "long", "lng", "longitude"}), frozenset({"y", "lat", "latitude"})
+DITTO_NOTE = _("Line %(line)s and any like it: “%(mark)s” is read as the cell above.")
+MONTH_FIRST_NOTE = _("Dates are read with the month first, as “%(cell)s” on line %(line)s shows.")
+MIXED_DATES_NOTE = _("Line %(line)s: “%(cell)s” puts day and month in another order than the rest. Check the dates.")
+LAMBERT_NOTE = _("Coordinates in %(system)s are converted to latitude and longitude.")
+
+
+def resolve_cells(rows: Iterable[Row], columns: Sequence[str], notes: list[Note]) -> Iterator[Row]:
+    return _convert_lambert(_put_day_first(_repeat_above(rows, notes), notes), columns, notes)
+
+
+def _add_once(notes: list[Note], note: Note) -> None:
+    if all(each.code != note.code for each in notes):
+        notes.append(note)
+
+
+def _repeat_above(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
+    above: dict[str, str] = {}
+    for row in rows:
+        for column, cell in row.cells.items():
+            if len(cell) < 15 and cell.lower() in DITTO_MARKS and column in above:
+                row.cells[column] = above[column]
+                _add_once(notes, Note("ditto", DITTO_NOTE, {"line": row.line, "mark": cell}))
+        above = dict(row.cells)
+        yield row
+
+
+def _list_dates(row: Row) -> list[tuple[str, re.Match[str]]]:
+    cells = row.cells.items()
+    return [(column, found) for column, cell in cells if cell[:1].isdigit() and (found := DATE.fullmatch(cell))]
+
+
+def _put_day_first(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
+    """Rewrite the dates of month-first columns. A column without a clue follows the other columns."""
+    rest = iter(rows)
+    sample = list(islice(rest, DATE_SAMPLE_ROWS))
+    day_first = set()
+    month_first: dict[str, dict[str, object]] = {}
+    for row in sample:
+        for column, found in _list_dates(row):
+            if int(found[1]) > 12 >= int(found[3]):
+                day_first.add(column)
+            elif int(found[1]) <= 12 < int(found[3]) <= 31:
+                month_first.setdefault(column, {"cell": found[0], "line": row.line})
+    swapped = [column for column in month_first if column not in day_first]
+    if swapped:
+        notes.append(Note("month first", MONTH_FIRST_NOTE, month_first[swapped[0]]))
+    for row in chain(sample, rest):
+        for column, found in _list_dates(row):
+            is_swapped = column in swapped or (bool(swapped) and not day_first)
+            day, month = (found[3], found[1]) if is_swapped else (found[1], found[3])
+            if int(day) <= 12 < int(month) <= 31:
+                _add_once(notes, Note("mixed dates", MIXED_DATES_NOTE, {"cell": found[0], "line": row.line}))
+            elif is_swapped:
+                row.cells[column] = f"{day}{found[2]}{month}{found[4]}"
+        yield row
+
+
+def _convert_lambert(rows: Iterable[Row], columns: Sequence[str], notes: list[Note]) -> Iterator[Row]:
+    east, north = (
+        [each for each in columns if words & set(text.tokenize(each))] for words in (EAST_WORDS, NORTH_WORDS)
+    )
+    for row in rows:
+        for x_column, y_column in zip(east, north, strict=False):
+            x, y = (numbers.parse_number(row.cells.get(column, "")).value or 0 for column in (x_column, y_column))
+            if projection := lambert.find_projection(x, y):
+                lat, lon = lambert.to_wgs84(projection, x, y)
+                row.cells.update({x_column: f"{lon:.6f}", y_column: f"{lat:.6f}"})
+                _add_once(notes, Note("lambert", LAMBERT_NOTE, {"system": projection.name}))
+        yield row

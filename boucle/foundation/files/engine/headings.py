@@ -1,0 +1,40 @@
+"""Recognise the headings that stand between the rows of a list."""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import chain, islice, pairwise
+
+from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.engine.table import Note, Row
+
+SAMPLE_ROWS = 60
+HEADING_MARKS = "-=*_—–>:"
+HEADING_NOTE = _("Line %(line)s is read as a heading, not as a row: “%(said)s”.")
+
+
+def apply_headings(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
+    """Remove the headings that stand between rows, and give each row the heading above it.
+
+    A lone cell above a fuller row is a heading if it is written like one, or if the list starts with one and has more.
+    """
+    rest = iter(rows)
+    sample = list(islice(rest, SAMPLE_ROWS))
+    lone = [row for row, below in pairwise(sample) if _is_lone_cell(row, below)]
+    is_sectioned = len(lone) > 1 and lone[0] is sample[0] and len(lone) == sum(len(row.cells) == 1 for row in sample)
+    heading = ""
+    for row, below in pairwise(chain(sample, rest, [Row(0, {})])):
+        if _is_lone_cell(row, below) and (is_sectioned or _is_styled_as_heading(row, below)):
+            heading = next(iter(row.cells.values())).strip(HEADING_MARKS + " \u00a0")
+            notes.append(Note("heading", HEADING_NOTE, {"line": row.line, "said": heading[:80]}))
+        else:
+            yield replace(row, heading=heading) if heading else row
+
+
+def _is_lone_cell(row: Row, below: Row) -> bool:
+    return len(row.cells) == 1 and len(below.cells) > 1 and not row.problem
+
+
+def _is_styled_as_heading(row: Row, below: Row) -> bool:
+    [(column, cell)] = row.cells.items()
+    has_marks = cell.endswith(":") or (cell[0] in HEADING_MARKS and cell[1:2] == cell[0])
+    return has_marks or (cell.isupper() and not below.cells.get(column, "").isupper())

@@ -1,0 +1,166 @@
+"""A script that reads a workbook on standard input, and prints one worksheet as JSON lines.
+
+The reader allocates every cell between the first and the last, and aborts when memory runs out. So it runs in its
+own process, under a memory limit. The script imports nothing from Boucle, so that it starts quickly.
+"""
+
+import contextlib
+import datetime
+import io
+import json
+import re
+import resource
+import sys
+import zipfile
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import Any
+
+import python_calamine as calamine
+
+MAX_MEMORY_BYTES, MAX_OUTPUT_CHARACTERS = 768 << 20, 128 << 20
+MAX_AREA = 2_000_000  # cells; beyond it, the empty rows and columns of an xlsx worksheet are removed first
+SAMPLE_ROWS = 200
+WORKSHEET = re.compile(r"xl/worksheets/[^/]+\.xml")
+FILLED_CELL = re.compile(rb'<c [^>]*?\br="([A-Z]{1,3})(\d{1,7})"[^>]*(?<!/)>')
+CELL = re.compile(rb'(<c [^>]*?\br="|<mergeCell ref="|(?<=\d):)([A-Z]{1,3})(\d{1,7})(?=:[A-Z]+\d+"|")')
+EMPTY_ELEMENT = re.compile(rb"<c [^>]*/>|<dimension [^>]*/>")
+ROW_NUMBER = re.compile(rb'(<row [^>]*?\br=")(\d{1,7})"')
+
+
+def main() -> None:
+    with contextlib.suppress(ValueError, OSError):  # a lower limit is already in force, or the system has none
+        resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    written = 0
+    for record in read_workbook(sys.stdin.buffer.read(), wanted=json.loads(sys.argv[1])):
+        written += sys.stdout.write(json.dumps(record) + "\n")
+        if written > MAX_OUTPUT_CHARACTERS:
+            raise MemoryError
+
+
+def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
+    """Yield a header, which names the worksheet or an error, then a [line number, cells] pair per non-empty row."""
+    try:
+        content, line_numbers = _compact_xlsx(content)
+        workbook = calamine.load_workbook(io.BytesIO(content))
+        header = _choose_worksheet(workbook, wanted)
+        sheet = None if "error" in header else workbook.get_sheet_by_name(header["name"])
+    except calamine.PasswordError:
+        header, sheet = {"error": "password"}, None
+    except (calamine.CalamineError, OSError, ValueError, zipfile.BadZipFile):
+        header, sheet = {"error": "damaged"}, None
+    yield header
+    for index, cells in _iter_lines(sheet) if sheet else ():
+        yield [line_numbers[index] if index < len(line_numbers) else index + 1, cells]
+
+
+def _compact_xlsx(content: bytes) -> tuple[bytes, list[int]]:
+    """Remove the empty rows and columns of a sparse xlsx file. Also return each remaining row's former number."""
+    if not zipfile.is_zipfile(io.BytesIO(content)):
+        return content, []
+    archive = zipfile.ZipFile(io.BytesIO(content))
+    rows, columns, count = set(), set(), 0
+    for name in filter(WORKSHEET.fullmatch, archive.namelist()):
+        for cell in FILLED_CELL.finditer(archive.read(name)):
+            columns.add(_to_column_index(cell[1]))
+            rows.add(int(cell[2]))
+            count += 1
+    if max(rows, default=0) * max(columns, default=0) <= max(MAX_AREA, 4 * count):
+        return content, []
+    # The row and column after each filled one stay, because gaps and merged cells have a meaning.
+    kept_rows, kept_columns = (sorted({1, *used, *(each + 1 for each in used)}) for used in (rows, columns))
+    result = io.BytesIO()
+    with zipfile.ZipFile(result, "w") as compacted:
+        for name in archive.namelist():
+            data = archive.read(name)
+            compacted.writestr(name, _renumber(data, kept_rows, kept_columns) if WORKSHEET.fullmatch(name) else data)
+    return result.getvalue(), kept_rows
+
+
+def _renumber(xml: bytes, rows: Sequence[int], columns: Sequence[int]) -> bytes:
+    def replace_cell(found: re.Match[bytes]) -> bytes:
+        column = _to_column_name(bisect_right(columns, _to_column_index(found[2])))
+        return b"%s%s%d" % (found[1], column, bisect_right(rows, int(found[3])))
+
+    xml = CELL.sub(replace_cell, EMPTY_ELEMENT.sub(b"", xml))
+    return ROW_NUMBER.sub(lambda found: b'%s%d"' % (found[1], bisect_right(rows, int(found[2]))), xml)
+
+
+def _to_column_index(name: bytes) -> int:
+    return sum((letter - 64) * 26**place for place, letter in enumerate(reversed(name)))
+
+
+def _to_column_name(index: int) -> bytes:
+    return _to_column_name((index - 1) // 26) + bytes([65 + (index - 1) % 26]) if index else b""
+
+
+def _choose_worksheet(workbook: calamine.CalamineWorkbook, wanted: str) -> dict[str, Any]:
+    hidden = {sheet.name for sheet in workbook.sheets_metadata if sheet.visible != calamine.SheetVisibleEnum.Visible}
+    names = [sheet.name for sheet in workbook.sheets_metadata if sheet.typ == calamine.SheetTypeEnum.WorkSheet]
+    if wanted:
+        matching = [name for name in names if name.casefold() == wanted.strip().casefold()]
+        if not matching:
+            return {"error": "sheet", "values": {"sheet": wanted, "sheets": ", ".join(names)}}
+        return {"name": matching[0], "others": names}
+    scores = {name: _score_worksheet(workbook.get_sheet_by_name(name)) for name in names}
+    filled = [name for name in names if scores[name]]
+    if not filled:
+        return {"error": "empty"}
+    return {"name": max(filled, key=lambda name: (name not in hidden, scores[name])), "others": filled}
+
+
+def _score_worksheet(sheet: calamine.CalamineSheet) -> int:
+    """Score how much a worksheet looks like a list. Many rows with the same number of text cells score highest."""
+    counts = [sum(isinstance(cell, str) and bool(cell.strip()) for cell in row) for row in _sample_rows(sheet)]
+    usual = max(counts, key=lambda count: (count > 1, counts.count(count), count), default=0)
+    regular_rows = sum(count >= max(1, usual - 1) for count in counts)
+    return regular_rows * min(usual, 8) * (2 if sheet.height > SAMPLE_ROWS else 1)
+
+
+def _sample_rows(sheet: calamine.CalamineSheet) -> Sequence[list[Any]]:
+    return list(islice(sheet.iter_rows(), SAMPLE_ROWS)) if sheet.height else []
+
+
+def _iter_lines(sheet: calamine.CalamineSheet) -> Iterator[tuple[int, list[str]]]:
+    """Yield the non-empty rows with their index. A cell that is merged downwards is repeated on each of its rows."""
+    if not sheet.height:
+        return
+    left = (sheet.start or (0, 0))[1]  # the reader skips empty columns on the left, but not empty rows at the top
+    merged = {
+        (first[0], first[1] - left): last[0] for first, last in sheet.merged_cell_ranges or () if last[0] > first[0]
+    }
+    repeated: dict[int, tuple[int, str]] = {}  # column → last row, value
+    for index, row in enumerate(sheet.iter_rows()):
+        cells = [_format_cell(cell) for cell in row]
+        is_empty = not any(cells)
+        for column, cell in enumerate(cells if merged else ()):
+            if (index, column) in merged:
+                repeated[column] = merged[index, column], cell
+            elif not cell and index <= repeated.get(column, (-1, ""))[0]:
+                cells[column] = repeated[column][1]
+        if not is_empty:
+            yield index, cells
+
+
+def _format_cell(value: Any) -> str:
+    if isinstance(value, str):
+        return value.strip()
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if isinstance(value, float):
+        return str(int(value)) if value.is_integer() and abs(value) < 1e15 else repr(round(value, 12))
+    if isinstance(value, datetime.datetime):
+        is_day = value.time() == datetime.time()
+        return value.date().isoformat() if is_day else value.isoformat(" ", "minutes")
+    if isinstance(value, datetime.time):
+        return value.isoformat("minutes")
+    if isinstance(value, datetime.timedelta):
+        minutes = round(value.total_seconds() / 60)
+        return f"{minutes // 60}:{minutes % 60:02}"
+    return "" if value is None else str(value)
+
+
+if __name__ == "__main__":
+    main()

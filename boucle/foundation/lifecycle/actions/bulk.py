@@ -1,0 +1,108 @@
+"""Create many contributions with a few statements. The result is the same as `propose`, then `publish`, for each."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.db import models, transaction
+
+from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle import queries, registry, rules
+from boucle.foundation.lifecycle.actions import contact as lifecycle_contact
+from boucle.foundation.lifecycle.actions import content as lifecycle_content
+from boucle.foundation.lifecycle.actions import decide, record, routing
+from boucle.foundation.lifecycle.actions.contact import ContactDetails
+from boucle.foundation.lifecycle.enums import Purpose, Role, State, Verb
+from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
+from boucle.foundation.situations.enums import Nature
+
+ASSIGNMENT_FIELDS = ("asked_territory_id", "asked_theme_id", "asked_at", "due_at")
+
+
+@dataclass(frozen=True)
+class Proposal:
+    """An unsaved contribution, which has its kind, territory, situation and origin, with what to save in it."""
+
+    contribution: Contribution
+    content: dict[str, Any]
+    contact: ContactDetails
+    is_published: bool
+
+
+@transaction.atomic
+def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -> None:
+    """Save proposals made by the system. Raise NotAllowedError or IntegrityError, and save none, if one is refused."""
+    assigned: dict[tuple[int, int | None], Contribution] = {}
+    themes: dict[str, Any] = {}
+    for each in proposals:
+        _prepare(each, assigned, themes)
+    histories = [_build_history(each, publisher) for each in proposals]
+    contributions = [each.contribution for each in proposals]
+    _replace_taken_references(contributions)
+    Contribution.objects.bulk_create(contributions)
+    by_model: dict[type[models.Model], list[models.Model]] = defaultdict(list)
+    for proposal, history in zip(proposals, histories, strict=True):
+        for row in (*_build_dependents(proposal), *history):
+            by_model[type(row)].append(row)
+    for model, rows in by_model.items():
+        model._default_manager.bulk_create(rows)
+    record.enqueue_jobs(transition for history in histories for transition in history)
+
+
+def _prepare(proposal: Proposal, assigned: dict[tuple[int, int | None], Contribution], themes: dict[str, Any]) -> None:
+    """Set the contribution's fields. The two dictionaries save looking up each theme and its moderators again."""
+    contribution, content = proposal.contribution, proposal.content
+    situation = contribution.situation
+    if situation is not None and situation.is_closed:
+        raise rules.NotAllowedError(rules.get_closed_message())
+    contribution.nature = situation.nature if situation else Nature.REAL
+    contribution.secret_hash, contribution.created_at = ids.hash_secret(ids.generate_secret()), clock.now()
+    slug = content.get("theme", "")
+    lifecycle_content.set_shared_fields(
+        contribution, {k: v for k, v in content.items() if k != "theme" or slug not in themes}
+    )
+    contribution.theme = themes.setdefault(slug, contribution.theme)
+    if not proposal.is_published:
+        model = assigned.setdefault((contribution.territory_id, contribution.theme_id), contribution)
+        if model is contribution:
+            routing.set_first_assignee(contribution)
+        for name in ASSIGNMENT_FIELDS:
+            setattr(contribution, name, getattr(model, name))
+
+
+def _build_history(proposal: Proposal, publisher: rules.Principal) -> list[Transition]:
+    contribution = proposal.contribution
+    first = record.build_transition(
+        contribution, None, rules.SYSTEM, verb=Verb.PROPOSE, source="", target=State.PROPOSED, role=Role.SYSTEM
+    )
+    if not proposal.is_published:
+        return [first]
+    move, role = record.check(contribution, Verb.PUBLISH, publisher)
+    contribution.state, contribution.published_at = move.target, clock.now()
+    decide.mark_verified(contribution)
+    fields = {"verb": Verb.PUBLISH, "source": State.PROPOSED, "target": move.target, "role": role}
+    return [first, record.build_transition(contribution, first, publisher, **fields)]
+
+
+def _replace_taken_references(contributions: Sequence[Contribution]) -> None:
+    while taken := set(
+        Contribution.objects.filter(reference__in=[each.reference for each in contributions]).values_list("reference")
+    ):
+        for each in contributions:
+            each.reference = ids.generate_reference() if (each.reference,) in taken else each.reference
+
+
+def _build_dependents(proposal: Proposal) -> list[models.Model]:
+    contribution = proposal.contribution
+    build = registry.get_kind(contribution.kind).build
+    assert build is not None, "only a kind with `build` is created in bulk"
+    rows = build(contribution, proposal.content)
+    content = queries.get_content(contribution)
+    rows.append(
+        Revision(contribution=contribution, number=1, content=content, role=Role.SYSTEM, created_at=clock.now())
+    )
+    if proposal.contact:
+        contact = lifecycle_contact.build_contact(contribution, Purpose.AUTHOR)
+        rows.append(lifecycle_contact.set_details(contact, proposal.contact))
+    return rows

@@ -1,0 +1,150 @@
+"""Ordinary lists that were once misread without a word."""
+
+import subprocess
+import sys
+
+import pytest
+
+from boucle.commons.opendata.actions import runs
+from boucle.commons.opendata.queries import imports
+from boucle.foundation.files.engine import lambert, workbooks
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories import data
+from boucle.foundation.territories.models import Territory
+from tests import scenes
+from tests.commons.opendata.conftest import SHARED
+from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.factories import accounts
+
+CASES = SHARED / "cases" / "files"
+needs_cases = pytest.mark.skipif(not CASES.exists(), reason="the shared data is absent")
+
+
+@scenes.scene
+def ain():
+    situations_actions.load_themes()
+    territories_actions.load_territories(
+        places=data.list_places(countries=["FR"], departments=["01", "69", "07", "28"])
+    )
+    return territories_actions.open_territory(territory=Territory.objects.get(code="FR-01"))
+
+
+@pytest.fixture
+def load(ain):
+    users = {}
+
+    def load_file(name, content=None, territory=ain):
+        user = users.setdefault(territory, users.get(territory) or accounts.coordinator(territory))
+        content = content or (CASES / name).read_bytes()
+        run = read(territory, content, name, user=user, choices=runs.ImportChoices(publishes=True))
+        run.counts = run_import(run)
+        run.report = " ".join([*imports.format_run_notes(run), *list_row_messages(run)])
+        return run
+
+    return load_file
+
+
+def stored(*names):
+    return list(Contribution.objects.order_by("pk").values_list(*names, flat=len(names) == 1))
+
+
+@needs_cases
+def test_a_file_name_and_a_row_number_do_not_make_two_things_the_same(load):
+    load("01-first-town/liste.csv")
+    assert load("01-second-town/liste.csv").counts == {"taken": 2}
+    assert load("02-sorted-and-numbered-again.csv").counts == {"known": 3}
+    assert stored("territory__name", "number") == [("Gex", 1)] * 3 + [("Oyonnax", 1)] * 2
+
+
+def test_a_corrected_list_revises_only_what_changed_even_back(load):
+    header = "N°;Nom;Commune;Thème;Complet\n"
+    first = header + "1;Salle A;Gex;logement;non\n2;Gymnse du parc;Gex;logement;non\n3;Foyer;Gex;logement;non\n"
+    second = header + "1;Salle B;Gex;logement;non\n2;Salle A;Gex;logement;oui\n3;Gymnase du parc;Gex;logement;non\n"
+    load("liste.csv", first)
+    assert load("liste.csv", second + "4;Foyer;Gex;logement;non\n").counts == {"taken": 1, "revised": 2, "known": 1}
+    assert load("liste.csv", second.replace("oui", "non")).counts == {"revised": 1, "known": 2}
+    assert stored("title") == ["Salle A", "Gymnase du parc", "Foyer", "Salle B"]
+    assert load("liste.csv", first.replace("Gex", "Belley")).counts == {"taken": 3}
+
+
+@needs_cases
+def test_dates(load):
+    load("03-two-days-at-one-place.csv")
+    assert "6/25/2027" in load("05-month-first.csv").report
+    load("fête.csv", "Nom;Commune;Thème;Dates\nFête;Gex;liens;du lundi 4 au mercredi 6 janvier 2027\n")
+    assert [f"{start:%d/%m} {end:%d/%m}" for start, end in stored("initiative__starts_on", "initiative__ends_on")] == [
+        *("11/01 11/01", "14/01 14/01", "04/01 25/06", "13/02 05/06", "02/03 30/11", "03/02 07/04", "04/01 06/01")
+    ]
+    assert load("03-two-days-at-one-place.csv").counts == {"known": 2}
+
+
+@needs_cases
+def test_only_a_clear_yes_marks_a_place_as_full(load):
+    assert "pas encore" in load("04-full-or-not.csv").report
+    assert [title for title, is_full in stored("title", "initiative__is_full") if is_full] == ["Dortoir du collège"]
+
+
+@needs_cases
+@pytest.mark.parametrize(("corner", "first_line"), [("A2", 3), ("B3", 4)])
+def test_merged_cells_anywhere_in_a_worksheet(load, corner, first_line):
+    assert load(f"06-merged-cells-from-{corner}.xlsx").rows.first().number == first_line
+    assert stored("territory__name") == ["Gex", "Gex", "Oyonnax", "Oyonnax", "Belley", "Nantua"]
+
+
+@needs_cases
+def test_a_postal_code_never_moves_a_named_commune(load):
+    run = load("07-code-and-name-in-the-rhone.csv", territory=Territory.objects.get(code="FR-69"))
+    assert stored("territory__name") == ["Villeurbanne", "L'Arbresle", "Le Perréon"]
+    assert all(words in run.report for words in ("69500", "Brou (28160)", "Saint-Priest (07000)"))
+
+
+@needs_cases
+def test_addresses_in_one_cell_or_several(load):
+    load("08-house-number-in-its-own-column.csv")
+    load("08-commune-inside-the-address.csv")
+    assert set(stored("address", "territory__name")) == {
+        *(("3 rue des Tilleuls", "Gex"), ("12 avenue du Lac", "Gex")),
+        *(("3 place du Puits", "Oyonnax"), ("8 chemin Vert", "Oyonnax")),
+    }
+
+
+@needs_cases
+def test_the_answers_to_a_form(load):
+    assert "Horodateur" in load("10-answers-to-a-form.csv").report
+    assert [(title, text[:10]) for title, text in stored("title", "text")] == [
+        ("Au Pain Levé", "Pain livré"),
+        ("Les Quatre Saisons", "Paniers de"),
+    ]
+
+
+@needs_cases
+def test_headings_give_the_theme_and_idem_the_cell_above(load):
+    assert "ALIMENTATION" in load("11-headings-between-rows.csv").report
+    assert stored("territory__name", "theme__slug") == [("Gex", "manger"), ("Gex", "manger"), ("Oyonnax", "logement")]
+
+
+@needs_cases
+def test_a_stray_cell_costs_no_memory(load):
+    name = "12-one-cell-on-the-last-row.xlsx"
+    assert "1048576" in load(name).report and len(stored("title")) == 3
+    limited = ["sh", "-c", 'ulimit -v 200000; exec "$@"', "sh", sys.executable, "-P", workbooks.READER, '""']
+    assert subprocess.run(limited, input=(CASES / name).read_bytes(), capture_output=True, check=False).returncode == 0
+
+
+def test_lambert_coordinates_are_converted(load):
+    assert "Lambert-93" in load("l93.csv", "Nom;Thème;X (L93);Y (L93)\nAbri;logement;935 000,5;6586000\n").report
+    assert stored("lat", "lon") == [pytest.approx((46.332986, 6.055707), abs=2e-6)]
+
+
+@pytest.mark.parametrize(
+    ("x", "y", "expected"),
+    [
+        (235000, 148000, (50.636446, 5.570371)),
+        (40000, 200000, (51.099638, 2.798262)),
+        (735000, 648000, (50.63635, 5.570346)),
+    ],
+)
+def test_belgian_coordinates_are_within_three_metres_of_proj(x, y, expected):
+    assert lambert.to_wgs84(lambert.find_projection(x, y), x, y) == pytest.approx(expected, abs=2e-5)

@@ -1,0 +1,31 @@
+"""`boucle recompute matching` reads each cell as written, or says that it cannot."""
+
+import json
+
+import pytest
+from django.core.management import CommandError, call_command
+
+from tests.commons.opendata.conftest import SHARED
+
+CASES = SHARED / "cases" / "files" / "13-matching"
+pytestmark = pytest.mark.skipif(not CASES.exists(), reason="the shared data is absent")
+PAIRS = {"n1": "o1", "n2": "o2", "n3": "o3", "n4": "o1", "n5": "o4"}
+
+
+def match(capsys, name):
+    files = [CASES / f"{name if name.startswith(side) else side}.csv" for side in ("needs", "offers")]
+    call_command("recompute", "matching", *files)
+    result = json.loads(capsys.readouterr().out)
+    return {pair["need"]: pair["offer"] for pair in result["pairs"]}, result["notes"]
+
+
+@pytest.mark.parametrize("name", ["needs", "needs-capital", "offers-reach-point", "offers-reach-comma"])
+def test_case_and_decimals_change_nothing(capsys, name):
+    assert match(capsys, name) == (PAIRS, [])
+
+
+def test_an_empty_cell_is_reported(capsys):
+    pairs, [note] = match(capsys, "needs-one-theme-empty")
+    assert {**pairs, "n5": "o4"} == PAIRS and "n5" in note
+    with pytest.raises(CommandError, match=r"ligne 2.*lat"):
+        match(capsys, "needs-no-latitude")
