@@ -48,6 +48,5 @@ class InitiativesConfig(AppConfig):
         registry.register_facts("initiatives", facts.list_unmet_need_facts)
         page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/list/", "format=json", listing.fiche_list)
         registry.register_periodic(registry.PeriodicTask("open spans", SPAN_REFRESH_SECONDS, content.refresh_spans))
-        registry.register_periodic(
-            registry.PeriodicTask("initiatives purge", HOUR_SECONDS, proposals.purge_expired, is_irreversible=True)
-        )
+        purge = registry.PeriodicTask("initiatives purge", HOUR_SECONDS, proposals.purge_expired, is_irreversible=True)
+        registry.register_periodic(purge)
