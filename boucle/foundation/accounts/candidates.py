@@ -1,5 +1,7 @@
 """Match the people whom a plan names with members and invitations, so that nothing is typed twice."""
 
+from dataclasses import replace
+
 from boucle.foundation.accounts import queries, registry
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import identity
@@ -17,7 +19,12 @@ def list_uninvited(territory: Territory, reader: User) -> list[registry.Candidat
     known: list[User | Invitation] = [*members, *queries.list_pending_invitations(reader, territory)]
     by_email = {each.email: Identity(each.name, each.phone, each.email, territory.country) for each in known}
     taken = identity.pair([each.identity for each in people], list(by_email.values()))
-    return [each for index, each in enumerate(people) if index not in taken]
+    # An address opens one account: somebody who shares a colleague's mailbox is asked for their own.
+    return [
+        replace(each, identity=replace(each.identity, email="")) if each.identity.email.lower() in by_email else each
+        for index, each in enumerate(people)
+        if index not in taken
+    ]
 
 
 def get_invitee_details(invitation: Invitation) -> dict[str, str]:

@@ -1,16 +1,20 @@
 """Decide whether two sets of contact details belong to the same person."""
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
 from boucle.foundation.core import phones
-from boucle.foundation.core.text import tokenize
+from boucle.foundation.core.text import fold, tokenize
 
 MALE_TITLES = frozenset({"m", "mr", "monsieur"})
 FEMALE_TITLES = frozenset({"mme", "madame", "mlle", "mademoiselle", "mrs", "ms"})
 TITLES = MALE_TITLES | FEMALE_TITLES | {"dr", "docteur"}
-MAILBOX_ONLY = 1  # the score of a shared email address under two unrelated names
+JOB_TITLE = re.compile(
+    r",|\b(maire|mairie|bourgmestre|adjoint|echevin|secretari?a[ti]|responsable|referent|coordi|direct|service|chef)"
+)
+MAILBOX_ONLY = 1  # the score of one email address under two names, such as a name and a job title
 
 
 @dataclass(frozen=True)
@@ -39,6 +43,11 @@ class Identity:
         letters = "".join(sorted("".join(self.words)))
         return {letters, self.email.casefold(), *phones.list_index_keys([self.phone])} - {""}
 
+    @property
+    def is_job_title(self) -> bool:
+        """Return whether the name may be a job title or a nickname, and so does not tell two people apart."""
+        return len(self.words) < 2 or bool(JOB_TITLE.search(fold(self.name)))
+
     def has_other_email(self, other: "Identity") -> bool:
         return bool(self.email and other.email) and self.email.casefold() != other.email.casefold()
 
@@ -55,7 +64,8 @@ def score_match(one: Identity, other: Identity) -> int:
         return 0
     has_same_email = bool(one.email) and one.email.casefold() == other.email.casefold()
     if not _are_names_compatible(one, other):
-        return MAILBOX_ONLY if has_same_email and not one.has_other_mobile(other) else 0
+        may_be_one = one.is_job_title or other.is_job_title or one.words[0] == other.words[0]
+        return MAILBOX_ONLY if has_same_email and may_be_one and not one.has_other_mobile(other) else 0
     has_same_name = _is_same_name(one.words, other.words)
     has_same_phone = bool(one.numbers & other.numbers if has_same_name else one.mobiles & other.mobiles)
     if not (has_same_email or has_same_phone):

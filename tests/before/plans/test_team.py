@@ -42,6 +42,8 @@ def import_chapters(place: Territory, user: User, *others: Chapter) -> Plan:
         ("Mme LEGOFF Helene||", ["Yann Le Goff||", "Hélène Le Goff|0639981001|"], {0: 1}),
         ("H. Le Goff|+33 6 39 98 10 01|", ["Hélène Le Goff|0639981001|"], {0: 0}),
         ("Anne Roy|0639981001|", ["Luc Roy|0639981001|"], {}),
+        ("Anne Roy||mairie@x.fr", ["Luc Gay|0639981001|mairie@x.fr"], {}),
+        ("Secrétariat de mairie||mairie@x.fr", ["Luc Gay|0639981001|mairie@x.fr"], {0: 0}),
         ("M. Claude Roy||", ["Mme Claude Roy||"], {}),
         ("Anne Roy|0639981001|a@x.fr", ["Anne Roy|0639981002|b@x.fr"], {}),
         ("Anne Roy||", ["Anne Roy|0639981001|", "Anne Roy|0639981002|"], {}),
