@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import date
 from typing import NamedTuple
 
@@ -13,9 +14,11 @@ from django.db.models.expressions import RawSQL
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare, salted_hmac
 
+from boucle.foundation.accounts import registry
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core import clock, identity, ids, text
+from boucle.foundation.core.identity import Identity
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
@@ -213,3 +216,29 @@ def list_pending_invitations(user: AnyUser, place: Territory | None = None) -> Q
     pending = Invitation.objects.filter(accepted_at__isnull=True, expires_at__gt=clock.now())
     here = pending.filter(territory__in=places.order_by().values("id"))
     return here.select_related("territory", "theme", "invited_by")
+
+
+def list_uninvited(territory: Territory, reader: User) -> list[registry.Candidate]:
+    """Return the people of the plan who have neither an account here nor a pending invitation."""
+    people = registry.list_candidates(territory, reader)
+    if not people:
+        return []
+    scopes = Scope.objects.filter(match_covering(territory.pk, None))
+    members = User.objects.filter(pk__in=scopes.values("user"), is_active=True)
+    known: list[User | Invitation] = [*members, *list_pending_invitations(reader, territory)]
+    by_email = {each.email: Identity(each.name, each.phone, each.email, territory.country) for each in known}
+    taken = identity.pair([each.identity for each in people], list(by_email.values()))
+    # An address opens one account: somebody who shares a colleague's mailbox is asked for their own.
+    return [
+        replace(each, identity=replace(each.identity, email="")) if each.identity.email.lower() in by_email else each
+        for index, each in enumerate(people)
+        if index not in taken
+    ]
+
+
+def get_invitee_details(invitation: Invitation) -> dict[str, str]:
+    """Return the name and phone number that the inviter typed, or else those of the plan."""
+    own = Identity(invitation.name, invitation.phone, invitation.email, invitation.territory.country)
+    people = [each.identity for each in registry.list_candidates(invitation.territory)]
+    listed = next((people[index] for index in identity.pair([own], people).values()), own)
+    return {"name": own.name or listed.name, "phone": own.phone or listed.phone}

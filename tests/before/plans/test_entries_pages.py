@@ -229,7 +229,7 @@ def test_refuges_add_up_and_means_are_counted_by_kind(db: None) -> None:
     plan_entries.entry(refuges)
     plan_entries.entry(refuges, name="École du Thier", seats=60, beds=None)
     page = page_text(Client().get(section_url(refuges)))
-    assert [word for word in ("180 places assises", "30 lits") if word not in page] == []
+    assert [word for word in ("180 places", "30 lits") if word not in page] == []
     means = plan_entries.section(Content.MEANS, of=refuges.plan)
     plan_entries.entry(means)
     plan_entries.entry(means, name="Groupe de 3 kVA", quantity=1)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.foundation.accounts import actions, candidates, forms, queries, rules
+from boucle.foundation.accounts import actions, forms, queries, rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.accounts.views import current_user
@@ -36,7 +36,7 @@ def create_invitation(request: HttpRequest) -> HttpResponse:
         return redirect("accounts:people")
     context: dict[str, object] = {"form": form, "places": places.order_by("name", "code")[: forms.MAX_SUGGESTED_PLACES]}
     if rules.can(user, Right.SEE, territory_id=own.territory_id, theme_id=None):
-        context |= {"territory": own.territory, "candidates": candidates.list_uninvited(own.territory, user)}
+        context |= {"territory": own.territory, "candidates": queries.list_uninvited(own.territory, user)}
     return render(request, "accounts/invite.html", context, status=get_form_status(form))
 
 
@@ -73,7 +73,7 @@ def invitation_detail(request: HttpRequest, secret: str) -> HttpResponse:
 
 def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpResponse:
     user = current_user.get_member(request)
-    phone = user.phone or candidates.get_invitee_details(invitation)["phone"]
+    phone = user.phone or queries.get_invitee_details(invitation)["phone"]
     form = forms.PhoneForm(request.POST if request.method == "POST" else None, initial={"phone": phone})
     if form.is_valid():
         actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or phone)
@@ -87,7 +87,7 @@ def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpRespo
 
 def sign_up(request: HttpRequest, invitation: Invitation, *, needs_password: bool) -> HttpResponse:
     form_data = request.POST if request.method == "POST" else None
-    known = candidates.get_invitee_details(invitation)
+    known = queries.get_invitee_details(invitation)
     form = forms.JoinForm(form_data, email=invitation.email, needs_password=needs_password, initial=known)
     if form.is_valid():
         data = form.cleaned_data
