@@ -1,4 +1,4 @@
-"""Benchmark a workshop of 300 people: each writes a card every five seconds, which must reach 300 open pages.
+"""Benchmark 300 people at 30 tables: each writes a card every five seconds, which must reach all open pages.
 
 python -m benchmarks.workshop [people]
 """
@@ -14,6 +14,7 @@ from urllib.parse import urlencode
 from benchmarks import ground, web
 
 PEOPLE = 300
+PEOPLE_PER_TABLE = 10
 CARD_INTERVAL = 5.0  # seconds between one person's cards
 POLL_INTERVAL = 0.5  # seconds, as the server requests
 MAX_P99_MS = 1000  # for a card to reach a page
@@ -27,11 +28,11 @@ def main() -> None:
     ground.setup_database("workshop")
     room = _prepare_room(people)
     with web.run_server("config.wsgi:application", web.PORT) as port:
-        web.fetch(port, f"/w/{room.step.workshop.code}/")  # warm up imports
+        web.fetch(port, f"/w/{room.workshop.code}/")  # warm up imports
         written, seen, write_p99 = _write_and_watch(port, room, people)
     from boucle.together.workshops.models import Card
 
-    saved = Card.objects.filter(step=room.step).count()
+    saved = Card.objects.filter(step__workshop=room.workshop).count()
     delays = sorted(
         timestamp - written[card]
         for page in seen
@@ -50,8 +51,9 @@ def main() -> None:
 class Room:
     """The workshop, its participants, and the card that each event announced."""
 
-    def __init__(self, step: Any, secrets: list[str], live: str) -> None:
-        self.step, self.secrets, self.live = step, secrets, live
+    def __init__(self, workshop: Any, seats: list[tuple[str, int]], live: str) -> None:
+        self.workshop, self.live = workshop, live
+        self.seats = seats  # each person's secret, and the step of their table
         self.events: dict[int, int] = {}  # event number → card
 
     def record_events(self, answer: bytes) -> None:
@@ -69,7 +71,8 @@ def _prepare_room(people: int) -> Room:
     from boucle.foundation.live import queries as live_queries
     from boucle.foundation.territories.models import Territory
     from boucle.together.workshops.people import actions as people_actions
-    from boucle.together.workshops.steps.actions import workshop
+    from boucle.together.workshops.steps.actions import editing, workshop
+    from boucle.together.workshops.tables import actions as tables_actions
 
     if not Territory.objects.exists():
         ground.seed_territories()
@@ -77,21 +80,23 @@ def _prepare_room(people: int) -> Room:
     user, _ = User.objects.get_or_create(email="workshop@example.org", defaults={"name": "Bench"})
     Scope.objects.get_or_create(user=user, territory=territory, post="coordinator", defaults={"can_decide": True})
     created = workshop.create_workshop(territory=territory, user=user, title="300 people", text="A measure")
-    opened = workshop.go_to_step(workshop=created, user=user, number=1)
-    secrets = [
-        people_actions.join_workshop(workshop=opened, nickname=f"person {number}")[1] for number in range(people)
-    ]
-    step = opened.steps.get()
-    step.workshop = opened
-    return Room(step, secrets, reverse("live:follow", args=[live_queries.sign_ticket(opened.channel)]))
+    breakout = editing.add_step(workshop=created, user=user, kind="breakout")
+    editing.update_step(step=breakout, user=user, settings={"assigns_seats": True})
+    tables_actions.add_tables(
+        breakout=breakout, user=user, format_code="free", count=max(1, people // PEOPLE_PER_TABLE)
+    )
+    opened = workshop.go_to_step(workshop=created, user=user, number=breakout.number)
+    joined = [people_actions.join_workshop(workshop=opened, nickname=f"person {number}") for number in range(people)]
+    seats = [(secret, person.seats.get().table.step) for person, secret in joined]
+    return Room(opened, seats, reverse("live:follow", args=[live_queries.sign_ticket(opened.channel)]))
 
 
 def _build_card_request(room: Room, person: int, card: int) -> bytes:
-    code = room.step.workshop.code
-    body = urlencode({"csrfmiddlewaretoken": CSRF_TOKEN, "step": 1, "text": f"card {card}"}).encode()
+    code, (secret, step) = room.workshop.code, room.seats[person]
+    body = urlencode({"csrfmiddlewaretoken": CSRF_TOKEN, "step": step, "text": f"card {card}"}).encode()
     head = web.build_request(
         f"/w/{code}/write/",
-        Cookie=f"boucle_workshop_{code}={room.secrets[person]}; csrftoken={CSRF_TOKEN}",
+        Cookie=f"boucle_workshop_{code}={secret}; csrftoken={CSRF_TOKEN}",
         Accept="application/json",
         **{"Content-Type": "application/x-www-form-urlencoded", "Content-Length": str(len(body))},
     )

@@ -4,7 +4,8 @@ They are created through the regular actions, with fictional participants and th
 """
 
 import json
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
@@ -40,9 +41,10 @@ class DemoWorkshop:
         step.workshop = opened
         return step
 
-    def add_cards(self, step: Step, lines: list[list[Any]]) -> None:
-        for lane, text in lines:
-            cards.create_card(step=step, text=text, lane=lane)
+    def add_cards(self, step: Step, lines: list[list[Any]], subjects: Sequence[Card] = ()) -> None:
+        """Each line is a column, a text and, in a grid, the index of its subject."""
+        for lane, text, *subject in lines:
+            cards.create_card(step=step, text=text, place=cards.Place(lane, subjects[subject[0]] if subject else None))
 
 
 def _is_seeded(territory: Territory) -> bool:
@@ -112,15 +114,15 @@ def _seed_questions_workshop(demo: DemoWorkshop) -> None:
     rewriting = demo.go_to(4)
     burning = sorted(zip(named, text["groups"], strict=True), key=lambda pair: -pair[1]["weight"])
     powerful = [
-        cards.create_card(step=rewriting, text=card_text, origins=[card])
+        cards.create_card(step=rewriting, text=card_text, place=cards.Place(about=card))
         for card_text, (card, _group) in zip(text["powerful"], burning, strict=False)
     ]
-    demo.add_cards(demo.go_to(5), text["forces"])
+    demo.add_cards(demo.go_to(5), text["forces"], powerful)
     project_step = demo.go_to(6)
     for origin, entry in zip(powerful, text["projects"], strict=True):
-        due_at = clock.now() + timedelta(days=DAYS_AGO + entry["days"])
-        project = projects.Project(entry["title"], entry["lines"], entry["carrier"], due_at)
-        projects.save_project(step=project_step, user=demo.user, project=project, origin=origin)
+        due_on = clock.today() + timedelta(days=DAYS_AGO + entry["days"])
+        fields = {"title": entry["title"], "carrier": entry["carrier"], "due_on": due_on.isoformat(), **entry["lines"]}
+        projects.confirm_project(step=project_step, user=demo.user, edit=projects.SheetEdit(fields, card=origin))
     demo.add_cards(demo.go_to(7), text["debrief"])
     steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
     steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)
@@ -130,10 +132,9 @@ def _seed_dot_vote(demo: DemoWorkshop, step: Step, options: list[Card], weights:
     rng = Random(SEED)
     for participant in demo.people.values():
         first, second = rng.choices(options, weights, k=2)
-        dots = {first: 2} if first == second else {first: 1, second: 1}
-        marks.place_dots(step=step, participant=participant, dots=dots)
-    for option, weight in zip(options, weights, strict=True):
-        marks.record_hands(step=step, user=demo.user, card=option, number=weight)
+        marks.place_dots(step=step, participant=participant, dots=Counter([first.pk, second.pk]))
+    totals = {option.pk: weight for option, weight in zip(options, weights, strict=True)}
+    marks.record_paper_votes(step=step, user=demo.user, totals=totals)
 
 
 def _seed_models_workshop(demo: DemoWorkshop) -> None:
@@ -141,13 +142,14 @@ def _seed_models_workshop(demo: DemoWorkshop) -> None:
     rng = Random(SEED)
     demo.go_to(1)
     naming = demo.go_to(2)
-    models = [cards.create_card(step=naming, text=model["name"]) for model in text["models"]]
-    demo.add_cards(demo.go_to(3), text["grid"])
+    names = "\n".join(model["name"] for model in text["models"])
+    models = cards.create_cards_from_paper(step=naming, user=demo.user, text=names)
+    demo.add_cards(demo.go_to(3), text["grid"], models)
     plane = demo.go_to(4)
     for participant in demo.people.values():
         for card, model in zip(models, text["models"], strict=True):
             x, y = (min(100, max(0, round(rng.gauss(model[axis], PLACEMENT_SD)))) for axis in ("x", "y"))
-            marks.place_on_plane(step=plane, participant=participant, card=card, x=x, y=y)
+            marks.place_on_plane(step=plane, participant=participant, card_id=card.pk, x=x, y=y)
     demo.add_cards(demo.go_to(5), text["debrief"])
     steps_workshop.end_workshop(workshop=demo.workshop, user=demo.user)
     steps_workshop.set_report_public(workshop=demo.workshop, user=demo.user, is_public=True)

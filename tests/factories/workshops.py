@@ -6,7 +6,9 @@ from boucle.foundation.territories.models import Territory
 from boucle.together.workshops.cards.actions import cards
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
 from boucle.together.workshops.people import actions as people_actions
+from boucle.together.workshops.results.result import StepResult
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
+from boucle.together.workshops.steps.board import load_board
 from tests.factories import accounts, contributions
 
 TEXT = "Ce qui est décidé devient une action du plan."
@@ -34,3 +36,8 @@ def participant(made: Workshop, nickname: str) -> Participant:
 
 def written(step: Step, *texts: str, author: Participant | None = None) -> list[Card]:
     return [cards.create_card(step=step, text=text, author=author) for text in texts]
+
+
+def result(made: Workshop, number: int) -> StepResult:
+    board = load_board(Workshop.objects.get(pk=made.pk))
+    return StepResult(board, next(step for step in board.steps if step.number == number))

@@ -53,6 +53,7 @@ from boucle.together.consultations.coding.actions import synthesis
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.workshops.meeting import actions as meeting_actions
 from boucle.together.workshops.people import actions as people_actions
+from boucle.together.workshops.people import emails as workshop_emails
 from boucle.together.workshops.steps.actions import workshop
 from tests.during.watch.test_alerts import draft
 from tests.factories import accounts as accounts_factories
@@ -153,6 +154,10 @@ def queue_workshop_emails(territory: Territory, coordinator: User) -> None:
     workshop.go_to_step(workshop=made, user=coordinator, number=1)
     workshop.end_workshop(workshop=made, user=coordinator)
     workshop.set_report_public(workshop=made, user=coordinator, is_public=True)
+    decision = {"proposal": "Prévenir par radio", "section": "Alerter", "fate": "taken", "answer": "Dès cet hiver."}
+    workshop_emails.notify_participants(
+        made, Template.WORKSHOP_DECISION, dedupe_key="", context=decision, once={"private_path": "/w/"}
+    )
 
 
 def queue_observation_emails(territory: Territory, coordinator: User) -> None:

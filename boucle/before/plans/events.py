@@ -4,3 +4,6 @@ from django.dispatch import Signal
 
 # Sent inside the transaction, the first time that an exercise plays an inject, with `played`.
 inject_played = Signal()
+
+# Sent inside the transaction when a note is answered, accepted or declined, with `note`.
+note_answered = Signal()

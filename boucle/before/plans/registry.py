@@ -1,18 +1,19 @@
 """Registries through which other apps supply section panels and past lessons to the plan pages."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from boucle.before.plans.models import Section
+from boucle.before.plans.models import Note, Section
 from boucle.foundation.lifecycle.registry import Panel
 
 PANELS: list[Callable[[Section], Panel | None]] = []
+NOTE_PANELS: list[Callable[[Sequence[Note]], Panel | None]] = []  # about the notes that the page has loaded
 
 
-def list_panels(section: Section) -> list[Panel]:
-    panels = (panel(section) for panel in PANELS)
+def list_panels(section: Section, notes: Sequence[Note] = ()) -> list[Panel]:
+    panels = [*(panel(section) for panel in PANELS), *(panel(notes) for panel in NOTE_PANELS)]
     return [panel for panel in panels if panel is not None]
 
 

@@ -44,6 +44,7 @@ class Template(models.TextChoices):
     ALERT = "alert", _("an alert to the public")
     WORKSHOP_DATE = "workshop_date", _("when the workshop takes place")
     WORKSHOP_OVER = "workshop_over", _("what came out of the workshop")
+    WORKSHOP_DECISION = "workshop_decision", _("the decision on a workshop’s proposal")
     SITUATION_REPORT = "situation_report", _("a situation report")
     SIGNAL_CHECKED = "signal_checked", _("what became of what you reported")
 

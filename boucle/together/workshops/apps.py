@@ -12,11 +12,17 @@ class WorkshopsConfig(AppConfig):
     def ready(self) -> None:
         from django.utils.translation import gettext_lazy as _
 
+        from boucle.before.plans import events as plans_events
+        from boucle.before.plans import registry as plans_registry
         from boucle.foundation.lifecycle import registry
+        from boucle.together.workshops.lineage import actions as lineage_actions
+        from boucle.together.workshops.lineage import queries as lineage_queries
         from boucle.together.workshops.models import Workshop
         from boucle.together.workshops.results import content
         from boucle.together.workshops.steps.actions import workshop
 
+        plans_registry.NOTE_PANELS.append(lineage_queries.build_section_panel)
+        plans_events.note_answered.connect(lineage_actions.notify_plan_decision)
         registry.register_kind(
             registry.Kind(
                 code="workshop",

@@ -14,15 +14,32 @@ class Stage(models.TextChoices):
 class StepType(models.TextChoices):
     CARDS = "cards", _("write cards")
     GROUP = "group", _("group cards")
-    DOTS = "dots", _("choose with dots")
-    REWRITE = "rewrite", _("write anew, from a card")
+    DOTS = "dots", _("dot vote")
+    REWRITE = "rewrite", _("rephrase a card")
     CONSENT = "consent", _("consent")
     PLANE = "plane", _("place on two axes")
     PROJECT = "project", _("project sheets")
-    TALK = "talk", _("talk")
+    TALK = "talk", _("discussion or talk")
+    MODELS = "models", _("model sheets")
+    GRID = "grid", _("comparison grid")
+    TURNS = "turns", _("speaking turns")
+    ROTATION = "rotation", _("brainwriting")
+    ROLES = "roles", _("role assignment")
+    BREAKOUT = "breakout", _("parallel tables")
+    SUMMARY = "summary", _("plenary synthesis")
 
 
-TYPES_WITH_OWN_CARDS = (StepType.CARDS, StepType.GROUP, StepType.REWRITE, StepType.PROJECT)
+WRITING_TYPES = (StepType.CARDS, StepType.REWRITE, StepType.GRID, StepType.TURNS, StepType.ROTATION)
+TYPES_WITH_OWN_CARDS = (*WRITING_TYPES, StepType.PROJECT, StepType.MODELS)
+VOTING_TYPES = (StepType.DOTS, StepType.CONSENT, StepType.PLANE)
+TYPES_WITH_INPUTS = (
+    *VOTING_TYPES,
+    StepType.GROUP,
+    StepType.REWRITE,
+    StepType.GRID,
+    StepType.PROJECT,
+    StepType.BREAKOUT,
+)
 
 
 class ConsentAnswer(models.IntegerChoices):
@@ -42,10 +59,10 @@ class DateAnswer(models.IntegerChoices):
 class AccessNeed(models.TextChoices):
     """An accessibility need; only the number of people who have it is stored."""
 
-    STEP_FREE = "step_free", _("a way in without steps")
-    HEARING = "hearing", _("sign language, or words on a screen")
+    STEP_FREE = "step_free", _("step-free access")
+    HEARING = "hearing", _("sign language or captions")
     LARGE = "large", _("large print, or texts read aloud")
     LANGUAGE = "language", _("an interpreter")
-    CHILDREN = "children", _("somebody to look after children")
-    TRANSPORT = "transport", _("a lift to get there")
-    REMOTE = "remote", _("taking part from home")
+    CHILDREN = "children", _("childcare")
+    TRANSPORT = "transport", _("a lift to the venue")
+    REMOTE = "remote", _("remote participation")

@@ -10,7 +10,8 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.tasks.models import Task
-from boucle.together.workshops.enums import AccessNeed, DateAnswer, Stage, StepType
+from boucle.together.consultations.models import Consultation, Quote
+from boucle.together.workshops.enums import VOTING_TYPES, WRITING_TYPES, AccessNeed, DateAnswer, Stage, StepType
 
 AXIS_MAX = 100  # axes run from 0
 
@@ -22,10 +23,11 @@ class Workshop(models.Model):
     code = models.CharField(max_length=6, unique=True)  # entered to join
     stage = models.CharField(max_length=8, choices=Stage.choices, default=Stage.PREPARED)
     facilitator = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
+    cofacilitators = models.ManyToManyField(settings.AUTH_USER_MODEL, related_name="+", blank=True)
     held_at = models.DateTimeField(null=True, blank=True)  # meeting time
     where = models.CharField(max_length=200, blank=True)
     wanted = models.JSONField(default=list)  # expected attendance: [role, number of people]
-    step = models.PositiveSmallIntegerField(default=0)  # current step number; 0 before the start
+    step = models.PositiveSmallIntegerField(default=0)  # number of the current plenary step; 0 before the start
     opened_at = models.DateTimeField(null=True, blank=True)
     ended_at = models.DateTimeField(null=True, blank=True)
     reported_at = models.DateTimeField(null=True, blank=True)  # when the report was published
@@ -63,35 +65,57 @@ class Workshop(models.Model):
 
 class Step(models.Model):
     workshop = models.ForeignKey(Workshop, models.CASCADE, related_name="steps")
+    # Identifies the step in URLs and forms. It never changes, so a form sent late still reaches its step.
     number = models.PositiveSmallIntegerField()
+    table = models.ForeignKey("Table", models.CASCADE, null=True, blank=True, related_name="steps")  # None: plenary
+    position = models.PositiveSmallIntegerField(default=1)  # in the plenary's or the table's programme, from 1
     way = models.CharField(max_length=8, choices=StepType.choices)
     title = models.CharField(max_length=120)
     instruction = models.TextField(max_length=2000, blank=True)  # Markdown, for participants
     help = models.TextField(max_length=2000, blank=True)  # Markdown, for the facilitator
     minutes = models.PositiveSmallIntegerField(default=15)
-    lanes = models.JSONField(default=list)  # column names; empty: a single unnamed column
-    # For a dot vote: the dots per person and the number of winning cards. For a two-axis step: the four axis labels.
-    settings = models.JSONField(default=dict)
+    starts_at = models.DateTimeField(null=True, blank=True)  # planned; None: when the previous step ends
+    lanes = models.JSONField(default=list)  # names of the columns, criteria or roles; empty: a single unnamed column
+    settings = models.JSONField(default=dict)  # options of its type, such as the dots per person
+    progress = models.JSONField(default=dict)  # speakers so far, who holds which worksheet, the tie-break
     source = models.ForeignKey(
         "self", models.SET_NULL, null=True, blank=True, related_name="uses"
     )  # the step that provides its input cards
+    other_sources = models.JSONField(default=list)  # numbers of further steps that do
     began_at = models.DateTimeField(null=True, blank=True)
     ends_at = models.DateTimeField(null=True, blank=True)
     seconds_left = models.PositiveIntegerField(null=True, blank=True)  # set while paused
+    closed_at = models.DateTimeField(null=True, blank=True)  # when its vote was closed
 
     class Meta:
-        ordering = ["number"]
+        ordering = ["position", "number"]
         constraints = [
             models.UniqueConstraint(fields=["workshop", "number"], name="workshop_step_once"),
             models.CheckConstraint(
                 condition=Q(way__in=StepType.values),
                 name="workshop_step_way_known",
-                violation_error_message=_("This way of a step is not known."),
+                violation_error_message=_("This type of step is not known."),
             ),
         ]
 
     def __str__(self) -> str:
-        return f"{self.number}. {self.title}"
+        return f"{self.position}. {self.title}"
+
+    @property
+    def is_vote(self) -> bool:
+        return self.way in VOTING_TYPES
+
+    @property
+    def is_writing(self) -> bool:
+        return self.way in WRITING_TYPES
+
+    @property
+    def speaker_id(self) -> int | None:
+        return next(reversed(self.progress.get("speakers", [])), None)
+
+    def get_worksheet(self, participant_id: int) -> int:
+        """Return the brainwriting worksheet that a participant holds. It has the id of its first holder."""
+        return int(self.progress.get("worksheets", {}).get(str(participant_id), participant_id))
 
     @property
     def dots(self) -> int:
@@ -126,6 +150,7 @@ class Participant(models.Model):
     nickname = models.CharField(max_length=40)
     secret_hash = models.CharField(max_length=64, unique=True)  # hash of the secret in their cookie
     role = models.CharField(max_length=80, blank=True)  # self-described: resident, nurse, fire brigade
+    scenario_role = models.CharField(max_length=200, blank=True)  # "name: brief", from a role assignment step
     is_remote = models.BooleanField(default=False)
     # Set only if the participant asked for emails.
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -144,6 +169,37 @@ class Participant(models.Model):
 
     def __str__(self) -> str:
         return self.nickname
+
+
+class Table(models.Model):
+    """A small group that runs its own steps during a breakout step."""
+
+    breakout = models.ForeignKey(Step, models.CASCADE, related_name="tables")
+    name = models.CharField(max_length=80)
+    topic = models.ForeignKey("Card", models.SET_NULL, null=True, blank=True, related_name="+")  # question or model
+    host = models.CharField(max_length=120, blank=True)  # who leads it, as printed in the programme
+    rapporteur = models.ForeignKey(Participant, models.SET_NULL, null=True, blank=True, related_name="+")
+    step = models.PositiveSmallIntegerField(default=0)  # number of its current step; 0 before the start
+    summary = models.TextField(blank=True)  # for the plenary
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return self.name
+
+
+class Seat(models.Model):
+    breakout = models.ForeignKey(Step, models.CASCADE, related_name="seats")
+    participant = models.ForeignKey(Participant, models.CASCADE, related_name="seats")
+    table = models.ForeignKey(Table, models.CASCADE, related_name="seats")
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["breakout", "participant"], name="workshop_seat_once")]
+
+    def __str__(self) -> str:
+        return f"{self.participant_id} {self.table_id}"
 
 
 class NeedCount(models.Model):
@@ -198,6 +254,14 @@ class Card(models.Model):
     step = models.ForeignKey(Step, models.CASCADE, related_name="cards")
     text = models.TextField(max_length=2000)
     lane = models.PositiveSmallIntegerField(default=0)  # column index
+    subject = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")  # in a grid
+    worksheet = models.PositiveBigIntegerField(null=True, blank=True)  # in brainwriting
+    role = models.CharField(max_length=200, blank=True)  # the role that its author was playing
+    is_highlighted = models.BooleanField(default=False)  # a table's key point for the plenary
+    sheet = models.JSONField(default=list)  # a model's Markdown text for each criterion
+    consultation = models.ForeignKey(Consultation, models.SET_NULL, null=True, blank=True, related_name="+")
+    # Linked rather than copied, so that a quote disappears here too if its author withdraws it.
+    quotes = models.ManyToManyField(Quote, related_name="+", blank=True)
     author = models.ForeignKey(Participant, models.SET_NULL, null=True, blank=True, related_name="cards")
     group = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="members")
     origins = models.ManyToManyField("self", symmetrical=False, related_name="children", blank=True)
@@ -222,9 +286,18 @@ class Card(models.Model):
     def __str__(self) -> str:
         return self.text[:60]
 
+    @property
+    def cell(self) -> str:
+        """The key of the list that shows it on a board."""
+        return f"{self.subject_id or self.worksheet or 0}-{self.lane}"
+
+    @property
+    def byline(self) -> str:
+        return " · ".join(filter(None, [self.author.nickname if self.author else "", self.role]))
+
 
 class Mark(models.Model):
-    """A participant's vote on a card in a step. A mark with no participant records the room's show of hands."""
+    """A participant's vote on a card in a step. A mark with no participant counts paper votes and raised hands."""
 
     step = models.ForeignKey(Step, models.CASCADE, related_name="marks")
     card = models.ForeignKey(Card, models.CASCADE, related_name="marks")
@@ -254,6 +327,7 @@ class Mark(models.Model):
 
 class Photo(models.Model):
     step = models.ForeignKey(Step, models.CASCADE, related_name="photos")
+    card = models.ForeignKey(Card, models.CASCADE, null=True, blank=True, related_name="photos")  # on a model sheet
     key = models.CharField(max_length=64)  # hex SHA-256 of the bytes
     image = models.BinaryField()  # WebP, at most 1,600 pixels on its longer side
     description = models.CharField(max_length=200)  # alt text

@@ -1,39 +1,63 @@
-"""Permission checks for a workshop's facilitator, and checks on whether a step accepts input."""
+"""Permission checks for facilitators and rapporteurs, and checks on whether a step accepts input."""
 
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
-from boucle.together.workshops.enums import Stage
-from boucle.together.workshops.models import Step, Workshop
+from boucle.together.workshops.enums import Stage, StepType
+from boucle.together.workshops.models import Participant, Seat, Step, Table, Workshop
+
+Leader = User | Participant  # a facilitator, or the rapporteur of a table
 
 
 def can_facilitate(workshop: Workshop, user: accounts_queries.AnyUser) -> bool:
     if not user.is_authenticated or not user.is_active:
         return False
-    if workshop.facilitator_id == user.pk:
+    if workshop.facilitator_id == user.pk or accounts_rules.can_coordinate(user, workshop.contribution.territory_id):
         return True
-    return accounts_rules.can_coordinate(user, workshop.contribution.territory_id)
+    return workshop.cofacilitators.filter(pk=user.pk).exists()
 
 
 def check_facilitate(workshop: Workshop, user: accounts_queries.AnyUser) -> None:
     if not can_facilitate(workshop, user):
-        raise ForbiddenError(_("This page is for whoever facilitates this workshop."))
+        raise ForbiddenError(_("This page is for the facilitators of this workshop."))
+
+
+def check_lead(step: Step, user: Leader) -> None:
+    """Raise unless the workshop has not ended and the user facilitates it or is the rapporteur of the step's table."""
+    if isinstance(user, User):
+        check_facilitate(step.workshop, user)
+    elif not Table.objects.filter(steps=step, rapporteur=user).exists():
+        raise NotAllowedError(_("Only the table’s rapporteur can do this."))
+    check_not_ended(step.workshop)
 
 
 def check_not_ended(workshop: Workshop) -> None:
     if workshop.stage == Stage.ENDED:
-        raise NotAllowedError(_("This workshop is over: its board is read, no longer changed."))
+        raise NotAllowedError(_("This workshop is over and can no longer be changed."))
 
 
 def check_accepts_input(step: Step) -> None:
     """Raise NotAllowedError unless the workshop is open and the step has begun.
 
-    Earlier steps still accept input, so that latecomers can catch up.
+    Earlier steps still accept cards, so that latecomers can catch up and cards written offline are not lost.
     """
     check_not_ended(step.workshop)
-    if not step.workshop.is_open:
-        raise NotAllowedError(_("This workshop has not begun: come back when it is opened."))
-    if step.began_at is None:
-        raise NotAllowedError(_("This step has not begun yet. Nothing is lost: your words are still in the form."))
+    if not step.workshop.is_open or step.began_at is None:
+        raise NotAllowedError(_("This step has not begun yet."))
+
+
+def check_accepts_vote(step: Step, participant: Participant, way: StepType) -> None:
+    check_accepts_input(step)
+    check_step_type(step, way)
+    if step.closed_at is not None:
+        raise NotAllowedError(_("This vote is closed: your answer was not counted."))
+    if step.table_id and not Seat.objects.filter(table=step.table_id, participant=participant).exists():
+        raise NotAllowedError(_("This vote is for the members of another table."))
+
+
+def check_step_type(step: Step, *ways: StepType) -> None:
+    if step.way not in ways:
+        raise NotAllowedError(_("This is not possible in this step."))

@@ -3,17 +3,26 @@
 from django.urls import path, re_path
 
 from boucle.together.workshops.cards import views as cards_views
+from boucle.together.workshops.lineage import views as lineage_views
 from boucle.together.workshops.meeting import views as meeting_views
+from boucle.together.workshops.people import roster
 from boucle.together.workshops.people import views as people_views
 from boucle.together.workshops.results import views as results_views
 from boucle.together.workshops.steps import views as steps_views
+from boucle.together.workshops.tables import views as tables_views
 
 app_name = "workshops"
+
+# Released as routes of their own.
+RELEASED_COMMANDS = (
+    "event photos photos/remove go clock end hand-over steps paper move aside group ungroup hands become".split()
+)
 
 public_patterns = [
     path("t/<slug:slug>/workshops/", results_views.workshop_list, name="list"),
     path("workshops/<str:reference>/", results_views.workshop_detail, name="workshop"),
     path("workshops/<str:reference>/cards.csv", results_views.download_csv, name="csv"),
+    path("workshops/<str:reference>/votes.csv", results_views.download_votes, name="votes"),
     path("workshops/<str:reference>/cards.json", results_views.download_json, name="json"),
     path("workshops/<str:reference>/board-<int:number>.pdf", results_views.download_board, name="board"),
     path("workshops/<str:reference>/ballots-<int:number>.pdf", results_views.download_ballots, name="ballots"),
@@ -30,6 +39,10 @@ participant_patterns = [
     path("w/<str:code>/dots/", people_views.place_dots, name="dots"),
     path("w/<str:code>/answer/", people_views.answer_proposal, name="answer"),
     path("w/<str:code>/place/", people_views.place_on_plane, name="place"),
+    path("w/<str:code>/choose/", people_views.choose, name="choose"),
+    path("w/<str:code>/project/<int:number>/", cards_views.draft_project, name="draft"),
+    path("w/<str:code>/table/", tables_views.rapporteur_dashboard, name="rapporteur"),
+    path("w/<str:code>/table/<slug:command>/", tables_views.run_rapporteur_command),
     path("w/<str:code>/dates/", meeting_views.answer_dates, name="dates"),
     path("w/<str:code>/meeting.ics", meeting_views.download_calendar, name="calendar"),
     path("w/<str:code>/leave/", people_views.leave_workshop, name="leave"),
@@ -40,23 +53,19 @@ facilitator_patterns = [
     path("t/<slug:slug>/workshops/prepare/new/", steps_views.create_workshop, name="new"),
     path("workshops/<str:reference>/lead/", steps_views.dashboard, name="lead"),
     path("workshops/<str:reference>/lead/meeting/", meeting_views.prepare_meeting, name="meeting"),
-    path("workshops/<str:reference>/lead/event/", steps_views.reveal_event, name="event"),
-    path("workshops/<str:reference>/lead/photos/", steps_views.add_photo, name="photos"),
-    path("workshops/<str:reference>/lead/photos/remove/", steps_views.delete_photo, name="remove_photo"),
-    path("workshops/<str:reference>/lead/go/", steps_views.go_to_step, name="go"),
-    path("workshops/<str:reference>/lead/clock/", steps_views.update_timer, name="clock"),
-    path("workshops/<str:reference>/lead/end/", steps_views.end_or_reopen, name="end"),
+    path("workshops/<str:reference>/lead/settings/", steps_views.edit_workshop, name="settings"),
+    path("workshops/<str:reference>/lead/people/", roster.participant_list, name="people"),
     path("workshops/<str:reference>/lead/report/", results_views.preview_report, name="preview"),
-    path("workshops/<str:reference>/lead/hand-over/", steps_views.hand_over, name="hand_over"),
-    path("workshops/<str:reference>/lead/steps/", steps_views.add_step, name="add_step"),
     path("workshops/<str:reference>/lead/steps/<int:number>/", steps_views.edit_step, name="step"),
-    path("workshops/<str:reference>/lead/paper/", cards_views.add_paper_cards, name="paper"),
-    path("workshops/<str:reference>/lead/move/", cards_views.move_card, name="move"),
-    path("workshops/<str:reference>/lead/aside/", cards_views.set_aside, name="aside"),
-    path("workshops/<str:reference>/lead/group/", cards_views.group_cards, name="group"),
-    path("workshops/<str:reference>/lead/ungroup/", cards_views.ungroup_card, name="ungroup"),
-    path("workshops/<str:reference>/lead/hands/", cards_views.record_hands, name="hands"),
-    path("workshops/<str:reference>/lead/become/", cards_views.convert_card, name="become"),
+    path("workshops/<str:reference>/lead/steps/<int:number>/themes/", lineage_views.import_themes, name="themes"),
+    path("workshops/<str:reference>/lead/tables/<int:number>/", tables_views.edit_table, name="table"),
+    path("workshops/<str:reference>/lead/cards/<int:number>/", cards_views.card_detail, name="card"),
+    path("workshops/<str:reference>/lead/cards/<int:number>/plan/", lineage_views.propose_plan_change, name="plan"),
     path("workshops/<str:reference>/lead/project/<int:number>/", cards_views.edit_project, name="project"),
+    *(
+        path(f"workshops/<str:reference>/lead/{name}/", steps_views.run_command, {"command": name})
+        for name in RELEASED_COMMANDS
+    ),
+    path("workshops/<str:reference>/lead/<slug:command>/", steps_views.run_command),
 ]
 urlpatterns = [*public_patterns, *participant_patterns, *facilitator_patterns]

@@ -1,6 +1,9 @@
 """Client helpers for the pages of a workshop."""
 
+import io
+
 from django.test import Client
+from pypdf import PdfReader
 
 from boucle.together.workshops.models import Workshop
 
@@ -25,3 +28,15 @@ def join(made: Workshop, nickname: str, **form_data: object) -> Client:
     response = device.post(f"/w/{made.code}/", {"nickname": nickname, **form_data}, follow=True)
     assert response.status_code == 200 and nickname in response.content.decode()
     return device
+
+
+def send(device: Client, made: Workshop, form: str, **data: object) -> str:
+    """Send a participant's form in the background and return the refusal, or an empty string."""
+    response = device.post(f"/w/{made.code}/{form}/", data, headers={"Accept": "application/json"})
+    return "" if response.status_code == 204 else response.json()["error"].replace("\xa0", " ")
+
+
+def read_pdf(client: Client, made: Workshop, name: str) -> str:
+    """The text of one of a workshop's PDFs, without white space or hyphens."""
+    pages = PdfReader(io.BytesIO(client.get(f"/workshops/{made.contribution.reference}/{name}").content)).pages
+    return "".join("".join(page.extract_text() for page in pages).replace("\u200b", "").replace("\xad", "").split())

@@ -8,7 +8,6 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.tasks.models import Task
 from boucle.together.workshops.models import Workshop
 from boucle.together.workshops.steps.board import load_board
-from boucle.together.workshops.steps.context import build_display_card
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo")]
 
@@ -25,7 +24,7 @@ def test_four_models_are_placed_on_two_axes() -> None:
     models = Workshop.objects.get(contribution__title="Quatre façons de tenir un plan d’urgence")
     whole = load_board(models)
     plane = whole.steps[3]
-    middles = [build_display_card(whole, plane, card, None).median_position for card in whole.list_shown(plane)]
+    middles = [tally.median for tally in whole.count(plane).tallies]
     lefts = [middle[0] for middle in middles if middle]
     assert len(lefts) == len(middles) == 4 and lefts == sorted(lefts)
 

@@ -1,10 +1,13 @@
 """In real browsers: one who facilitates, three who take part, the wall."""
 
+import re
+
 import pytest
 from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.together.workshops.models import Card
+from boucle.together.workshops.models import Card, Table
+from boucle.together.workshops.steps.actions import running
 from tests.conftest import open_page
 from tests.factories import accounts, workshops
 
@@ -22,10 +25,15 @@ def sign_in(page: Page, email: str) -> None:
 
 def join(page: Page, code: str, nickname: str) -> None:
     page.goto("/w/")
-    page.get_by_label("Le code affiché au mur").fill(code)
+    page.get_by_label("Code de l’atelier").fill(code)
     page.locator("main").get_by_role("button", name="Participer").click()
     page.get_by_label("Votre surnom").fill(nickname)
     page.locator("main").get_by_role("button", name="Participer").click()
+
+
+def write(page: Page, text: str) -> None:
+    page.get_by_label("Une idée par carte").fill(text)
+    page.get_by_role("button", name="Ajouter au tableau").click()
 
 
 def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_server: LiveServer) -> None:
@@ -39,26 +47,28 @@ def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_s
         sign_in(dashboard, user.email)
         dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
         join(heron, made.code, "Héron")
-        expect(heron.get_by_role("heading", level=1)).to_have_text("Vous y êtes")
+        expect(heron.get_by_role("heading", level=1)).to_have_text("Votre inscription est enregistrée")
         dashboard.get_by_role("button", name="Ouvrir la première étape").click()
         expect(heron.get_by_role("heading", level=1)).to_have_text("Recueillir les questions")  # by itself
         join(gingko, made.code, "Gingko")
         join(tilleul, made.code, "Tilleul")
         heron.get_by_label("Une idée par carte").fill("Qui prévient les sourds ?")
-        heron.get_by_role("button", name="Mettre au tableau").click()
+        heron.get_by_role("button", name="Ajouter au tableau").click()
+        expect(dashboard.locator(".decide")).to_contain_text("1 carte au tableau")
         for window in (heron, gingko, dashboard):
             expect(window.locator(".board")).to_contain_text("Qui prévient les sourds ?")
         expect(heron.get_by_label("Une idée par carte")).to_have_value("")
         tilleul.get_by_label("Une idée par carte").fill("Et l’eau ?")
-        tilleul.get_by_role("button", name="Mettre au tableau").click()
+        tilleul.get_by_role("button", name="Ajouter au tableau").click()
         expect(tilleul.locator(".board")).to_contain_text("Et l’eau ?")
         expect(gingko.locator(".board")).to_contain_text("Et l’eau ?")
         # What somebody is writing stays when the step changes.
         gingko.get_by_label("Une idée par carte").fill("Je n’ai pas fini")
         dashboard.get_by_role("button", name="Passer à l’étape 2").click()
-        expect(gingko.get_by_role("heading", level=1)).to_have_text("Regrouper ce qui se ressemble")
-        gingko.goto(f"/w/{made.code}/?step=1")
-        expect(gingko.get_by_label("Une idée par carte")).to_have_value("Je n’ai pas fini")
+        expect(gingko.locator("#moved")).to_be_visible()
+        gingko.get_by_role("button", name="Ajouter au tableau").click()
+        expect(gingko.get_by_role("heading", level=1)).to_have_text("Regrouper par thème")
+        expect(gingko.locator(".board")).to_contain_text("Je n’ai pas fini")
 
 
 def test_cards_are_dragged_onto_one_another_and_into_columns(browser: Browser, live_server: LiveServer) -> None:
@@ -70,23 +80,86 @@ def test_cards_are_dragged_onto_one_another_and_into_columns(browser: Browser, l
         dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
         first, second = (dashboard.locator("[data-card]").nth(place) for place in (0, 1))
         second.drag_to(first)
-        expect(dashboard.get_by_role("button", name="retirer")).to_have_count(2)
+        expect(dashboard.get_by_role("button", name="Dégrouper")).to_have_count(2)
         [card] = workshops.written(workshops.step_under_way(made, user, 5), "Le froid")
         dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
-        dashboard.locator(f"#card-{card.pk}").drag_to(dashboard.locator(".lane").nth(2))
-        expect(dashboard.locator("[data-lane='2']")).to_contain_text("Le froid")
+        dashboard.evaluate("document.body.dataset.loaded = 'once'")
+        with dashboard.expect_response("**/move/"):
+            dashboard.locator(f"#card-{card.pk}").drag_to(dashboard.locator(".lane").nth(2))
+        expect(dashboard.locator("body")).to_have_attribute("data-loaded", "once")
+        assert Card.objects.get(pk=card.pk).lane == 2
 
 
-def test_a_card_written_offline_is_sent_when_the_network_is_back(browser: Browser, live_server: LiveServer) -> None:
+def test_cards_written_offline_are_all_sent_when_the_network_is_back(browser: Browser, live_server: LiveServer) -> None:
     made, user = workshops.workshop("debrief")
     workshops.step_under_way(made, user, 1)
     with open_page(browser, live_server, viewport=PHONE) as heron:
         join(heron, made.code, "Héron")
-        heron.get_by_label("Une idée par carte").fill("Écrite dans le tunnel")
+        expect(heron.get_by_label("Une idée par carte")).to_be_in_viewport()
         heron.context.set_offline(True)
-        heron.get_by_role("button", name="Mettre au tableau").click()
-        expect(heron.locator(".said")).to_contain_text("En attente d’envoi")
+        for text in ("Écrite dans le tunnel", "Et une autre"):
+            write(heron, text)
+        expect(heron.locator(".write .said")).to_contain_text("En attente d’envoi")
         expect(heron.locator("#stale")).to_be_visible()
         heron.context.set_offline(False)
-        expect(heron.locator(".said")).to_contain_text("C’est au tableau")
-        assert [card.text for card in Card.objects.all()] == ["Écrite dans le tunnel"]
+        expect(heron.locator(".write .said")).to_contain_text("Enregistré")
+        heron.get_by_text("Modifier ma carte").first.click()
+        heron.get_by_label("Texte de la carte").first.fill("Écrite dans le train")
+        heron.get_by_role("button", name="Enregistrer").click()
+        expect(heron.locator(".card .text")).to_have_text(["Écrite dans le train", "Et une autre"])
+        assert Card.objects.count() == 2
+
+
+def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browser, live_server: LiveServer) -> None:
+    made, user = workshops.workshop("cnfpt")
+    workshops.written(
+        workshops.step_under_way(made, user, 2), "Partager le pouvoir", "Assumer l’erreur", "Faire simple"
+    )
+    workshops.step_under_way(made, user, 4)
+    with open_page(browser, live_server) as desk, open_page(browser, live_server, viewport=PHONE) as phone:
+        sign_in(desk, user.email)
+        desk.goto(f"/workshops/{made.contribution.reference}/lead/")
+        join(phone, made.code, "Héron")
+        for _ in range(2):
+            phone.get_by_role("button", name=re.compile("^Assumer l’erreur")).click()
+        expect(phone.locator(".remaining")).to_contain_text(re.compile(r"0 / 2\s+Enregistré"))
+        desk.get_by_role("button", name="Passer à l’étape 5").click()
+        phone.get_by_role("button", name="Rejoindre cette table").first.click()
+        expect(phone.locator(".topic")).to_have_text("Assumer l’erreur")
+        write(phone, "Le droit à l’erreur")
+        expect(phone.locator(".board")).to_contain_text("Le droit à l’erreur")
+        phone.goto(f"/w/{made.code}/")
+        phone.get_by_role("button", name="Être rapporteur").click()
+        phone.get_by_role("link", name="Piloter ma table").click()
+        phone.get_by_role("button", name="Retenir pour la plénière").click()
+        phone.get_by_label("Synthèse pour la plénière").fill("Oser tester")
+        phone.get_by_role("button", name="Enregistrer la synthèse").click()
+        desk.get_by_role("button", name="Passer à l’étape 6").click()
+        expect(desk.locator(".table").first).to_contain_text(re.compile("Oser tester.*Le droit à l’erreur", re.S))
+
+
+def test_the_liege_process_compares_four_models_at_one_of_three_tables(
+    browser: Browser, live_server: LiveServer
+) -> None:
+    made, user = workshops.workshop("liege")
+    workshops.participant(made, "Geai")
+    workshops.step_under_way(made, user, 8)
+    table = Table.objects.get(name="Atelier-scénarios")
+    with (
+        open_page(browser, live_server, viewport={"width": 1920, "height": 1080}) as wall,
+        open_page(browser, live_server, viewport=PHONE) as phone,
+    ):
+        wall.goto(f"/w/{made.code}/screen/?table={table.pk}")
+        join(phone, made.code, "Héron")  # seated at the emptiest table
+        phone.get_by_label("Modèle").select_option(label="Démarche Living Lab")
+        write(phone, "Le citoyen coproducteur")
+        expect(wall.locator(".lane", has_text="coproducteur").locator(".name")).to_have_text(
+            "Enjeux Démarche Living Lab"
+        )
+        assert wall.locator(".card .text").evaluate("node => parseFloat(getComputedStyle(node).fontSize)") >= 28
+        plane = table.steps.get(way="plane")
+        running.go_to_table_step(step=plane, user=user)
+        phone.get_by_label("linéaire circulaire").last.fill("92")
+        expect(wall.locator("header")).to_contain_text("1 personne a répondu")
+        running.set_vote_closed(step=plane, user=user, is_closed=True)
+        expect(wall.locator(".ranking")).to_contain_text("92 à l’horizontale, 50 à la verticale")

@@ -51,7 +51,7 @@ def test_people_vote_on_dates_and_are_notified_of_the_chosen_one(led: tuple[Work
     join(made, "Gingko").post(f"/w/{made.code}/dates/", {f"date_{second.pk}": 2})
     page = press(client, made, "meeting", wanted="3 habitants\n1 pompier")
     assert page.count("convient au plus grand nombre") == 1 and "il en manque 3" in page
-    assert "La langue des signes, ou les paroles écrites à l’écran" in page
+    assert "La langue des signes ou le sous-titrage" in page
     assert NeedCount.objects.get().people == 1
     press(client, made, "meeting", keep=second.pk)
     jobs.send_due()
@@ -83,10 +83,10 @@ def test_events_of_a_scenario_are_revealed_one_after_the_other(led: tuple[Worksh
     assert "dans le noir" not in read(heron, f"/w/{made.code}/")
     press(client, made, "event", on=2)
     page = read(heron, f"/w/{made.code}/")
-    assert "dans le noir" in page and "L’EHPAD appelle" not in page
+    assert "dans le noir" in page and "groupe électrogène" not in page
     assert "Sans carte ici pour l’instant : Héron" in press(client, made, "event", on=2)
     assert "Tous les événements sont annoncés" in press(client, made, "event", on=2)
-    assert read(heron, f"/w/{made.code}/screen/").index("EHPAD") > 0
+    assert "groupe électrogène" in read(heron, f"/w/{made.code}/screen/")
 
 
 def test_contributors_are_notified_of_the_results(led: tuple[Workshop, User], client: Client) -> None:
@@ -107,7 +107,7 @@ def test_contributors_are_notified_of_the_results(led: tuple[Workshop, User], cl
     press(client, made, "end")
     press(client, made, "report", publish="on")
     page = read(heron, f"/w/{made.code}/")
-    assert page.index("Une boîte à clés") < page.index("aucun projet ne l’a reprise")
+    assert page.index("Une boîte à clés") < page.index("Aucun projet ne l’a reprise")
     jobs.send_due()
     (sent,) = mail.outbox
     assert f"/workshops/{reference}/" in sent.body

@@ -9,6 +9,7 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.foundation.accounts.models import User
 from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.formats.presets import FORMATS
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
 from boucle.together.workshops.steps.actions import workshop
 from tests.factories import accounts, contributions, workshops
@@ -37,8 +38,8 @@ def test_a_coordinator_prepares_a_workshop_from_a_format(client: Client) -> None
     assert "Quatre modèles" in dashboard and "Enjeux" not in dashboard  # its first step has no columns
     assert [step.way for step in Workshop.objects.get().steps.all()] == [
         StepType.TALK,
-        StepType.CARDS,
-        StepType.CARDS,
+        StepType.MODELS,
+        StepType.GRID,
         StepType.PLANE,
         StepType.CARDS,
     ]
@@ -54,8 +55,8 @@ def test_people_join_with_a_code_and_a_nickname_and_write(led: tuple[Workshop, U
     page = device.post("/w/", {"code": made.code.lower()}, follow=True).content.decode()
     assert "Votre surnom" in page
     heron = join(made, "Héron")
-    twice = Client().post(f"/w/{made.code}/", {"nickname": "Héron"})
-    assert twice.status_code == 422 and "Quelqu’un ici porte déjà ce surnom" in twice.content.decode()
+    twice = Client().post(f"/w/{made.code}/", {"nickname": "heron"})
+    assert twice.status_code == 422 and "Ce surnom est déjà pris" in twice.content.decode()
     key = "0198f7a0-0000-7000-8000-000000000001"
     for _ in range(2):  # a double click
         page = heron.post(
@@ -82,13 +83,13 @@ def test_a_workshop_runs_from_questions_to_its_public_report(led: tuple[Workshop
         heron.post(f"/w/{made.code}/write/", {"step": 1, "text": text})
     press(client, made, "paper", on=1, text="=1+1\n\nUne carte en papier")
     dashboard = press(client, made, "go", step=2)
-    assert "Ces cartes semblent dire la même chose" in dashboard
+    assert "Doublons possibles" in dashboard
     alike = [card.pk for card in Card.objects.filter(text__startswith="Plus d’eau")]
     assert "joined" not in press(client, made, "group", on=2, cards=alike, name="Eau")
     press(client, made, "go", step=3)
     group = Card.objects.get(text="Eau")
     heron.post(f"/w/{made.code}/dots/", {"step": 3, f"dots_{group.pk}": 2})
-    assert "2 gommettes" in press(client, made, "hands", on=3, **{f"hands_{group.pk}": ""})
+    assert "2 gommettes" in press(client, made, "close", on=3)
     press(client, made, "go", step=4)
     heron.post(f"/w/{made.code}/write/", {"step": 4, "text": "Comment garder de l’eau ?", "origin": group.pk})
     press(client, made, "go", step=6)
@@ -100,7 +101,7 @@ def test_a_workshop_runs_from_questions_to_its_public_report(led: tuple[Workshop
     press(client, made, "end")
     press(client, made, "report", publish="on")
     report = Client().get(f"/workshops/{reference}/").content.decode()
-    for words in ("Une réserve par immeuble", "Syndics", "31 mars 2027", "Comment garder de l’eau ?", "Héron"):
+    for words in ("Une réserve par immeuble", "Syndics", "31 mars 2027", "Comment garder de l’eau\u202f?", "Héron"):
         assert words in report
     assert "Après l’exercice" in Client().get(f"/t/{made.contribution.territory.slug}/workshops/").content.decode()
     rows = list(csv.DictReader(io.StringIO(Client().get(f"/workshops/{reference}/cards.csv").content.decode())))
@@ -132,7 +133,7 @@ def test_each_step_of_each_format_has_its_pages(chain: str, client: Client) -> N
     device: Client | None = None
     for step in list(made.steps.all()):
         begun = workshops.step_under_way(made, user, step.number)
-        if step.way == StepType.CARDS:
+        if step.is_writing:
             workshops.written(begun, "Une carte", "Une autre carte")
         device = device or join(made, "Gingko")
         for browser, address in (
@@ -154,7 +155,23 @@ def test_a_step_is_changed_and_taken_out_before_it_begins(led: tuple[Workshop, U
     client.post(address, form_data)
     assert Step.objects.get(workshop=made, number=5).lanes == ["Pour", "Contre"]
     client.post(address, {"remove": ""})
-    assert [step.number for step in made.steps.all()] == [1, 2, 3, 4, 5, 6]
+    assert [(step.position, step.number) for step in made.steps.all()][3:] == [(4, 4), (5, 6), (6, 7)]
+    assert "doit venir après" in press(client, made, "reorder", on=2, position=1)
+    press(client, made, "reorder", on=7, position=1)
+    vote = {"title": "Vote", "minutes": 5, "dots": 3, "kept": 2, "sources": [7, 2]}
+    client.post(address.replace("/5/", "/3/"), vote)
+    step = made.steps.get(position=4)
+    assert (step.dots, step.winner_count, step.source.number, step.other_sources) == (3, 2, 7, [2])
+
+
+def test_no_step_of_a_format_borrows_the_instruction_of_another_kind() -> None:
+    renamed = {
+        (step.kind, str(step.title))
+        for one in FORMATS.values()
+        for step in one.steps
+        if step.title and not step.instruction
+    }
+    assert {title for kind, title in renamed if kind in ("collect", "talk")} == {"Questions du terrain"}
 
 
 def test_a_board_takes_a_fixed_number_of_queries(

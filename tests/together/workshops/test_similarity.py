@@ -1,9 +1,10 @@
 """Groups are suggested only for similar cards."""
 
+import numpy as np
 import pytest
 
 from boucle.foundation.core import text
-from boucle.together.workshops.engine import similarity
+from boucle.together.workshops.engine import similarity, themes
 
 ALONE = (
     "Qui a la clé du gymnase ?",
@@ -32,3 +33,27 @@ def test_nothing_is_proposed_where_nothing_is_alike() -> None:
 def test_two_similar_cards_are_found_among_others(other: str) -> None:
     [group] = similarity.cluster_texts([*ALONE, other], text.list_stems)
     assert group.indexes == (0, len(ALONE)) and "gymna" in group.name
+
+
+QUESTIONS = [
+    "Comment intégrer la participation citoyenne en amont des projets ?",
+    "Comment faire pour que le citoyen trouve sa place ?",
+    "Comment inscrire la participation citoyenne dans la gouvernance ?",
+    "Comment embarquer les habitants dans la transition écologique ?",
+    "Comment rendre transversale la transition écologique et sociale ?",
+    "Quelle réponse au dérèglement du climat ?",
+    "Pourquoi conserver un service public ?",
+]
+
+
+def test_themes_have_short_names() -> None:
+    found = [(theme.name, theme.indexes) for theme in themes.find_themes(QUESTIONS, text.list_stems)]
+    assert found == [("Participation citoyenne", (0, 1, 2)), ("Transition écologique", (3, 4))]
+
+
+def test_sentence_vectors_add_a_card_that_shares_no_word() -> None:
+    vectors = np.eye(3)[[0, 0, 0, 1, 1, 1, 2]]
+    assert [theme.indexes for theme in themes.find_themes(QUESTIONS, text.list_stems, vectors)] == [
+        (0, 1, 2),
+        (3, 4, 5),
+    ]

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
-from boucle.before.plans import actions, rules
+from boucle.before.plans import actions, events, rules
 from boucle.before.plans.enums import NoteFate, NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.sections import actions as sections_actions
@@ -181,4 +181,5 @@ def _record_answer(note: Note, user: User, fate: NoteFate, words: str) -> Note:
             "section": (note.taken_into or note.section).contribution.title,
         },
     )
+    events.note_answered.send(Note, note=note)
     return note

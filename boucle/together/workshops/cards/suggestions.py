@@ -1,13 +1,16 @@
-"""Suggest groups of similar cards for the facilitator to accept or ignore."""
+"""Suggest duplicates and themes for the facilitator to accept or ignore."""
 
 from dataclasses import dataclass
 
+import numpy as np
+
+from boucle.commons.search.fulltext import related
 from boucle.foundation.core import text
-from boucle.together.workshops.engine import similarity
+from boucle.together.workshops.engine import similarity, themes
 from boucle.together.workshops.models import Card, Step
 from boucle.together.workshops.steps.board import Board
 
-MAX_SUGGESTIONS = 8  # at a time; more appear as these are handled
+MAX_SUGGESTIONS = 8  # of each sort at a time; more appear as these are handled
 MAX_COMPARED_CARDS = 1000
 
 
@@ -15,11 +18,20 @@ MAX_COMPARED_CARDS = 1000
 class GroupSuggestion:
     cards: list[Card]
     name: str
+    is_theme: bool  # False: the cards seem to be duplicates
 
 
 def suggest_groups(board: Board, step: Step) -> list[GroupSuggestion]:
-    ungrouped = [card for card in board.list_inputs(step) if card.group_id is None][:MAX_COMPARED_CARDS]
-    groups = similarity.cluster_texts([card.text for card in ungrouped], text.list_stems)
+    cards = [card for card in board.list_shown(step) if card.step_id != step.pk][:MAX_COMPARED_CARDS]
+    texts = [card.text for card in cards]
+    model = related.get_model() if texts else None
+    vectors = None if model is None else np.asarray(model.encode(texts), dtype=np.float64)
+    found = {
+        True: themes.find_themes(texts, text.list_stems, vectors),
+        False: similarity.cluster_texts(texts, text.list_stems),
+    }
     return [
-        GroupSuggestion([ungrouped[index] for index in group.indexes], group.name) for group in groups[:MAX_SUGGESTIONS]
+        GroupSuggestion([cards[index] for index in group.indexes], group.name, is_theme)
+        for is_theme, groups in found.items()
+        for group in groups[:MAX_SUGGESTIONS]
     ]

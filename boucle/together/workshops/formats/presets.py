@@ -1,19 +1,31 @@
-"""Workshop formats, which are preset sequences of steps."""
+"""Workshop formats, which are preset sequences of steps for a whole workshop or for one table."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
+from boucle.together.workshops.formats import liege
+
+TOPIC = 0  # in `FormatStep.takes`: the table's question, or else the cards that its breakout step takes
+
 
 @dataclass(frozen=True)
 class FormatStep:
-    """A step of a format. `takes` is the 1-based position of the step that provides its cards, or 0 for none."""
+    """A step of a format. `takes` holds the 1-based positions of the steps that provide its cards.
+
+    The title, instruction, minutes and settings override those of its kind.
+    """
 
     kind: str
-    takes: int = 0
-    title: Any = ""  # overrides the kind's title
-    events: tuple[Any, ...] = ()  # scenario events, revealed in order
+    takes: tuple[int, ...] = ()
+    title: Any = ""
+    instruction: Any = ""
+    minutes: int = 0
+    settings: dict[str, Any] = field(default_factory=dict)
+    models: tuple[tuple[Any, ...], ...] = ()  # a name, then a text per criterion
+    tables: tuple[tuple[Any, str], ...] = ()  # a name, and the code of a table format
+    question: Any = ""  # of each of those tables
 
 
 @dataclass(frozen=True)
@@ -23,28 +35,70 @@ class Format:
     steps: tuple[FormatStep, ...]
 
 
+def _build_phase(title: Any, *events: Any) -> FormatStep:
+    return FormatStep("phase", title=title, settings={"events": events})
+
+
 FORMATS: dict[str, Format] = {
     "innovation": Format(
         _("From questions to projects"),
         _("Two half-days. What people raise becomes a few burning questions, then projects with a name and a date."),
         (
             FormatStep("collect"),
-            FormatStep("group", 1),
-            FormatStep("choose", 2),
-            FormatStep("powerful", 3),
-            FormatStep("forces", 4),
-            FormatStep("project", 4),
+            FormatStep("group", (1,)),
+            FormatStep("choose", (2,)),
+            FormatStep("powerful", (3,)),
+            FormatStep("forces", (4,)),
+            FormatStep("project", (4,)),
             FormatStep("debrief"),
+        ),
+    ),
+    "cnfpt": Format(
+        _("Innovation university (CNFPT)"),
+        _("Two days. The plenary votes for four questions; four tables each turn one into a project."),
+        (
+            FormatStep("presentation", title=_("Testimonies from the field"), minutes=60),
+            FormatStep("collect"),
+            FormatStep("group", (2,)),
+            FormatStep("choose", (3,)),
+            FormatStep("breakout", (4,), minutes=180, settings={"deals_topics": True}, tables=(("", "question"),) * 4),
+            FormatStep("summary", minutes=40),
+        ),
+    ),
+    "liege": Format(
+        _("Four planning models (Liège)"),
+        _("A morning. Talks, four model sheets, then three tables with a different method each, and conclusions."),
+        (
+            FormatStep("presentation", title=_("Welcome and registration"), minutes=15),
+            FormatStep("presentation", title=_("Introduction and results of the Delphi survey"), minutes=25),
+            FormatStep("presentation", title=_("What is a Living Lab?"), minutes=5),
+            FormatStep("presentation", title=_("The load-shedding plan")),
+            FormatStep("presentation", title=_("Social media in a crisis")),
+            FormatStep("break"),
+            FormatStep("sheets", models=liege.MODELS),
+            FormatStep(
+                "breakout",
+                (7,),
+                question=_("How can a better planning process improve results?"),
+                minutes=120,
+                settings={"assigns_seats": True},
+                tables=(
+                    (_("Focus group"), "focus"),
+                    (_("Scenario workshop"), "comparison"),
+                    (_("Creative workshop"), "creative"),
+                ),
+            ),
+            FormatStep("summary", title=_("Conclusions of the morning")),
         ),
     ),
     "models": Format(
         _("Compare several models"),
-        _("Half a day. Each table fills the same grid for one model, then everybody places the models on two axes."),
+        _("Half a day. Participants fill the same grid for each model, then place the models on two axes."),
         (
             FormatStep("talk"),
-            FormatStep("collect", title=_("Name the models")),
-            FormatStep("models", 2),
-            FormatStep("plane", 2),
+            FormatStep("sheets"),
+            FormatStep("models", (2,)),
+            FormatStep("plane", (2,)),
             FormatStep("debrief"),
         ),
     ),
@@ -52,45 +106,41 @@ FORMATS: dict[str, Format] = {
         _("Play a scenario"),
         _("An evening, phase by phase: each role says what it knows, does and tells, then everybody looks back."),
         (
-            FormatStep("talk", title=_("Who plays which role")),
-            FormatStep(
-                "phase",
-                title=_("It begins"),
-                events=(
-                    _("18:05. Half of the town is dark. Nobody had been told."),
-                    _("18:20. The care home calls: its generator does not start."),
-                ),
+            FormatStep("roles"),
+            _build_phase(
+                _("Onset"),
+                _("18:05. Half of the town is dark. Nobody had been told."),
+                _("18:20. The care home calls: its generator does not start."),
             ),
-            FormatStep(
-                "phase",
-                title=_("It gets worse"),
-                events=(
-                    _("19:10. Telephones go silent, one network after the other."),
-                    _("19:40. A message goes round: “the tap water is poisoned”. It is false."),
-                ),
+            _build_phase(
+                _("Worsening"),
+                _("19:10. Telephones go silent, one network after the other."),
+                _("19:40. A message goes round: “the tap water is poisoned”. It is false."),
             ),
-            FormatStep(
-                "phase",
-                title=_("It lasts"),
-                events=(
-                    _("21:00. The power will not be back before the morning. Outside it is 2 °C."),
-                    _("22:15. Somebody who breathes with a machine at home has one hour of battery left."),
-                ),
+            _build_phase(
+                _("Prolonged crisis"),
+                _("21:00. The power will not be back before the morning. Outside it is 2 °C."),
+                _("22:15. Somebody who breathes with a machine at home has one hour of battery left."),
             ),
             FormatStep("debrief"),
-            FormatStep("choose", 5),
-            FormatStep("project", 6),
+            FormatStep("choose", (5,)),
+            FormatStep("project", (6,)),
         ),
     ),
     "focus": Format(
         _("Focus group"),
         _("Two hours, eight people. Everybody speaks in turn; what is heard is grouped and sorted."),
-        (FormatStep("talk"), FormatStep("turns"), FormatStep("group", 2), FormatStep("choose", 3)),
+        (
+            FormatStep("talk"),
+            FormatStep("turns", minutes=60),
+            FormatStep("group", (2,), minutes=30),
+            FormatStep("choose", (3,)),
+        ),
     ),
     "creative": Format(
-        _("Find ideas"),
-        _("Two hours. Ideas that are passed on, the worst idea turned round, then a choice and a first project."),
-        (FormatStep("passed_on"), FormatStep("worst"), FormatStep("choose", 1), FormatStep("project", 3)),
+        _("Creative workshop"),
+        _("Two hours. Brainwriting, reversed worst ideas, then a vote and a first project."),
+        (FormatStep("passed_on"), FormatStep("worst"), FormatStep("choose", (1, 2)), FormatStep("project", (3,))),
     ),
     "research": Format(
         _("Research meets practice"),
@@ -100,7 +150,33 @@ FORMATS: dict[str, Format] = {
     "debrief": Format(
         _("Debrief"),
         _("One hour after an exercise or an event. What comes out can become lessons."),
-        (FormatStep("debrief"), FormatStep("choose", 1), FormatStep("project", 2)),
+        (FormatStep("debrief"), FormatStep("choose", (1,)), FormatStep("project", (2,))),
     ),
-    "free": Format(_("My own steps"), _("Begin with one step, and add what you need."), (FormatStep("collect"),)),
+    "free": Format(_("Custom programme"), _("Begin with one step, and add what you need."), (FormatStep("collect"),)),
 }
+TABLE_FORMATS: dict[str, Format] = {
+    "question": Format(
+        _("From a question to a project"),
+        "",
+        (
+            FormatStep("mirror"),
+            FormatStep("powerful", (TOPIC,)),
+            FormatStep(
+                "collect",
+                title=_("Concrete cases"),
+                instruction=_("Describe a real situation or project where this question arises, one per card."),
+            ),
+            FormatStep("choose", (3,), settings={"kept": 1}),
+            FormatStep("forces", (4,)),
+            FormatStep("means", (4,)),
+            FormatStep("project", (4,)),
+        ),
+    ),
+    "comparison": Format(
+        _("Compare the models presented"),
+        "",
+        (FormatStep("models", (TOPIC,), minutes=90), FormatStep("plane", (TOPIC,), minutes=30)),
+    ),
+    **{code: FORMATS[code] for code in ("focus", "creative", "scenario", "debrief", "innovation", "free")},
+}
+ALL_FORMATS = FORMATS | TABLE_FORMATS

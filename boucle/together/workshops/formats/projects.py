@@ -27,4 +27,4 @@ PROJECT_FIELDS = (
     ProjectField("equitable", _("Equitable"), _("Who could be forgotten, or pay more than others?")),
     ProjectField("solidary", _("Solidary"), _("Who helps whom?")),
 )
-MAX_FIELD_LENGTH = 600
+MAX_FIELD_LENGTH = 4000

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
-from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.enums import TYPES_WITH_INPUTS, StepType
 
 
 @dataclass(frozen=True)
@@ -20,6 +20,13 @@ class StepKind:
     lanes: tuple[Any, ...] = ()
     settings: dict[str, Any] = field(default_factory=dict)
 
+    @property
+    def has_inputs(self) -> bool:
+        return self.way in TYPES_WITH_INPUTS
+
+
+CRITERIA = (_("Stakes"), _("Actors"), _("Principles"), _("Dynamics of change"), _("Pluses"), _("Minuses"))
+
 
 STEP_KINDS: dict[str, StepKind] = {
     "collect": StepKind(
@@ -31,15 +38,15 @@ STEP_KINDS: dict[str, StepKind] = {
     ),
     "group": StepKind(
         StepType.GROUP,
-        _("Group what is alike"),
-        _("Cards that say the same thing go together. Give each group a name made of the words on its cards."),
+        _("Group by theme"),
+        _("Cards on the same subject go together. Each group gets a short name."),
         _("Boucle proposes groups: look at each, accept it or leave it. A card can stay alone."),
         20,
     ),
     "choose": StepKind(
         StepType.DOTS,
-        _("Choose with dots"),
-        _("Place your dots on what has to be worked on first. You may put them all on one card."),
+        _("Dot vote"),
+        _("Tap the cards to work on first. You may put all your dots on one card."),
         _("Hands can be raised instead: enter the count of the room beside each card."),
         10,
         settings={"dots": 2, "kept": 4},
@@ -47,36 +54,33 @@ STEP_KINDS: dict[str, StepKind] = {
     "powerful": StepKind(
         StepType.REWRITE,
         _("From a burning question to a powerful one"),
-        _(
-            "Each table takes one burning question and turns it until it makes people want to act: it begins with"
-            " “how” or “under what conditions”, blames nobody, and can have three answers."
-        ),
+        _("Rephrase the question until it calls for action: it is open, blames nobody and has several answers."),
         _("Three ways on: who else could ask this? What if the “not” went away? How would we see that it is answered?"),
         30,
     ),
     "mirror": StepKind(
         StepType.CARDS,
-        _("What does it do to us?"),
+        _("Explore the question"),
         _("Read the question aloud, then fill the three columns, each person for themselves."),
         _("The third column is the one that people skip: leave it time."),
         20,
         (_("What does it mean?"), _("What does it inspire?"), _("What frightens us?")),
     ),
     "forces": StepKind(
-        StepType.CARDS,
-        _("Forces, brakes, risks"),
+        StepType.GRID,
+        _("Strengths, obstacles, risks"),
         _("What already pushes in this direction, what holds back, and what could go wrong if we succeed?"),
-        _("A brake has an owner: ask who could loosen it."),
+        _("For each obstacle, ask who could remove it."),
         25,
-        (_("Forces"), _("Brakes"), _("Risks")),
+        (_("Strengths"), _("Obstacles"), _("Risks")),
     ),
     "means": StepKind(
-        StepType.CARDS,
-        _("Goals, means, proposals"),
+        StepType.GRID,
+        _("Objectives, means, proposals"),
         _("Say where you want to arrive, with what, and what you propose to do first."),
         _("A proposal begins with a verb."),
         30,
-        (_("Goals"), _("Means"), _("Proposals"), _("Resources"), _("Brakes")),
+        (_("Objectives"), _("Means"), _("Proposals"), _("Resources"), _("Obstacles")),
     ),
     "consent": StepKind(
         StepType.CONSENT,
@@ -91,22 +95,43 @@ STEP_KINDS: dict[str, StepKind] = {
     "project": StepKind(
         StepType.PROJECT,
         _("Project sheets"),
-        _("Each question becomes a project that somebody carries: one sheet, one name, one date."),
+        _("Write the project sheet together, with an owner and a deadline."),
         _("Without a name and a date nobody does it. A project may be dropped later, with its reason."),
         45,
     ),
+    "sheets": StepKind(
+        StepType.MODELS,
+        _("Presentation of the models"),
+        _("Read each model’s sheet. They all follow the same criteria."),
+        _("Enter the models’ names, then open each sheet to add its text, quotes and images."),
+        15,
+        CRITERIA,
+    ),
     "models": StepKind(
-        StepType.CARDS,
+        StepType.GRID,
         _("Compare models on one grid"),
-        _("For the model of your table, fill each column with short cards."),
+        _("Choose a model and a criterion, then write one idea per card."),
         _("The same grid for every model: only then can they be compared."),
         40,
-        (_("Stakes"), _("Actors"), _("Principles"), _("How change comes"), _("Pluses"), _("Minuses")),
+        CRITERIA,
+    ),
+    "roles": StepKind(
+        StepType.ROLES,
+        _("Role assignment"),
+        _("Choose the role that you will play. It appears on your cards."),
+        _("Let people choose, then distribute the remaining roles."),
+        10,
+        (
+            _("Mayor: you decide, and inform the population."),
+            _("Emergency services: you rescue people and set priorities."),
+            _("Care home: you look after dependent people."),
+            _("Resident: you know your street and your neighbours."),
+        ),
     ),
     "plane": StepKind(
         StepType.PLANE,
         _("Place on two axes"),
-        _("Place each card where it stands for you. Nobody sees the places of others before the end of the step."),
+        _("Place each card on both axes. Positions are shown when the vote closes."),
         _("Talk about the cards on which the room is far apart, not about the average."),
         15,
         settings={
@@ -125,19 +150,21 @@ STEP_KINDS: dict[str, StepKind] = {
         (_("What we know"), _("What we do"), _("Whom we tell"), _("What is missing")),
     ),
     "turns": StepKind(
-        StepType.CARDS,
-        _("Everybody speaks in turn"),
-        _("One question, one round: each person speaks for two minutes, the others listen and write."),
-        _("Who passes is asked again at the end. Write down who has not spoken yet."),
+        StepType.TURNS,
+        _("Speaking turns"),
+        _("Each person speaks in turn. The others listen and note what they hear."),
+        _("Give the floor to the next person: the timer restarts for each."),
         30,
         (_("Heard"), _("Surprising"), _("To look into")),
+        {"turn_minutes": 2},
     ),
     "passed_on": StepKind(
-        StepType.CARDS,
-        _("Ideas that are passed on"),
-        _("Write three ideas in silence. Then read what others wrote, and add to it."),
+        StepType.ROTATION,
+        _("Brainwriting"),
+        _("Write three ideas in silence. At each round you receive a neighbour’s worksheet: build on it."),
         _("Five minutes each turn. Nobody says “yes, but”."),
         20,
+        settings={"turn_minutes": 5},
     ),
     "worst": StepKind(
         StepType.CARDS,
@@ -145,7 +172,8 @@ STEP_KINDS: dict[str, StepKind] = {
         _("How could we make sure that it fails? Write the worst ideas, then turn each into its contrary."),
         _("Laughing is part of it. The second column is the one that counts."),
         20,
-        (_("Worst ideas"), _("Turned round")),
+        (_("Worst ideas"), _("Reversed ideas")),
+        {"passed_lane": 1},
     ),
     "research": StepKind(
         StepType.CARDS,
@@ -157,17 +185,27 @@ STEP_KINDS: dict[str, StepKind] = {
     ),
     "debrief": StepKind(
         StepType.CARDS,
-        _("Look back"),
+        _("Debrief"),
         _("What did we expect, what happened, why, and what do we do next time?"),
         _("Facts first, judgement later. “Why” is asked of the situation, not of a person."),
         20,
         (_("Expected"), _("Happened"), _("Why"), _("Next time")),
     ),
     "talk": StepKind(
-        StepType.TALK,
-        _("Talk together"),
-        _("Say who you are and what you would like to take home."),
-        "",
-        15,
+        StepType.TALK, _("Round of introductions"), _("Say who you are and what you would like to take home.")
+    ),
+    "presentation": StepKind(StepType.TALK, _("Presentation by a speaker"), "", minutes=20),
+    "break": StepKind(StepType.TALK, _("Coffee break"), "", minutes=20),
+    "breakout": StepKind(
+        StepType.BREAKOUT,
+        _("Parallel tables"),
+        _("Join a table. Each table chooses a rapporteur, who reports to the plenary."),
+        _("A rapporteur runs their table’s steps and timer from their phone."),
+        90,
+    ),
+    "summary": StepKind(
+        StepType.SUMMARY,
+        _("Plenary synthesis"),
+        _("Each rapporteur presents their table’s summary and key points."),
     ),
 }

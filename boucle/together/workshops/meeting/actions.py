@@ -17,7 +17,7 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.models import Availability, Participant, ProposedDate, Workshop
 from boucle.together.workshops.people import emails
-from boucle.together.workshops.steps.actions.workshop import lock_workshop
+from boucle.together.workshops.steps.actions.base import lock_workshop
 
 MAX_DATES = 20
 

@@ -8,6 +8,7 @@ from icalendar import Calendar, Event
 from boucle.foundation.core import clock
 from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.models import Participant, ProposedDate, Workshop
+from boucle.together.workshops.steps import board, programme
 
 MIN_EVENT_MINUTES = 60
 
@@ -49,12 +50,12 @@ def _get_date_sort_key(counts: list[int]) -> tuple[int, int]:
 def render_ics(workshop: Workshop, url: str) -> bytes:
     """Return the meeting as an iCalendar file. Its UID is stable, so importing a new date replaces the old one."""
     assert workshop.held_at is not None, "asked where a date is kept"
-    minutes = max(MIN_EVENT_MINUTES, sum(workshop.steps.values_list("minutes", flat=True)))
+    ends = [slot.ends_at for slot in programme.list_slots(board.load_board(workshop)) if slot.ends_at]
     event = Event()
     event.add("uid", f"workshop-{workshop.contribution.uid}")
     event.add("dtstamp", clock.now())
     event.add("dtstart", workshop.held_at)
-    event.add("dtend", workshop.held_at + timedelta(minutes=minutes))
+    event.add("dtend", max([*ends, workshop.held_at + timedelta(minutes=MIN_EVENT_MINUTES)]))
     event.add("summary", workshop.contribution.title)
     if workshop.where:
         event.add("location", workshop.where)

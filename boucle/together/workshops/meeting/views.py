@@ -22,8 +22,7 @@ from boucle.together.workshops.enums import DateAnswer
 from boucle.together.workshops.meeting import actions, attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
 from boucle.together.workshops.people import cookies, emails
-from boucle.together.workshops.people.views import get_workshop_or_404
-from boucle.together.workshops.steps.views import get_facilitated_or_404
+from boucle.together.workshops.steps.access import get_facilitated_or_404, get_workshop_or_404
 
 
 class DateForm(forms.Form):

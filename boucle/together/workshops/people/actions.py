@@ -1,21 +1,28 @@
 """Join and leave a workshop. A secret in a cookie identifies a returning participant."""
 
+import hmac
 from collections.abc import Iterable
 
 from django.db import IntegrityError, transaction
 from django.db.models import F
+from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids, text, tokens
 from boucle.foundation.lifecycle.actions import ContactDetails, save_contact
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.workshops import rules
-from boucle.together.workshops.enums import AccessNeed
-from boucle.together.workshops.models import NeedCount, Participant, Workshop
+from boucle.together.workshops.enums import AccessNeed, StepType
+from boucle.together.workshops.models import NeedCount, Participant, Step, Table, Workshop
+from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.tables import actions as tables_actions
 
 MAX_NICKNAME_LENGTH, MAX_ROLE_LENGTH = 40, 80
 MAX_PARTICIPANTS = 600
+RESUME_CODE_LENGTH = 6
+DEVICE_SIGNER = tokens.TokenSigner("boucle.workshops.device")
 
 
 def find_workshop_by_code(code: str) -> Workshop | None:
@@ -41,11 +48,7 @@ def join_workshop(
     Raise NotAllowedError if the nickname is empty or taken, or the workshop is full or over.
     """
     rules.check_not_ended(workshop)
-    name = text.clean_line(nickname)[:MAX_NICKNAME_LENGTH]
-    if not name:
-        raise NotAllowedError(_("Choose a nickname: your cards carry it."))
-    if workshop.participants.count() >= MAX_PARTICIPANTS:
-        raise NotAllowedError(_("This workshop is full."))
+    name = _clean_nickname(workshop, nickname)
     secret = ids.generate_secret()
     try:
         with transaction.atomic():
@@ -63,9 +66,29 @@ def join_workshop(
                 )
                 participant.save(update_fields=["contact"])
             _increment_needs(workshop, needs)
+            _announce_arrival(workshop)
     except IntegrityError as error:
         raise NotAllowedError(_("Somebody here has this nickname: choose another one.")) from error
     return participant, secret
+
+
+def _clean_nickname(workshop: Workshop, nickname: str) -> str:
+    name = text.clean_line(nickname)[:MAX_NICKNAME_LENGTH]
+    if not name:
+        raise NotAllowedError(_("Choose a nickname: it appears on your cards."))
+    taken = [text.fold(other) for other in workshop.participants.values_list("nickname", flat=True)]
+    if text.fold(name) in taken:
+        raise NotAllowedError(_("This nickname is taken. If it is yours, enter your resume code below."))
+    if len(taken) >= MAX_PARTICIPANTS:
+        raise NotAllowedError(_("This workshop is full."))
+    return name
+
+
+def _announce_arrival(workshop: Workshop) -> None:
+    breakout = workshop.steps.filter(number=workshop.step, way=StepType.BREAKOUT).first()
+    if breakout is not None and breakout.settings.get("assigns_seats"):
+        tables_actions.seat_remaining(breakout)
+    base.refresh_counts(workshop)
 
 
 def _increment_needs(workshop: Workshop, needs: Iterable[AccessNeed]) -> None:
@@ -74,18 +97,69 @@ def _increment_needs(workshop: Workshop, needs: Iterable[AccessNeed]) -> None:
         NeedCount.objects.filter(pk=row.pk).update(people=F("people") + 1)
 
 
+def get_resume_code(participant: Participant) -> str:
+    """Return the code with which a participant continues on another device."""
+    digest = salted_hmac("boucle.workshops.resume", participant.secret_hash, algorithm="sha256").digest()
+    return "".join(ids.ALPHABET[byte % len(ids.ALPHABET)] for byte in digest[:RESUME_CODE_LENGTH])
+
+
+def issue_device_secret(workshop: Workshop, resume_code: str) -> str:
+    """Return a cookie value for the participant with this resume code, or an empty string. Other devices stay valid."""
+    code = ids.normalize_code(resume_code).encode()
+    for participant in workshop.participants.all():
+        if hmac.compare_digest(get_resume_code(participant).encode(), code):
+            return DEVICE_SIGNER.sign(participant.secret_hash)
+    return ""
+
+
 def resume_participant(workshop: Workshop, secret: str) -> Participant | None:
     """Return the participant with this secret, marking them present again if they had left."""
     if not secret:
         return None
-    participant = Participant.objects.filter(workshop=workshop, secret_hash=ids.hash_secret(secret)).first()
+    secret_hash = DEVICE_SIGNER.unsign(secret) or ids.hash_secret(secret)
+    participant = Participant.objects.filter(workshop=workshop, secret_hash=secret_hash).first()
     if participant is not None and participant.left_at is not None:
         participant.left_at = None
         participant.save(update_fields=["left_at"])
+        with transaction.atomic():
+            _announce_arrival(workshop)
     return participant
 
 
+@transaction.atomic
+def choose_role(*, step: Step, participant: Participant, index: int) -> None:
+    rules.check_not_ended(step.workshop)
+    if step.way != StepType.ROLES or not 0 <= index < len(step.lanes):
+        raise NotAllowedError(_("Choose one of the roles."))
+    participant.scenario_role = step.lanes[index]
+    participant.save(update_fields=["scenario_role"])
+    base.reload_pages(step.workshop, f"person-{participant.pk}")
+
+
+@transaction.atomic
 def leave_workshop(*, participant: Participant) -> None:
-    """Mark a participant as absent; their cards remain."""
+    """Mark a participant as absent. Their cards and votes remain, and their table may take another rapporteur."""
     participant.left_at = clock.now()
     participant.save(update_fields=["left_at"])
+    if participant.workshop.is_open:
+        tables = Table.objects.filter(rapporteur=participant, breakout__number=participant.workshop.step)
+        for table in tables:
+            base.reload_pages(participant.workshop, f"table-{table.pk}")
+        tables.update(rapporteur=None)
+    base.refresh_counts(participant.workshop)
+
+
+@transaction.atomic
+def merge_participants(*, duplicate: Participant, into: Participant, user: User) -> None:
+    """Merge somebody who joined twice. Where both voted in a step, only the votes of `into` count."""
+    workshop = base.lock_workshop(into.workshop, user)
+    if duplicate == into:
+        raise NotAllowedError(_("Choose two different participants."))
+    base.reload_pages(workshop)
+    duplicate.cards.update(author=into)
+    duplicate.marks.exclude(step__in=list(into.marks.values_list("step", flat=True))).update(participant=into)
+    duplicate.seats.exclude(breakout__in=list(into.seats.values_list("breakout", flat=True))).update(participant=into)
+    Table.objects.filter(rapporteur=duplicate).update(rapporteur=into)
+    into.contact = into.contact or duplicate.contact
+    into.save(update_fields=["contact"])
+    duplicate.delete()

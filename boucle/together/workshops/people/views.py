@@ -2,72 +2,65 @@
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any
-from uuid import uuid4
 
 from django import forms
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core import page_cache
 from boucle.foundation.core.fields import EmailField
 from boucle.foundation.core.params import get_post_int, parse_int
+from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
-from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import cards, marks
-from boucle.together.workshops.cards.views import get_form_key
-from boucle.together.workshops.enums import AccessNeed, ConsentAnswer, DateAnswer, Stage
-from boucle.together.workshops.meeting import dates
-from boucle.together.workshops.models import Card, Participant, Step, Workshop
+from boucle.together.workshops.enums import AccessNeed, ConsentAnswer, Stage
+from boucle.together.workshops.models import Card, Participant, Step, Table, Workshop
 from boucle.together.workshops.people import actions, cookies
-from boucle.together.workshops.results import outcomes
-from boucle.together.workshops.steps import board
+from boucle.together.workshops.people import context as people_context
+from boucle.together.workshops.steps import access, programme
 from boucle.together.workshops.steps import context as steps_context
+from boucle.together.workshops.steps.board import load_board
+from boucle.together.workshops.tables import actions as tables_actions
+
+MAX_RESUME_ATTEMPTS = 200  # per hour and network, which a whole room may share
 
 
 class JoinForm(forms.Form):
     nickname = forms.CharField(
         label=gettext_lazy("Your nickname"),
-        help_text=gettext_lazy("Your cards carry it. It need not be your name."),
+        help_text=gettext_lazy("It appears on your cards. It need not be your name."),
         max_length=actions.MAX_NICKNAME_LENGTH,
         widget=forms.TextInput(attrs={"autocomplete": "nickname"}),
-        error_messages={"required": gettext_lazy("Choose a nickname: your cards carry it.")},
+        error_messages={"required": gettext_lazy("Choose a nickname: it appears on your cards.")},
     )
     role = forms.CharField(
-        label=gettext_lazy("You are here as"),
+        label=gettext_lazy("Your role or occupation"),
         help_text=gettext_lazy("Resident, nurse, fire brigade… It shows who is missing."),
         max_length=actions.MAX_ROLE_LENGTH,
         required=False,
     )
-    is_remote = forms.BooleanField(label=gettext_lazy("I take part from elsewhere"), required=False)
+    is_remote = forms.BooleanField(label=gettext_lazy("I am taking part remotely"), required=False)
     email = EmailField(
         label=gettext_lazy("Your email address"),
-        help_text=gettext_lazy("To hear of the date, and of what came out. Nobody sees it here."),
+        help_text=gettext_lazy("To receive the date and the results. It is never displayed."),
         required=False,
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
     needs = forms.MultipleChoiceField(
         label=gettext_lazy("To come, I need"),
-        help_text=gettext_lazy("Whoever prepares the workshop sees how many people need it, not who."),
+        help_text=gettext_lazy("The facilitator sees how many people need it, not who."),
         choices=AccessNeed.choices,
         widget=forms.CheckboxSelectMultiple,
         required=False,
     )
-
-
-def get_workshop_or_404(request: HttpRequest, code: str) -> Workshop:
-    workshop = actions.find_workshop_by_code(code)
-    if workshop is None:
-        raise Http404
-    layout.set_nearest_page_context(request, workshop.contribution.territory)
-    return workshop
 
 
 @never_cache
@@ -89,134 +82,139 @@ def enter_code(request: HttpRequest) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
     """Join a workshop, then show its current step."""
-    workshop = get_workshop_or_404(request, code)
+    workshop = access.get_workshop_or_404(request, code)
     participant = cookies.resume_from_cookie(request, workshop)
     if participant is not None:
-        return page_cache.mark_private(_render_step(request, workshop, participant))
+        context = people_context.build_context(
+            load_board(workshop), participant, parse_int(request.GET.get("step"), None)
+        )
+        return page_cache.mark_private(render(request, "workshops/people/step.html", context))
+    if "resume_code" in request.POST:
+        return _resume(request, workshop)
     form = JoinForm(form_actions.get_post_data(request))
     joined: list[str] = []
     if form_actions.run_form_action(
         form, lambda: joined.append(actions.join_workshop(workshop=workshop, **form.cleaned_data)[1])
     ):
-        response = redirect("workshops:take_part", workshop.code)
-        cookies.set_participant_cookie(response, workshop, joined[0])
-        return response
-    context = {"workshop": workshop, "form": form}
-    return render(request, "workshops/people/join.html", context, status=form_actions.get_form_status(form))
+        return _admit(workshop, joined[0])
+    return render(
+        request,
+        "workshops/people/join.html",
+        {"workshop": workshop, "form": form},
+        status=form_actions.get_form_status(form),
+    )
 
 
-def _render_step(request: HttpRequest, workshop: Workshop, participant: Participant) -> HttpResponse:
-    workshop_board = board.load_board(workshop)
-    number = parse_int(request.GET.get("step"), None)
-    step = workshop_board.current if number is None else workshop_board.find_step(number)
-    if step is None or step.began_at is None:
-        step = workshop_board.current
-    context = {
-        "workshop": workshop,
-        "participant": participant,
-        "form_key": uuid4(),
-        **steps_context.build_step_context(workshop_board, step, participant),
-    }
-    upcoming = [tally for tally in dates.list_date_tallies(workshop, participant) if tally.date.starts_at > clock.now()]
-    context |= {"dates": upcoming, "suits": DateAnswer.choices[::-1]}
-    if workshop.stage == Stage.ENDED:
-        context["followed"] = outcomes.list_card_outcomes(workshop_board, participant)
-    return render(request, "workshops/people/step.html", context)
+def _resume(request: HttpRequest, workshop: Workshop) -> HttpResponseBase:
+    if not guard_actions.allow_request(request, scope="workshop-resume", limit=MAX_RESUME_ATTEMPTS):
+        error = _("Too many attempts from this network. Try again in an hour.")
+    elif secret := actions.issue_device_secret(workshop, request.POST["resume_code"]):
+        return _admit(workshop, secret)
+    else:
+        error = _("This resume code is unknown. The facilitator can give you yours.")
+    return render(
+        request,
+        "workshops/people/join.html",
+        {"workshop": workshop, "form": JoinForm(), "resume_error": error},
+        status=422,
+    )
 
 
-def _participant_action(act: Callable[[HttpRequest, Step, Participant], object]) -> Callable[..., HttpResponseBase]:
-    """Decorate a participant's action as a POST view that redirects on success and shows any error."""
+def _admit(workshop: Workshop, secret: str) -> HttpResponseBase:
+    response = redirect("workshops:take_part", workshop.code)
+    cookies.set_participant_cookie(response, workshop, secret)
+    return response
+
+
+def _participant_action(act: Callable[[HttpRequest, Step, Participant], str | None]) -> Callable[..., HttpResponseBase]:
+    """Decorate a participant's action as a POST view. The action may return the anchor to go back to."""
 
     @wraps(act)
     @never_cache
     @require_POST
     def view(request: HttpRequest, code: str) -> HttpResponseBase:
-        workshop = get_workshop_or_404(request, code)
+        workshop = access.get_workshop_or_404(request, code)
         participant = cookies.resume_from_cookie(request, workshop)
-        if participant is None:
-            return redirect("workshops:take_part", workshop.code)
-        step = get_object_or_404(workshop.steps, number=get_post_int(request, "step"))
-        is_background = live_views.is_background_write(request)
+        step = get_object_or_404(workshop.steps.select_related("table"), number=get_post_int(request, "step"))
+        is_current = step.number == (step.table.step if step.table else workshop.step)
+        url = reverse("workshops:take_part", args=[workshop.code]) + ("" if is_current else f"?step={step.number}")
+        anchor = error = ""
         try:
-            act(request, step, participant)
-        except NotAllowedError as error:
-            if is_background:
-                return live_views.acknowledge(str(error))
-            return _render_error(request, workshop, str(error))
-        return (
-            live_views.acknowledge()
-            if is_background
-            else redirect(f"{request.path.rsplit('/', 2)[0]}/?step={step.number}")
-        )
+            if participant is None:
+                raise NotAllowedError(_("Join the workshop first."))
+            anchor = act(request, step, participant) or ""
+        except NotAllowedError as refusal:
+            error = str(refusal)
+        if live_views.is_background_write(request):
+            return live_views.acknowledge(error)
+        return access.render_refusal(request, error, url) if error else redirect(url + anchor)
 
     return view
 
 
-def _render_error(request: HttpRequest, workshop: Workshop, message: str) -> HttpResponse:
-    """Show the error with the submitted text, so that it is not lost."""
-    context = {"workshop": workshop, "error_message": message, "submitted_text": request.POST.get("text", "")}
-    return page_cache.mark_private(render(request, "workshops/people/error.html", context, status=422))
-
-
-def _get_card_or_404(step: Step, number: int) -> Card:
-    return get_object_or_404(Card.objects.select_related("step__workshop"), step__workshop=step.workshop_id, pk=number)
-
-
 @_participant_action
 def save_card(request: HttpRequest, step: Step, participant: Participant) -> None:
-    """Create a card, or edit one of the participant's own."""
+    """Create a card, or edit or withdraw one of the participant's own."""
     text, number = request.POST.get("text", ""), get_post_int(request, "card")
     if number:
-        cards.update_card_text(card=_get_card_or_404(step, number), text=text, author=participant)
+        card = get_object_or_404(Card, step__workshop=step.workshop_id, pk=number)
+        cards.update_own_card(card=card, author=participant, text=None if "withdraw" in request.POST else text)
         return
-    origin = get_post_int(request, "origin")
-    origins = [_get_card_or_404(step, origin)] if origin else []
-    lane = get_post_int(request, "lane")
-    cards.create_card(
-        step=step, text=text, lane=lane, author=participant, origins=origins, form_key=get_form_key(request)
-    )
+    about = cards.find_card_about(step, get_post_int(request, "about") or get_post_int(request, "origin"))
+    place = cards.Place(get_post_int(request, "lane"), about, get_post_int(request, "worksheet"))
+    cards.create_card(step=step, text=text, place=place, author=participant, form_key=access.get_form_key(request))
 
 
 @_participant_action
-def place_dots(request: HttpRequest, step: Step, participant: Participant) -> None:
-    """Place the participant's dots."""
-    dots: dict[Card, int] = {}
-    for name in request.POST:
-        number = name.removeprefix("dots_")
-        if name.startswith("dots_") and number.isascii() and number.isdigit():
-            dots[_get_card_or_404(step, int(number))] = get_post_int(request, name)
+def place_dots(request: HttpRequest, step: Step, participant: Participant) -> str:
+    """Save the participant's whole ballot. Without JavaScript, the button pressed adds or removes one dot."""
+    names = [name for name in request.POST if name.startswith("dots_")]
+    dots = {parse_int(name.removeprefix("dots_"), 0): get_post_int(request, name) for name in names}
+    tapped = get_post_int(request, "add") or get_post_int(request, "remove")
+    if tapped:
+        dots[tapped] = max(0, dots.get(tapped, 0) + (1 if "add" in request.POST else -1))
     marks.place_dots(step=step, participant=participant, dots=dots)
+    return f"#card-{tapped}"
 
 
 @_participant_action
-def answer_proposal(request: HttpRequest, step: Step, participant: Participant) -> None:
+def answer_proposal(request: HttpRequest, step: Step, participant: Participant) -> str:
     """Answer a proposal with yes, no objection or an objection."""
-    value = request.POST.get("answer", "")
-    answers: dict[str, ConsentAnswer] = {str(answer.value): answer for answer in ConsentAnswer}
-    if value not in answers:
+    answer = {str(answer.value): answer for answer in ConsentAnswer}.get(request.POST.get("answer", ""))
+    if answer is None:
         raise NotAllowedError(_("Choose an answer."))
+    card_id = get_post_int(request, "card")
     marks.answer_proposal(
-        step=step,
-        participant=participant,
-        card=_get_card_or_404(step, get_post_int(request, "card")),
-        answer=answers[value],
-        reason=request.POST.get("reason", ""),
+        step=step, participant=participant, card_id=card_id, answer=answer, reason=request.POST.get("reason", "")
     )
+    return f"#card-{card_id}"
 
 
 @_participant_action
-def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -> None:
+def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -> str:
     """Place a card on the two axes."""
-    card = _get_card_or_404(step, get_post_int(request, "card"))
-    x, y = get_post_int(request, "x", 50), get_post_int(request, "y", 50)
-    marks.place_on_plane(step=step, participant=participant, card=card, x=x, y=y)
+    card_id, x, y = get_post_int(request, "card"), get_post_int(request, "x", 50), get_post_int(request, "y", 50)
+    marks.place_on_plane(step=step, participant=participant, card_id=card_id, x=x, y=y)
+    return f"#card-{card_id}"
+
+
+@_participant_action
+def choose(request: HttpRequest, step: Step, participant: Participant) -> None:
+    """Choose a table or a role, or volunteer as rapporteur."""
+    if "table" in request.POST:
+        table = get_object_or_404(Table, breakout=step, pk=get_post_int(request, "table"))
+        tables_actions.choose_table(table=table, participant=participant)
+    elif "rapporteur" in request.POST and step.table is not None:
+        tables_actions.volunteer_as_rapporteur(table=step.table, participant=participant)
+    else:
+        actions.choose_role(step=step, participant=participant, index=get_post_int(request, "role", -1))
 
 
 @never_cache
 @require_POST
 def leave_workshop(request: HttpRequest, code: str) -> HttpResponseBase:
     """Leave a workshop."""
-    workshop = get_workshop_or_404(request, code)
+    workshop = access.get_workshop_or_404(request, code)
     participant = cookies.resume_from_cookie(request, workshop)
     if participant is not None:
         actions.leave_workshop(participant=participant)
@@ -226,18 +224,16 @@ def leave_workshop(request: HttpRequest, code: str) -> HttpResponseBase:
 @never_cache
 @require_safe
 def projector_screen(request: HttpRequest, code: str) -> HttpResponse:
-    """Show the current step for projection, updated live."""
-    workshop = get_workshop_or_404(request, code)
-    workshop_board = board.load_board(workshop)
-    if workshop.stage == Stage.ENDED and not (
-        workshop.has_public_report or rules.can_facilitate(workshop, request.user)
-    ):
+    """Project the current step of the plenary, or of the table named by `?table=`, updated live."""
+    workshop = access.get_workshop_or_404(request, code)
+    is_facilitator = rules.can_facilitate(workshop, request.user)
+    if workshop.stage == Stage.ENDED and not (workshop.has_public_report or is_facilitator):
         # The four-character code was projected on a wall, so it must not open a private board once the workshop ends.
         return render(request, "workshops/results/workshop.html", {"workshop": workshop})
-    context: dict[str, Any] = {
-        "workshop": workshop,
-        **steps_context.build_step_context(workshop_board, workshop_board.current, None),
-    }
-    context["address"] = request.build_absolute_uri(f"/w/{workshop.code}/")
-    context["in_room"], context["remote"] = board.count_present(workshop)
+    board = load_board(workshop)
+    table = board.find_table(parse_int(request.GET.get("table"), None))
+    step = board.find_step(table.step) if table and table.breakout.number == workshop.step else board.current
+    asked = board.find_step(parse_int(request.GET.get("step"), 0))
+    context = steps_context.build_room_context(board, asked if asked and (asked.began_at or is_facilitator) else step)
+    context |= {"address": request.build_absolute_uri(f"/w/{workshop.code}/"), "slots": programme.list_slots(board)}
     return page_cache.mark_private(render(request, "workshops/people/screen.html", context))

@@ -1,42 +1,33 @@
-"""List the group and the projects that each of a participant's cards led to."""
+"""List what each of a participant's cards led to."""
 
 from collections import defaultdict
 from dataclasses import dataclass
 
-from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.lineage.queries import PlanChange
 from boucle.together.workshops.models import Card, Participant
-from boucle.together.workshops.steps.board import Board
+from boucle.together.workshops.results.result import ProjectSheet, Result
 
 
 @dataclass(frozen=True)
 class CardOutcome:
     card: Card
     group: Card | None
-    projects: list[Card]
+    projects: list[ProjectSheet]
+    plan_changes: list[PlanChange]
 
 
-def list_card_outcomes(board: Board, participant: Participant) -> list[CardOutcome]:
-    children: dict[int, list[Card]] = defaultdict(list)
-    for card in board.cards.values():
-        for origin in card.origins.all():
-            children[origin.pk].append(card)
-    projects = {step.pk for step in board.steps if step.way == StepType.PROJECT}
-    outcomes = []
-    for card in board.cards.values():
-        if card.author_id == participant.pk:
-            led_to = [item for item in _list_descendants(board, children, card) if item.step_id in projects]
-            group = board.cards.get(card.group_id) if card.group_id else None
-            outcomes.append(CardOutcome(card, group, led_to))
-    return sorted(outcomes, key=lambda item: (not item.projects, item.card.pk))
-
-
-def _list_descendants(board: Board, children: dict[int, list[Card]], card: Card) -> list[Card]:
-    seen: dict[int, Card] = {card.pk: card}
-    stack = [card]
-    while stack:
-        item = stack.pop()
-        for led_to in [*children[item.pk], board.cards.get(item.group_id or 0)]:
-            if led_to is not None and led_to.pk not in seen:
-                seen[led_to.pk] = led_to
-                stack.append(led_to)
-    return [item for item in seen.values() if item is not card and not item.is_aside]
+def list_card_outcomes(result: Result, participant: Participant) -> list[CardOutcome]:
+    board = result.board
+    projects, changes = defaultdict(list), defaultdict(list)
+    for sheet in result.projects:
+        for card in [sheet.card, *(card for line in sheet.lineage for card in line)]:
+            projects[card.pk].append(sheet)
+    for change in result.plan_changes:
+        for card in (card for line in board.list_lineage(board.cards[change.card.pk]) for card in line):
+            changes[card.pk].append(change)
+    outcomes = [
+        CardOutcome(card, board.cards.get(card.group_id or 0), projects[card.pk], changes[card.pk])
+        for card in board.cards.values()
+        if card.author_id == participant.pk
+    ]
+    return sorted(outcomes, key=lambda one: not (one.projects or one.plan_changes))

@@ -1,63 +1,75 @@
 """Printable PDFs: a step's board on A3, ballots, and the facilitator's kit."""
 
-from pathlib import Path
-
-from django.utils.translation import get_language
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from boucle.foundation.documents import engine as documents_engine
-from boucle.foundation.documents import exports
-from boucle.together.workshops.models import Step
-from boucle.together.workshops.steps.board import Board
-
-MAX_BOXES = 5  # per ballot line
-TEMPLATE_DIR = Path(__file__).parents[1] / "templates" / "workshops"
+from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.results import document, report
+from boucle.together.workshops.results.result import Result, StepResult
 
 
-def render_board_pdf(board: Board, step: Step) -> bytes:
-    lanes = [{"name": lane.name, "cards": [card.text for card in lane.cards]} for lane in board.list_lanes(step)]
+def render_board_pdf(result: StepResult) -> bytes:
+    step = result.step
+    blocks = [report.Block("heading", _format_title(result), 2), report.Block("markdown", step.instruction)]
+    if step.is_writing and len(result.inputs) == 1:
+        blocks.append(report.Block("quote", result.inputs[0].text))
+    if step.is_writing and len(step.lanes) > 1 and len(result.rows) == 1:
+        cells = result.rows[0].cells
+        rows = [[[entry.card.text for entry in cell.entries] for cell in cells]]
+        blocks.append(report.Block("columns", head=[cell.name for cell in cells], rows=rows))
+    else:
+        blocks += report.build_step(result, 3, set())
+    if step.way == StepType.SUMMARY:
+        blocks.append(
+            report.Block(
+                "list", items=[[one.table.name, *(card.text for card in one.key_cards)] for one in result.tables]
+            )
+        )
+    return document.render_blocks(result.board.workshop.contribution.title, blocks, paper="a3")
+
+
+def render_ballots_pdf(result: StepResult, url: str) -> bytes:
+    """Render paper ballots for a dot vote, as many per sheet as fit."""
+    dots = result.step.dots
+    rule = ngettext("Tick at most %(dots)d box.", "Tick at most %(dots)d boxes, on one line or several.", dots)
     content = {
-        "language": (get_language() or "fr")[:2],
-        "title": board.workshop.contribution.title,
-        "step": step.title,
-        "instruction": documents_engine.to_plain_text(step.instruction),
-        "lanes": lanes,
+        "title": _format_title(result),
+        "rule": rule % {"dots": dots},
+        "boxes": dots,
+        "cards": [card.text for card in result.inputs],
     }
-    return exports.render_pdf(TEMPLATE_DIR / "board.typ", content)
+    return document.render_template("ballots.typ", content, _build_qr_file(url))
 
 
-def render_ballots_pdf(board: Board, step: Step, url: str) -> bytes:
-    """Render a PDF of paper ballots for a dot vote. The facilitator enters their totals as a show of hands."""
-    content = {
-        "language": (get_language() or "fr")[:2],
-        "title": step.title,
-        "rule": _("Mark %(dots)d boxes, all on one line if you like.") % {"dots": step.dots},
-        "boxes": min(step.dots, MAX_BOXES),
-        "cards": [card.text for card in board.list_shown(step)],
-    }
-    return exports.render_pdf(
-        TEMPLATE_DIR / "ballots.typ", content, {"code.svg": documents_engine.render_qr_svg(url).encode()}
-    )
-
-
-def render_kit_pdf(board: Board, url: str) -> bytes:
+def render_kit_pdf(result: Result, url: str) -> bytes:
+    workshop = result.board.workshop
+    times = iter(report.build_programme(result)[1].rows)
     steps = [
         {
-            "title": step.title,
-            "minutes": step.minutes,
-            "instruction": documents_engine.to_plain_text(step.instruction),
-            "help": documents_engine.to_plain_text(step.help),
+            "title": _format_title(one),
+            "time": f"{one.step.minutes} min"
+            if one.step.table
+            else ", ".join(cell[0] for cell in next(times) if cell[0] not in ("", one.step.title)),
+            "instruction": documents_engine.to_plain_text(one.step.instruction),
+            "help": documents_engine.to_plain_text(one.step.help),
         }
-        for step in board.steps
+        for one in result.steps
     ]
     content = {
-        "language": (get_language() or "fr")[:2],
-        "title": board.workshop.contribution.title,
-        "code": board.workshop.code,
+        "title": workshop.contribution.title,
+        "code": workshop.code,
         "address": url,
         "steps": steps,
-        "words": {"join": _("Take part"), "minutes": _("min"), "card": _("One idea a card, readable at two metres.")},
+        "words": {"join": _("Take part"), "card": _("One idea per card, readable at two metres.")},
     }
-    return exports.render_pdf(
-        TEMPLATE_DIR / "kit.typ", content, {"code.svg": documents_engine.render_qr_svg(url).encode()}
-    )
+    return document.render_template("kit.typ", content, _build_qr_file(url))
+
+
+def _format_title(result: StepResult) -> str:
+    step = result.step
+    return f"{step.table.name} – {step.title}" if step.table else step.title
+
+
+def _build_qr_file(url: str) -> dict[str, bytes]:
+    return {"code.svg": documents_engine.render_qr_svg(url).encode()}

@@ -15,12 +15,14 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops import rules
-from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.enums import Stage, StepType
 from boucle.together.workshops.models import Photo, Workshop
 from boucle.together.workshops.results import document, exports, printouts, queries, report
+from boucle.together.workshops.results.result import Result, StepResult
+from boucle.together.workshops.steps import programme
+from boucle.together.workshops.steps.access import get_facilitated_or_404
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
-from boucle.together.workshops.steps.board import Board, load_board
-from boucle.together.workshops.steps.views import get_facilitated_or_404
+from boucle.together.workshops.steps.board import load_board
 
 MAX_LISTED = 200
 
@@ -40,7 +42,11 @@ def workshop_list(request: HttpRequest, slug: str) -> HttpResponse:
 def workshop_detail(request: HttpRequest, reference: str) -> HttpResponse:
     """Show a workshop's date and steps, or its report once published."""
     workshop = _get_published_or_404(request, reference)
-    context = _build_report_context(workshop) if workshop.has_public_report else {"steps": workshop.steps.all()}
+    context = (
+        _build_report_context(workshop)
+        if workshop.has_public_report
+        else {"slots": programme.list_slots(load_board(workshop))}
+    )
     return render(request, "workshops/results/workshop.html", {"workshop": workshop, **context})
 
 
@@ -63,13 +69,10 @@ def preview_report(request: HttpRequest, reference: str) -> HttpResponse:
 
 
 def _build_report_context(workshop: Workshop) -> dict[str, Any]:
-    board = load_board(workshop)
+    result = Result(load_board(workshop))
     return {
-        "shows_report": True,
-        "exported_cards": [card for card in board.cards.values() if not card.is_aside],
-        "photos": Photo.objects.filter(step__workshop=workshop).defer("image"),
-        "projects": report.list_projects(board),
-        "step_summaries": report.list_step_summaries(board),
+        "blocks": report.build_report(result),
+        "exported_cards": [card for card in result.board.cards.values() if not card.is_aside],
     }
 
 
@@ -81,16 +84,28 @@ def _get_published_or_404(request: HttpRequest, reference: str) -> Workshop:
     return workshop
 
 
-def _load_visible_board(request: HttpRequest, reference: str) -> Board:
+def _load_visible_result(request: HttpRequest, reference: str, *, is_private: bool = False) -> Result:
     workshop = queries.find_workshop(reference)
     if workshop is None:
         raise Http404
-    if not workshop.has_public_report or workshop.contribution.state not in (State.PUBLISHED, State.ARCHIVED):
+    if (
+        is_private
+        or not workshop.has_public_report
+        or workshop.contribution.state not in (State.PUBLISHED, State.ARCHIVED)
+    ):
         rules.check_facilitate(workshop, request.user)
-    board = load_board(workshop)
-    if not rules.can_facilitate(workshop, request.user):  # only facilitators see cards set aside
-        board.cards = {number: card for number, card in board.cards.items() if not card.is_aside}
-    return board
+    return Result(load_board(workshop))
+
+
+def _get_step_result_or_404(result: Result, number: int) -> StepResult:
+    step = result.board.find_step(number)
+    if step is None:
+        raise Http404
+    return StepResult(result.board, step)
+
+
+def _build_join_url(request: HttpRequest, result: Result) -> str:
+    return request.build_absolute_uri(reverse("workshops:take_part", args=[result.board.workshop.code]))
 
 
 def _attachment_response(content: bytes, content_type: str, name: str) -> HttpResponse:
@@ -101,60 +116,67 @@ def _attachment_response(content: bytes, content_type: str, name: str) -> HttpRe
 @require_safe
 def download_csv(request: HttpRequest, reference: str) -> HttpResponse:
     """Download a workshop's cards as CSV."""
-    return _attachment_response(
-        exports.render_cards_csv(_load_visible_board(request, reference)), csv_writer.CONTENT_TYPE, "cards.csv"
-    )
+    result = _load_visible_result(request, reference)
+    content = exports.render_cards_csv(result, with_aside=rules.can_facilitate(result.board.workshop, request.user))
+    return _attachment_response(content, csv_writer.CONTENT_TYPE, "cards.csv")
+
+
+@require_safe
+def download_votes(request: HttpRequest, reference: str) -> HttpResponse:
+    """Download the results of a workshop's votes and placements as CSV."""
+    content = exports.render_votes_csv(_load_visible_result(request, reference))
+    return _attachment_response(content, csv_writer.CONTENT_TYPE, "votes.csv")
 
 
 @require_safe
 def download_json(request: HttpRequest, reference: str) -> HttpResponse:
-    """Download a workshop's cards as JSON."""
-    return _attachment_response(
-        exports.render_cards_json(_load_visible_board(request, reference)), "application/json", "cards.json"
-    )
+    """Download a workshop's cards, votes and tables as JSON."""
+    result = _load_visible_result(request, reference)
+    content = exports.render_cards_json(result, with_aside=rules.can_facilitate(result.board.workshop, request.user))
+    return _attachment_response(content, "application/json", "cards.json")
 
 
 @require_safe
 def download_board(request: HttpRequest, reference: str, number: int) -> HttpResponse:
     """Download a step's board as PDF."""
-    board = _load_visible_board(request, reference)
-    step = board.find_step(number)
-    if step is None:
-        raise Http404
-    return _attachment_response(printouts.render_board_pdf(board, step), "application/pdf", f"board-{number}.pdf")
+    result = _get_step_result_or_404(_load_visible_result(request, reference), number)
+    return _attachment_response(printouts.render_board_pdf(result), "application/pdf", f"board-{number}.pdf")
 
 
 @require_safe
 def download_ballots(request: HttpRequest, reference: str, number: int) -> HttpResponse:
     """Download paper ballots for a dot vote as PDF. Facilitators only."""
-    board = _load_visible_board(request, reference)
-    step = board.find_step(number)
-    if step is None or step.way != StepType.DOTS:
+    result = _load_visible_result(request, reference, is_private=True)
+    vote = _get_step_result_or_404(result, number)
+    if vote.step.way != StepType.DOTS:
         raise Http404
-    rules.check_facilitate(board.workshop, request.user)
-    url = request.build_absolute_uri(reverse("workshops:take_part", args=[board.workshop.code]))
-    return _attachment_response(
-        printouts.render_ballots_pdf(board, step, url), "application/pdf", f"ballots-{number}.pdf"
-    )
+    content = printouts.render_ballots_pdf(vote, _build_join_url(request, result))
+    return _attachment_response(content, "application/pdf", f"ballots-{number}.pdf")
 
 
 @require_safe
 def download_report(request: HttpRequest, reference: str, form: str) -> HttpResponse:
     """Download a workshop's report as PDF or ODT."""
-    board = _load_visible_board(request, reference)
+    result = _load_visible_result(request, reference)
     url = request.build_absolute_uri(reverse("workshops:workshop", args=[reference]))
     if form == "pdf":
-        return _attachment_response(document.render_pdf(board, url), "application/pdf", "report.pdf")
+        return _attachment_response(document.render_pdf(result, url), "application/pdf", "report.pdf")
     return _attachment_response(
-        document.render_odt(board, url), "application/vnd.oasis.opendocument.text", "report.odt"
+        document.render_odt(result, url), "application/vnd.oasis.opendocument.text", "report.odt"
     )
 
 
 @require_safe
 def photo_detail(request: HttpRequest, reference: str, key: str) -> HttpResponse:
-    """Serve a photo of a paper board."""
-    workshop = _load_visible_board(request, reference).workshop
-    photo = Photo.objects.filter(step__workshop=workshop, key=key).first()
+    """Serve a photo of a paper board, or an image of a model sheet."""
+    photos = Photo.objects.filter(step__workshop__contribution__reference=reference, key=key).exclude(
+        card__is_aside=True
+    )
+    # Participants have no account. The key of a sheet's image is a hash, which only their pages reveal.
+    photo = photos.filter(card__isnull=False, step__workshop__stage=Stage.OPEN).first()
+    if photo is None:
+        _load_visible_result(request, reference)
+        photo = photos.first()
     if photo is None:
         raise Http404
     return page_cache.mark_private(HttpResponse(bytes(photo.image), content_type="image/webp"))
@@ -163,7 +185,7 @@ def photo_detail(request: HttpRequest, reference: str, key: str) -> HttpResponse
 @require_safe
 def download_kit(request: HttpRequest, reference: str) -> HttpResponse:
     """Download the agenda and blank cards as PDF. Facilitators only."""
-    board = _load_visible_board(request, reference)
-    rules.check_facilitate(board.workshop, request.user)  # the kit contains the facilitator's notes and the join code
-    url = request.build_absolute_uri(reverse("workshops:take_part", args=[board.workshop.code]))
-    return _attachment_response(printouts.render_kit_pdf(board, url), "application/pdf", "kit.pdf")
+    result = _load_visible_result(request, reference, is_private=True)  # it has the notes and the join code
+    return _attachment_response(
+        printouts.render_kit_pdf(result, _build_join_url(request, result)), "application/pdf", "kit.pdf"
+    )

@@ -1,4 +1,4 @@
-"""Load a workshop's board (its steps, cards and votes) into memory.
+"""Load a workshop's board (its steps, tables, cards and votes) into memory.
 
 It is loaded whole, in a fixed number of queries, because a workshop has a few thousand cards at most.
 """
@@ -7,147 +7,251 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from functools import cached_property
 
+from django.db.models import Q
+
 from boucle.foundation.live import queries as live_queries
-from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, ConsentAnswer, StepType
-from boucle.together.workshops.models import Card, Mark, Participant, Step, Workshop
-
-MAX_SILENT_LISTED = 30
-
-
-@dataclass
-class Lane:
-    number: int
-    name: str
-    cards: list[Card]
-
-
-@dataclass
-class Tally:
-    dots: int = 0
-    yes: int = 0
-    no_objection: int = 0
-    objections: list[Mark] = field(default_factory=list)
-    places: list[tuple[int, int]] = field(default_factory=list)
-
-    @property
-    def is_consensus(self) -> bool:
-        return bool(self.yes) and not self.no_objection and not self.objections
-
-    @property
-    def is_consent(self) -> bool:
-        return bool(self.yes + self.no_objection) and not self.objections
+from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, StepType
+from boucle.together.workshops.models import Card, Mark, Participant, Photo, Seat, Step, Table, Workshop
+from boucle.together.workshops.steps import tallies
 
 
 @dataclass
 class Board:
-    workshop: Workshop
-    steps: list[Step]
-    cards: dict[int, Card]
-    marks: dict[tuple[int, int], list[Mark]]  # by (step id, card id)
-    last_event: int  # read before loading, so that later changes arrive as live events
+    """A snapshot of a workshop. Its rows are fetched on first use."""
 
-    def find_step(self, number: int) -> Step | None:
-        return next((step for step in self.steps if step.number == number), None)
+    workshop: Workshop
+    last_event: int  # read before the rows, so that later changes arrive as live events
+    only_table: int | None = None  # if set, the cards and votes of other tables are not loaded
+    _counts: dict[int, tallies.Count] = field(default_factory=dict)
+    _outputs: dict[int, list[Card]] = field(default_factory=dict)
+
+    @cached_property
+    def steps(self) -> list[Step]:
+        """All steps in programme order, those of the tables after their breakout step."""
+        steps = list(self.workshop.steps.select_related("table__breakout"))
+        return sorted(
+            steps,
+            key=lambda step: (
+                (step.table.breakout.position, step.table.pk, step.position) if step.table else (step.position, 0, 0)
+            ),
+        )
+
+    @cached_property
+    def tables(self) -> list[Table]:
+        if all(step.way != StepType.BREAKOUT for step in self.steps):
+            return []
+        return list(
+            Table.objects.filter(breakout__workshop=self.workshop).select_related("rapporteur", "topic", "breakout")
+        )
+
+    @cached_property
+    def cards(self) -> dict[int, Card]:
+        """All cards by id, including those set aside."""
+        steps = {step.pk: step for step in self.steps}
+        rows = Card.objects.filter(self._scope, step__in=list(steps)).select_related("author", "task")
+        for card in rows:
+            card.step = steps[card.step_id]
+        return {card.pk: card for card in rows}
+
+    @cached_property
+    def origins(self) -> dict[int, list[int]]:
+        origins = defaultdict(list)
+        links = Card.origins.through.objects.filter(from_card__step__workshop=self.workshop).order_by("pk")
+        for card_id, origin_id in links.values_list("from_card", "to_card"):
+            origins[card_id].append(origin_id)
+        return origins
+
+    @cached_property
+    def people(self) -> list[Participant]:
+        return list(self.workshop.participants.all())
+
+    @cached_property
+    def seats(self) -> dict[int, set[int]]:
+        """The participants' ids by table id."""
+        seats = defaultdict(set)
+        for table_id, participant_id in Seat.objects.filter(breakout__workshop=self.workshop).values_list(
+            "table", "participant"
+        ):
+            seats[table_id].add(participant_id)
+        return seats
+
+    @cached_property
+    def photos(self) -> list[Photo]:
+        photos = Photo.objects.filter(step__workshop=self.workshop).exclude(card__is_aside=True)
+        return list(photos.defer("image"))
 
     @property
     def current(self) -> Step | None:
         return self.find_step(self.workshop.step)
 
-    @cached_property
-    def members(self) -> dict[int, list[Card]]:
-        members: dict[int, list[Card]] = defaultdict(list)
-        for card in self.cards.values():
-            if card.group_id is not None:
-                members[card.group_id].append(card)
-        return members
+    def find_step(self, number: int) -> Step | None:
+        return next((step for step in self.steps if step.number == number), None)
+
+    def find_table(self, table_id: int | None) -> Table | None:
+        return next((table for table in self.tables if table.pk == table_id), None)
+
+    def list_steps(self, table_id: int | None = None) -> list[Step]:
+        """Return the programme of a table, or of the plenary."""
+        return [step for step in self.steps if step.table_id == table_id]
+
+    def list_tables(self, step: Step) -> list[Table]:
+        """Return the tables of a breakout step, or those that a synthesis step reports on."""
+        before = [one.pk for one in self.steps[: self.steps.index(step) + 1] if one.way == StepType.BREAKOUT]
+        return [table for table in self.tables if table.breakout_id in before[-1:]]
+
+    def list_present(self, table_id: int | None = None) -> list[Participant]:
+        present = [person for person in self.people if person.left_at is None]
+        return [person for person in present if person.pk in self.seats[table_id]] if table_id else present
+
+    def is_current(self, step: Step) -> bool:
+        if step.table is not None:
+            return step.table.step == step.number and step.table.breakout.number == self.workshop.step
+        return step.number == self.workshop.step
 
     def list_created(self, step: Step) -> list[Card]:
-        """Return the cards created in this step, leaving out empty groups and cards that were set aside."""
-        own = [card for card in self.cards.values() if card.step_id == step.pk and not card.is_aside]
-        return [card for card in own if step.way != StepType.GROUP or card.pk in self.members]
+        """Return the cards created in this step, leaving out those that were set aside."""
+        return self._by_step[step.pk]
+
+    def list_sources(self, step: Step) -> list[Step]:
+        earlier = self.steps[: self.steps.index(step)]
+        return [one for one in earlier if one.pk == step.source_id or one.number in step.other_sources]
 
     def list_inputs(self, step: Step) -> list[Card]:
-        source = next((item for item in self.steps if item.pk == step.source_id), None)
-        return self.list_outputs(source) if source is not None and source.number < step.number else []
+        """Return the cards that a step works on. From its breakout step, a table gets its topic if it has one."""
+        cards: list[Card] = []
+        for source in self.list_sources(step):
+            if step.table is None or source.pk != step.table.breakout_id:
+                cards += self.list_outputs(source)
+            else:
+                cards += self._list_table_inputs(step, source)
+        return [card for card in dict.fromkeys(cards) if not card.is_aside]
 
     def list_outputs(self, step: Step) -> list[Card]:
-        own = [card for card in self.list_created(step) if card.group_id is None]
-        if step.way == StepType.GROUP:
-            return own + [card for card in self.list_inputs(step) if card.group_id is None]
-        if step.way in TYPES_WITH_OWN_CARDS:
-            return own
-        inputs = self.list_inputs(step)
-        if step.way == StepType.DOTS:
-            chosen = [card for card in self.sort_by_dots(step, inputs) if self.tally(step, card).dots]
-            return chosen[: step.winner_count]
-        if step.way == StepType.CONSENT:
-            return [card for card in inputs if not self.tally(step, card).objections]
-        return inputs
+        """Return the cards that a step passes on. Tied cards all pass until the tie is settled."""
+        if step.pk not in self._outputs:
+            self._outputs[step.pk] = self._compute_outputs(step)
+        return self._outputs[step.pk]
 
     def list_shown(self, step: Step) -> list[Card]:
         """Return the cards on the step's board, each group as one card."""
         if step.way == StepType.GROUP:
-            return self.list_outputs(step)
+            cards = dict.fromkeys(self._find_group(card, step) for card in self.list_inputs(step))
+            return sorted(cards, key=lambda card: card.step_id != step.pk)
         return self.list_created(step) if step.way in TYPES_WITH_OWN_CARDS else self.list_inputs(step)
 
-    def list_lanes(self, step: Step) -> list[Lane]:
-        names = step.lanes or [""]
-        lanes = [Lane(number, name, []) for number, name in enumerate(names)]
-        for card in self.list_shown(step):
-            index = card.lane if card.step_id == step.pk and card.lane < len(lanes) else 0
-            lanes[index].cards.append(card)
-        return lanes
+    def list_members(self, card: Card) -> list[Card]:
+        """Return the cards of a group, looking through the groups that were merged into it."""
+        return [member for member in self._list_descendants(card) if member.step.way != StepType.GROUP]
 
-    def sort_by_dots(self, step: Step, cards: list[Card]) -> list[Card]:
-        return sorted(cards, key=lambda card: (-self.tally(step, card).dots, card.pk))
+    def list_key_cards(self, table: Table) -> list[Card]:
+        """Return what a table brings to the plenary: its highlighted cards, vote winners and projects."""
+        cards: list[Card] = []
+        for step in self.list_steps(table.pk):
+            if step.way == StepType.PROJECT or (step.way == StepType.DOTS and step.closed_at):
+                cards += self.list_outputs(step)
+            cards += [card for card in self.list_created(step) if card.is_highlighted]
+        projects = [card for card in cards if card.step.way == StepType.PROJECT]
+        replaced = {origin for card in projects for origin in self.origins[card.pk]}
+        return [card for card in dict.fromkeys(cards) if card.pk not in replaced]
 
-    def tally(self, step: Step, card: Card) -> Tally:
-        tally = Tally()
-        for mark in self.marks.get((step.pk, card.pk), ()):
-            if step.way == StepType.DOTS:
-                tally.dots += mark.value
-            elif step.way == StepType.PLANE and mark.x is not None and mark.y is not None:
-                tally.places.append((mark.x, mark.y))
-            elif step.way == StepType.CONSENT and mark.value == ConsentAnswer.OBJECTION:
-                tally.objections.append(mark)
-            elif step.way == StepType.CONSENT:
-                tally.yes += mark.value == ConsentAnswer.YES
-                tally.no_objection += mark.value == ConsentAnswer.NO_OBJECTION
-        return tally
+    def count(self, step: Step) -> tallies.Count:
+        if step.pk not in self._counts:
+            rows = [
+                tallies.Tally(
+                    card,
+                    [mark for one in [*self._list_descendants(card), card] for mark in self._marks[step.pk, one.pk]],
+                )
+                for card in self.list_inputs(step)
+            ]
+            self._counts[step.pk] = tallies.count_votes(step, rows)
+        return self._counts[step.pk]
+
+    def find_ballot_card(self, step: Step, card_id: int) -> Card | None:
+        """Return this card if it is on the ballot, or else the group on the ballot that it has joined."""
+        ballot, card = self.list_inputs(step), self.cards.get(card_id)
+        while card is not None and card not in ballot:
+            card = None if card.is_aside else self.cards.get(card.group_id or 0)
+        return card
 
     def list_lineage(self, card: Card) -> list[list[Card]]:
-        lineage, generation, seen = [], [card], {card.pk}
-        while generation:
-            lineage.append(generation)
-            sources = [
-                source for item in generation for source in [*self.members.get(item.pk, []), *item.origins.all()]
-            ]
-            generation = [source for source in dict.fromkeys(sources) if source.pk not in seen]
-            seen |= {source.pk for source in generation}
-        return lineage[::-1]
+        """Return the cards that led to a card, one list per step, ending with the card itself."""
+        found, pending = {card.pk: card}, [card]
+        while pending:
+            item = pending.pop()
+            topic_id = item.step.table.topic_id if item.step.table else None
+            origins = [self.cards.get(pk or 0) for pk in [*self.origins[item.pk], item.subject_id, topic_id]]
+            for source in [*self.list_members(item), *origins]:
+                if source is not None and source.pk not in found and not source.is_aside:
+                    found[source.pk] = source
+                    pending.append(source)
+        earlier = [found[pk] for pk in sorted(found) if pk != card.pk]
+        lines = ([one for one in earlier if one.step_id == step.pk] for step in self.steps)
+        return [*filter(None, lines), [card]]
+
+    def _list_table_inputs(self, step: Step, breakout: Step) -> list[Card]:
+        topic, inputs = self.cards.get(step.table.topic_id or 0) if step.table else None, self.list_inputs(breakout)
+        # A question entered for the table guides its comparison of the models, and does not replace them.
+        is_comparison = step.way in (StepType.GRID, StepType.PLANE) and any(
+            card.step.way == StepType.MODELS for card in inputs
+        )
+        return inputs if topic is None or (is_comparison and topic.step_id == breakout.pk) else [topic]
+
+    def _compute_outputs(self, step: Step) -> list[Card]:
+        if step.way in (StepType.BREAKOUT, StepType.SUMMARY):
+            return [card for table in self.list_tables(step) for card in self.list_key_cards(table)]
+        if step.way == StepType.DOTS:
+            count = self.count(step)
+            is_open = count.has_open_tie
+            return [tally.card for tally in count.ranked if tally.is_chosen or (tally.is_tied and is_open)]
+        if step.way == StepType.CONSENT:
+            return [tally.card for tally in self.count(step).tallies if not tally.objections]
+        lane = step.settings.get("passed_lane")
+        return [card for card in self.list_shown(step) if lane is None or card.lane == lane]
+
+    def _find_group(self, card: Card, step: Step) -> Card:
+        while (group := self.cards.get(card.group_id or 0)) and group.step_id == step.pk and not group.is_aside:
+            card = group
+        return card
+
+    def _list_descendants(self, card: Card) -> list[Card]:
+        return [one for member in self._by_group[card.pk] for one in [member, *self._list_descendants(member)]]
+
+    @property
+    def _scope(self) -> Q:
+        return Q() if self.only_table is None else Q(step__table=None) | Q(step__table=self.only_table)
+
+    @cached_property
+    def _marks(self) -> dict[tuple[int, int], list[Mark]]:
+        marks = defaultdict(list)
+        for mark in Mark.objects.filter(self._scope, step__workshop=self.workshop).select_related("participant"):
+            marks[mark.step_id, mark.card_id].append(mark)
+        return marks
+
+    @cached_property
+    def _by_step(self) -> dict[int, list[Card]]:
+        cards = defaultdict(list)
+        for card in self.cards.values():
+            if not card.is_aside:
+                cards[card.step_id].append(card)
+        return cards
+
+    @cached_property
+    def _by_group(self) -> dict[int, list[Card]]:
+        cards = defaultdict(list)
+        for card in self.cards.values():
+            if card.group_id is not None and not card.is_aside:
+                cards[card.group_id].append(card)
+        return cards
 
 
-def load_board(workshop: Workshop) -> Board:
-    last_event = live_queries.get_last_event_number(workshop.channel)
-    steps = list(workshop.steps.all())
-    cards = Card.objects.filter(step__workshop=workshop).select_related("author", "task", "step")
-    marks: dict[tuple[int, int], list[Mark]] = defaultdict(list)
-    for mark in Mark.objects.filter(step__workshop=workshop).select_related("participant"):
-        marks[mark.step_id, mark.card_id].append(mark)
-    board = {card.pk: card for card in cards.prefetch_related("origins")}
-    return Board(workshop, steps, board, marks, last_event)
+def load_board(workshop: Workshop, step: Step | None = None) -> Board:
+    """Load the board. With a table's `step`, skip the other tables, unless an earlier breakout may feed this one."""
+    board = Board(workshop, live_queries.get_last_event_number(workshop.channel))
+    if step is not None and step.table_id is not None:
+        limit_to_table(board, step)
+    return board
 
 
-def list_nicknames_without_cards(board: Board, step: Step) -> list[str]:
-    if step.way not in TYPES_WITH_OWN_CARDS or step.began_at is None:
-        return []
-    authors = {card.author_id for card in board.cards.values() if card.author_id and card.step_id == step.pk}
-    present = Participant.objects.filter(workshop=board.workshop, left_at=None).exclude(pk__in=authors)
-    return list(present.values_list("nickname", flat=True)[:MAX_SILENT_LISTED])
-
-
-def count_present(workshop: Workshop) -> tuple[int, int]:
-    """Return the number of participants present in the room and the number present remotely."""
-    present = Participant.objects.filter(workshop=workshop, left_at=None).values_list("is_remote", flat=True)
-    remote = sum(present)
-    return len(present) - remote, remote
+def limit_to_table(board: Board, step: Step) -> None:
+    if sum(one.way == StepType.BREAKOUT for one in board.steps) == 1:
+        board.only_table = step.table_id

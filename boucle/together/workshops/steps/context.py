@@ -1,102 +1,79 @@
-"""Template context of a step, shared by the participant, projector and facilitator pages."""
+"""Template context of a step, shared by the participants' pages, the projection and the dashboards."""
 
-from dataclasses import dataclass
-from statistics import median
 from typing import Any
+from uuid import uuid4
 
 from django.urls import reverse
 
+from boucle.foundation.core import clock
 from boucle.foundation.live import queries as live_queries
 from boucle.together.workshops.cards import suggestions
-from boucle.together.workshops.enums import StepType
-from boucle.together.workshops.models import Card, Mark, Participant, Step
-from boucle.together.workshops.steps.board import Board, Tally
+from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, StepType
+from boucle.together.workshops.models import Participant, Step, Table
+from boucle.together.workshops.results.result import StepResult
+from boucle.together.workshops.steps import programme
+from boucle.together.workshops.steps.board import Board
 
-MAX_DRAWN_DOTS = 30
-PLANE_SIZE = 400  # pixels
-
-
-def _to_pixels(x: int, y: int) -> tuple[int, int]:
-    return x * PLANE_SIZE // 100, PLANE_SIZE - y * PLANE_SIZE // 100
+MAX_SILENT_LISTED = 30
 
 
-@dataclass(frozen=True)
-class DisplayCard:
-    card: Card
-    members: list[Card]
-    tally: Tally
-    own: Mark | None
-
-    @property
-    def dots(self) -> list[int]:
-        """The x offset in pixels of each dot to draw, up to MAX_DRAWN_DOTS."""
-        return [5 + 11 * number for number in range(min(self.tally.dots, MAX_DRAWN_DOTS))]
-
-    @property
-    def dots_width(self) -> int:
-        return 11 * len(self.dots)
-
-    @property
-    def points(self) -> list[tuple[int, int]]:
-        """Participants' placements, in pixels."""
-        return [_to_pixels(x, y) for x, y in self.tally.places]
-
-    @property
-    def median_position(self) -> tuple[int, int] | None:
-        """The median of each axis, from 0 to 100."""
-        if not self.tally.places:
-            return None
-        xs, ys = zip(*self.tally.places, strict=True)
-        return round(median(xs)), round(median(ys))
-
-    @property
-    def median_point(self) -> tuple[int, int] | None:
-        return _to_pixels(*self.median_position) if self.median_position else None
-
-
-@dataclass(frozen=True)
-class DisplayLane:
-    number: int
-    name: str
-    cards: list[DisplayCard]
-
-
-def build_step_context(board: Board, step: Step | None, participant: Participant | None) -> dict[str, Any]:
+def build_step_context(board: Board, step: Step | None) -> dict[str, Any]:
     workshop = board.workshop
     context = {
-        "steps": board.steps,
+        "workshop": workshop,
+        "reference": workshop.contribution.reference,
+        "steps": board.list_steps(step.table_id if step else None),
         "step": step,
         "live": reverse("live:follow", args=[live_queries.sign_ticket(workshop.channel)]),
         "after": board.last_event,
+        "now": clock.now(),
+        "form_key": uuid4(),
     }
     if step is None:
         return context
-    lanes = [
-        DisplayLane(lane.number, lane.name, [build_display_card(board, step, card, participant) for card in lane.cards])
-        for lane in board.list_lanes(step)
-    ]
-    inputs = board.list_inputs(step)
     return context | {
-        "proposals": suggestions.suggest_groups(board, step)
-        if step.way == StepType.GROUP and participant is None
-        else [],
-        "lanes": lanes,
-        "cards": [card for lane in lanes for card in lane.cards],
-        "taken": [] if step.way in (StepType.GROUP, StepType.DOTS, StepType.PLANE, StepType.CONSENT) else inputs,
-        "is_current": step.number == workshop.step,
-        "is_last": step.number == len(board.steps),
-        "seconds": step.get_remaining_seconds(),
-        "is_paused": step.seconds_left is not None,
-        "answered": len(
-            {mark.participant_id for (step_id, _), marks in board.marks.items() if step_id == step.pk for mark in marks}
-        ),
-        "placed": sum(card.own.value for lane in lanes for card in lane.cards if card.own) if participant else 0,
+        "result": StepResult(board, step),
+        "table": board.find_table(step.table_id) if step.table_id else None,
+        "is_current": board.is_current(step) and workshop.is_open,
+        "speaker": _find_person(board, step.speaker_id),
     }
 
 
-def build_display_card(board: Board, step: Step, card: Card, participant: Participant | None) -> DisplayCard:
-    own = None
-    if participant is not None:
-        marks = board.marks.get((step.pk, card.pk), [])
-        own = next((mark for mark in marks if mark.participant_id == participant.pk), None)
-    return DisplayCard(card, board.members.get(card.pk, []), board.tally(step, card), own)
+def build_room_context(board: Board, step: Step | None) -> dict[str, Any]:
+    """Add the live counts of a dashboard or a projection."""
+    present = board.list_present(step.table_id if step else None)
+    remote = sum(person.is_remote for person in present)
+    context = build_step_context(board, step) | {"in_room": len(present) - remote, "remote": remote}
+    if step is not None and step.way == StepType.BREAKOUT:
+        seated = set().union(*(board.seats[table.pk] for table in board.list_tables(step)))
+        context["unseated"] = sum(person.pk not in seated for person in present)
+    return context
+
+
+def build_lead_context(board: Board, step: Step) -> dict[str, Any]:
+    """Add what a facilitator or a rapporteur needs to run the step."""
+    context = build_room_context(board, step)
+    table: Table | None = context["table"]
+    current = board.find_step(table.step) if table else board.current
+    authors = {card.author_id for card in board.list_created(step)}
+    silent = [person.nickname for person in board.list_present(step.table_id) if person.pk not in authors]
+    return context | {
+        "current": current,
+        "next_step": next(
+            (one for one in context["steps"] if current is None or one.position > current.position), None
+        ),
+        "can_run": table is None or table.breakout.number == board.workshop.step,
+        "slots": programme.list_slots(board, table),
+        "suggestions": suggestions.suggest_groups(board, step) if step.way == StepType.GROUP else [],
+        "silent": silent[:MAX_SILENT_LISTED] if step.is_writing and step.began_at else [],
+        "is_silent_cut": len(silent) > MAX_SILENT_LISTED,
+        "aside": [card for card in board.cards.values() if card.step_id == step.pk and card.is_aside],
+        "takes_paper": step.way in TYPES_WITH_OWN_CARDS and board.workshop.ended_at is None,
+        "open_ties": [
+            one for one in context["steps"] if one != step and one.closed_at and board.count(one).has_open_tie
+        ],
+    }
+
+
+def _find_person(board: Board, participant_id: int | None) -> Participant | None:
+    return next((person for person in board.people if person.pk == participant_id), None) if participant_id else None

@@ -86,13 +86,13 @@ def _build_section_context(request: HttpRequest, section: Section, *, is_staff: 
         "versions": versions,
         "change": tree.find_last_change(versions),
         "measures": list(section.measures.filter(is_retired=False, card=None)),
-        "notes": notes_queries.list_public_notes(section),
-        "taken": notes_queries.list_notes_accepted_into(section),
+        "notes": (notes := notes_queries.list_public_notes(section)),
+        "taken": (taken := notes_queries.list_notes_accepted_into(section)),
         "learnt": (learnt := registry.list_past_lessons(registry.LessonQuery([section.pk]))),
         "linked": summary.list_linked_contributions(section, besides={past_lesson.address for past_lesson in learnt}),
         "is_public": section.plan.is_public and section.contribution.is_public,
         "entries": access.access_entries(section=section, reader=request.user),
-        "panels": registry.list_panels(section),
+        "panels": registry.list_panels(section, [*notes, *taken]),
     }
     return context | _build_staff_context(request, section) if is_staff else context
 

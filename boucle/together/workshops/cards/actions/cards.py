@@ -1,32 +1,42 @@
-"""Create, move and group cards, broadcasting each change to open pages."""
+"""Create, edit, move and group cards, broadcasting each change to open pages."""
 
-from collections.abc import Iterable, Sequence
-from typing import Any
+from collections.abc import Iterable
+from dataclasses import dataclass
 from uuid import UUID, uuid5
 
 from django.db import IntegrityError, transaction
+from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
-from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, WRITING_TYPES, StepType
 from boucle.together.workshops.models import Card, Participant, Step
+from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.steps.board import load_board
 
 MAX_CARD_LENGTH = 2000
 MAX_PAPER_CARDS = 200  # per submission
+
+
+@dataclass(frozen=True)
+class Place:
+    """Where a new card goes: its column, the card that it is about or rephrases, and its brainwriting worksheet."""
+
+    lane: int = 0
+    about: Card | None = None
+    worksheet: int | None = None
 
 
 def create_card(
     *,
     step: Step,
     text: str,
-    lane: int = 0,
+    place: Place | None = None,
     author: Participant | None = None,
-    origins: Sequence[Card] = (),
     form_key: UUID | None = None,
 ) -> Card:
     """Create a card, once per `form_key`.
@@ -34,33 +44,36 @@ def create_card(
     Raise NotAllowedError if the text is empty or too long, or the step accepts no cards.
     """
     rules.check_accepts_input(step)
-    cleaned = clean_card_text(text)
+    rules.check_step_type(step, *WRITING_TYPES)
+    return insert_card(step, text, place or Place(), author, form_key)
+
+
+def insert_card(step: Step, text: str, place: Place, author: Participant | None, form_key: UUID | None) -> Card:
+    """Insert a card without checking who may write in the step."""
     existing = Card.objects.filter(form_key=form_key).first() if form_key else None
     if existing is not None:
         return existing
+    card = Card(step=step, text=clean_card_text(text), author=author, form_key=form_key, written_at=clock.now())
+    card.lane = _get_valid_lane(step, place.lane)
+    card.subject = place.about if step.way == StepType.GRID else None
+    if author is not None:
+        card.role = author.scenario_role.partition(":")[0].strip()
+        card.worksheet = (place.worksheet or step.get_worksheet(author.pk)) if step.way == StepType.ROTATION else None
     try:
         with transaction.atomic():
-            card = Card.objects.create(
-                step=step,
-                text=cleaned,
-                lane=_get_valid_lane(step, lane),
-                author=author,
-                form_key=form_key,
-                written_at=clock.now(),
-            )
-            if origins:
-                card.origins.set(origins)
+            card.save()
+            if place.about is not None and card.subject is None:
+                card.origins.add(place.about)
             broadcast_card(card)
     except IntegrityError:  # two submissions of the same form raced
-        existing = Card.objects.filter(form_key=form_key).first() if form_key else None
-        if existing is None:
+        if form_key is None:
             raise
-        return existing
+        return Card.objects.get(form_key=form_key)
     return card
 
 
 def clean_card_text(text: str) -> str:
-    cleaned = core_text.clean(text).strip()
+    cleaned = core_text.clean(text)
     if not cleaned:
         raise NotAllowedError(_("Write something on the card."))
     if len(cleaned) > MAX_CARD_LENGTH:
@@ -76,95 +89,124 @@ def _get_valid_lane(step: Step, lane: int) -> int:
 
 
 @transaction.atomic
-def create_cards_from_paper(*, step: Step, user: User, text: str, lane: int = 0, form_key: UUID | None = None) -> int:
-    """Create a card per non-empty line and return their number, once per `form_key`."""
-    rules.check_facilitate(step.workshop, user)
+def create_cards_from_paper(
+    *, step: Step, user: rules.Leader, text: str, place: Place | None = None, form_key: UUID | None = None
+) -> list[Card]:
+    """Create a card per non-empty line, once per `form_key`. The step need not have begun."""
+    rules.check_lead(step, user)
+    rules.check_step_type(step, *TYPES_WITH_OWN_CARDS)
     lines = [line for line in core_text.clean(text).split("\n") if line.strip()]
+    if not lines:
+        raise NotAllowedError(_("Write something on the card."))
     if len(lines) > MAX_PAPER_CARDS:
         raise NotAllowedError(_("Type at most %(number)d cards at once.") % {"number": MAX_PAPER_CARDS})
-    for number, line in enumerate(lines):
-        create_card(step=step, text=line, lane=lane, form_key=uuid5(form_key, str(number)) if form_key else None)
-    return len(lines)
+    return [
+        insert_card(step, line, place or Place(), None, uuid5(form_key, f"{number} {line}") if form_key else None)
+        for number, line in enumerate(lines)
+    ]
 
 
 @transaction.atomic
-def update_card_text(*, card: Card, text: str, author: Participant) -> Card:
-    """Change a card's text, on behalf of its author.
+def update_own_card(*, card: Card, author: Participant, text: str | None) -> None:
+    """Change the text of an author's card, or withdraw the card if `text` is None.
 
-    This is not allowed once the card is grouped or another card derives from it.
+    Neither is allowed once the card is grouped, voted on or taken up, because others relied on its wording.
     """
     locked = lock_card(card)
     rules.check_accepts_input(locked.step)
+    rules.check_step_type(locked.step, *WRITING_TYPES)
     if locked.author_id != author.pk:
-        raise NotAllowedError(_("This card is somebody else’s: write one of your own."))
-    if locked.group_id is not None or locked.children.exists():
-        raise NotAllowedError(_("This card was taken up already, and keeps its words. Write another one."))
-    locked.text = clean_card_text(text)
-    locked.save(update_fields=["text"])
-    broadcast_card(locked)
-    return locked
+        raise NotAllowedError(_("You can only change your own cards."))
+    if (
+        locked.group_id
+        or locked.marks.exists()
+        or locked.children.exists()
+        or Card.objects.filter(subject=locked).exists()
+    ):
+        raise NotAllowedError(_("This card has been grouped, voted on or taken up, and can no longer be changed."))
+    if text is None:
+        _save(locked, is_aside=True, reason=_("Withdrawn by its author."))
+    else:
+        _save(locked, text=clean_card_text(text))
 
 
 @transaction.atomic
-def move_card(*, card: Card, user: User, lane: int, seen_lane: int) -> Card:
-    """Move a card to another column. Raise NotAllowedError if someone else moved it meanwhile."""
-    rules.check_facilitate(card.step.workshop, user)
-    locked = lock_card(card)
-    if locked.lane == lane:
-        return locked
-    if locked.lane != seen_lane:
+def update_card_text(*, card: Card, user: rules.Leader, text: str) -> None:
+    _save(_lock_for_leader(card, user), text=clean_card_text(text))
+
+
+@transaction.atomic
+def move_card(*, card: Card, user: rules.Leader, place: Place, seen_lane: int) -> None:
+    """Move a card to another column or grid cell. Raise NotAllowedError if someone else moved it meanwhile."""
+    locked = _lock_for_leader(card, user)
+    if locked.lane not in (seen_lane, place.lane):
         name = locked.step.lanes[locked.lane] if locked.lane < len(locked.step.lanes) else ""
         raise NotAllowedError(
             _("Somebody just moved this card to “%(lane)s”. Look, then move it again.") % {"lane": name}
         )
-    locked.lane = _get_valid_lane(locked.step, lane)
-    locked.save(update_fields=["lane"])
-    broadcast_card(locked)
-    return locked
+    subject_id = place.about.pk if place.about and locked.step.way == StepType.GRID else locked.subject_id
+    _save(locked, lane=_get_valid_lane(locked.step, place.lane), subject_id=subject_id)
 
 
 @transaction.atomic
-def set_aside(*, card: Card, user: User, reason: str = "", is_aside: bool = True) -> Card:
+def set_aside(*, card: Card, user: rules.Leader, reason: str = "", is_aside: bool = True) -> None:
     """Take a card off the board, or put it back."""
-    rules.check_facilitate(card.step.workshop, user)
-    locked = lock_card(card)
-    locked.is_aside, locked.reason = is_aside, core_text.clean_line(reason)[:300] if is_aside else ""
-    locked.save(update_fields=["is_aside", "reason"])
-    broadcast_card(locked)
-    return locked
+    _save(
+        _lock_for_leader(card, user), is_aside=is_aside, reason=core_text.clean_line(reason)[:300] if is_aside else ""
+    )
 
 
 @transaction.atomic
-def group_cards(*, step: Step, user: User, cards: Iterable[Card], name: str) -> Card:
-    """Group cards under a name. If one of the cards is already a group, the other cards join that group."""
-    rules.check_facilitate(step.workshop, user)
-    rules.check_not_ended(step.workshop)
-    chosen = [lock_card(card) for card in sorted(cards, key=lambda card: card.pk)]
-    groups = [card for card in chosen if card.step_id == step.pk]
-    if step.way != StepType.GROUP or len(chosen) < 2:
+def set_highlighted(*, card: Card, user: rules.Leader, is_highlighted: bool) -> None:
+    _save(_lock_for_leader(card, user), is_highlighted=is_highlighted)
+
+
+@transaction.atomic
+def group_cards(*, step: Step, user: rules.Leader, cards: Iterable[Card], name: str) -> Card:
+    """Group cards under a name. If one of them is already a group, the others join it. Their votes follow them."""
+    step = base.lock_step(step, user)
+    rules.check_step_type(step, StepType.GROUP)
+    board, ids = load_board(step.workshop, step), [card.pk for card in cards]
+    # A card that was grouped meanwhile stands for its group, so a repeated submission creates nothing.
+    chosen = [
+        card for card in board.list_shown(step) if {card.pk, *(one.pk for one in board.list_members(card))} & set(ids)
+    ]
+    group = next((card for card in chosen if card.step_id == step.pk), None)
+    if not chosen or len(ids) < 2:
         raise NotAllowedError(_("Choose at least two cards to group."))
-    cleaned = core_text.clean_line(name) or (groups[0].text if groups else "")
-    if not cleaned:
-        raise NotAllowedError(_("Give the group a name made of the words on its cards."))
-    group = groups[0] if groups else Card(step=step, written_at=clock.now())
+    cleaned = core_text.clean_line(name) or (group or chosen[0]).text
+    group = group or Card(step=step, written_at=clock.now())
     group.text = cleaned[:MAX_CARD_LENGTH]
     group.save()
-    others = [card.pk for card in chosen if card.pk != group.pk]
-    merged = [card.pk for card in groups if card.pk != group.pk]
-    Card.objects.filter(group__in=merged).update(group=group)
-    Card.objects.filter(pk__in=others).exclude(pk__in=merged).update(group=group)
-    live_actions.broadcast(step.workshop.channel, step=step.number)
+    Card.objects.filter(pk__in=[card.pk for card in chosen]).exclude(pk=group.pk).update(group=group)
+    base.reload_step_pages(step)
     return group
 
 
 @transaction.atomic
-def ungroup_card(*, card: Card, user: User) -> Card:
-    rules.check_facilitate(card.step.workshop, user)
-    locked = lock_card(card)
-    locked.group = None
-    locked.save(update_fields=["group"])
-    live_actions.broadcast(locked.step.workshop.channel, step=locked.step.workshop.step)
-    return locked
+def ungroup_card(*, card: Card, user: rules.Leader) -> None:
+    """Take a card out of its group. Raise NotAllowedError if that would dissolve a group that has votes."""
+    group = lock_card(card).group
+    if group is None:
+        return
+    step = base.lock_step(group.step, user)
+    board = load_board(step.workshop, step)
+    root = next((one for one in board.list_shown(step) if card in board.list_members(one)), group)
+    if board.list_members(root) == [card] and (root.marks.exists() or group.marks.exists()):
+        raise NotAllowedError(_("This group has votes and must keep at least one card."))
+    Card.objects.filter(pk=card.pk).update(group=None)
+    base.reload_step_pages(step)
+
+
+def find_card_about(step: Step, card_id: int) -> Card | None:
+    """Return the card of an earlier step that a new card refers to, if there is one with this id."""
+    if not card_id:
+        return None
+    earlier = Q(step__began_at__isnull=False) | Q(step__table=step.table_id, step__position__lt=step.position)
+    if step.table is not None:
+        earlier |= Q(step__table=None, step__position__lt=step.table.breakout.position)
+    cards = Card.objects.filter(earlier, step__workshop=step.workshop_id, is_aside=False)
+    return cards.exclude(step=step).filter(pk=card_id).first()
 
 
 def lock_card(card: Card) -> Card:
@@ -175,16 +217,32 @@ def lock_card(card: Card) -> Card:
     )
 
 
+def _lock_for_leader(card: Card, user: rules.Leader) -> Card:
+    locked = lock_card(card)
+    rules.check_lead(locked.step, user)
+    return locked
+
+
+def _save(card: Card, **fields: object) -> None:
+    for name, value in fields.items():
+        setattr(card, name, value)
+    card.save(update_fields=list(fields))
+    broadcast_card(card)
+
+
 def broadcast_card(card: Card) -> None:
-    live_actions.broadcast(card.step.workshop.channel, **_serialize_card(card))
-
-
-def _serialize_card(card: Card) -> dict[str, Any]:
-    return {
-        "card": card.pk,
-        "on": card.step.number,
-        "lane": card.lane,
-        "text": card.text,
-        "by": card.author.nickname if card.author else "",
-        "aside": card.is_aside or card.group_id is not None,
-    }
+    step = card.step
+    if step.began_at is None or step.way not in WRITING_TYPES:
+        # Every page receives every event, so the text of a step that has not begun is left out.
+        live_actions.broadcast(step.workshop.channel, reload=f"step-{step.number}", on=step.number)
+        return
+    live_actions.broadcast(
+        step.workshop.channel,
+        card=card.pk,
+        on=step.number,
+        cell=card.cell,
+        text="" if card.is_aside else card.text,
+        by=card.byline,
+        author=card.author_id,
+        highlighted=card.is_highlighted,
+    )

@@ -1,74 +1,101 @@
-"""Record dots, consent answers and two-axis placements, individually or by show of hands."""
+"""Record dots, paper votes, consent answers and two-axis placements."""
 
+from collections import Counter
 from collections.abc import Mapping
 
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.live import actions as live_actions
+from boucle.together.consultations.engine import ballots
 from boucle.together.workshops import rules
-from boucle.together.workshops.enums import ConsentAnswer
+from boucle.together.workshops.enums import ConsentAnswer, StepType
 from boucle.together.workshops.models import AXIS_MAX, Card, Mark, Participant, Step
+from boucle.together.workshops.steps import tallies
+from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.steps.board import Board, load_board
 
-MAX_HANDS = 10_000
+MAX_PAPER_VOTES = 10_000
 
 
 @transaction.atomic
-def place_dots(*, step: Step, participant: Participant, dots: Mapping[Card, int]) -> None:
-    """Replace all of a participant's dots in a step. Raise NotAllowedError if there are too many."""
-    rules.check_accepts_input(step)
-    placed = sum(dots.values())
-    if placed > step.dots or any(number < 0 for number in dots.values()):
+def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int]) -> None:
+    """Replace a participant's ballot with `dots`, by card id. Raise NotAllowedError if it is invalid."""
+    step, board = _lock_vote(step, participant, StepType.DOTS)
+    ballot: Counter[str] = Counter()
+    for card_id, number in dots.items():
+        if number:
+            ballot[str(_get_ballot_card(board, step, card_id).pk)] += number
+    if ballots.check(ballot, tallies.build_ballot_rule(step, board.list_inputs(step))):
         raise NotAllowedError(
-            _("You have %(dots)d dots, and placed %(placed)d: take some back.") % {"dots": step.dots, "placed": placed}
+            _("You have %(dots)d dots, and placed %(placed)d: take some back.")
+            % {"dots": step.dots, "placed": ballot.total()}
         )
-    Participant.objects.select_for_update().get(pk=participant.pk)  # serialize one person's concurrent submissions
     Mark.objects.filter(step=step, participant=participant).delete()
     Mark.objects.bulk_create(
-        Mark(step=step, card=card, participant=participant, value=number) for card, number in dots.items() if number
+        Mark(step=step, card_id=int(card_id), participant=participant, value=number)
+        for card_id, number in ballot.items()
     )
-    _broadcast_answer_count(step)
+    base.refresh_counts(step.workshop)
 
 
 @transaction.atomic
-def record_hands(*, step: Step, user: User, card: Card, number: int) -> None:
-    """Record the room's show of hands, which is added to the dots placed online."""
-    rules.check_facilitate(step.workshop, user)
-    rules.check_not_ended(step.workshop)
-    if not 0 <= number <= MAX_HANDS:
-        raise NotAllowedError(_("This is no number of hands."))
-    Mark.objects.update_or_create(step=step, card=card, participant=None, defaults={"value": number})
-    _broadcast_answer_count(step)
+def record_paper_votes(*, step: Step, user: rules.Leader, totals: Mapping[int, int]) -> None:
+    """Set the total of paper votes and raised hands of each card id. A closed vote accepts them too."""
+    step = base.lock_step(step, user)
+    rules.check_step_type(step, StepType.DOTS)
+    board = load_board(step.workshop, step)
+    by_card = {tally.card.pk: tally for tally in board.count(step).tallies}
+    for card_id, number in totals.items():
+        if card_id not in by_card:
+            raise NotAllowedError(_("This card is no longer on the ballot. Reload the page."))
+        if not 0 <= number <= MAX_PAPER_VOTES:
+            raise NotAllowedError(_("Invalid number of votes."))
+        if number != by_card[card_id].paper:
+            Mark.objects.filter(pk__in=[mark.pk for mark in by_card[card_id].marks], participant=None).delete()
+            Mark.objects.create(step=step, card_id=card_id, value=number)
+    if step.closed_at is None:
+        base.refresh_counts(step.workshop)
+    else:
+        base.reload_step_pages(step)
 
 
 @transaction.atomic
 def answer_proposal(
-    *, step: Step, participant: Participant, card: Card, answer: ConsentAnswer, reason: str = ""
+    *, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str = ""
 ) -> None:
-    rules.check_accepts_input(step)
+    step, board = _lock_vote(step, participant, StepType.CONSENT)
     cleaned = text.clean_line(reason)[:500]
     if answer == ConsentAnswer.OBJECTION and not cleaned:
-        raise NotAllowedError(_("Say what would do harm: the proposal is fixed by it."))
-    Mark.objects.update_or_create(
-        step=step, card=card, participant=participant, defaults={"value": answer, "reason": cleaned}
-    )
-    _broadcast_answer_count(step)
+        raise NotAllowedError(_("Give the reason for your objection."))
+    _replace_mark(board, step, participant, card_id, value=answer, reason=cleaned)
 
 
 @transaction.atomic
-def place_on_plane(*, step: Step, participant: Participant, card: Card, x: int, y: int) -> None:
+def place_on_plane(*, step: Step, participant: Participant, card_id: int, x: int, y: int) -> None:
     """Record a participant's position for a card, from 0 to 100 on each axis."""
-    rules.check_accepts_input(step)
+    step, board = _lock_vote(step, participant, StepType.PLANE)
     if not (0 <= x <= AXIS_MAX and 0 <= y <= AXIS_MAX):
         raise NotAllowedError(_("This place is outside the plane."))
-    Mark.objects.update_or_create(step=step, card=card, participant=participant, defaults={"x": x, "y": y})
-    _broadcast_answer_count(step)
+    _replace_mark(board, step, participant, card_id, x=x, y=y)
 
 
-def _broadcast_answer_count(step: Step) -> None:
-    """Broadcast how many people have answered, but not their answers."""
-    people = Mark.objects.filter(step=step, participant__isnull=False).values("participant").distinct().count()
-    live_actions.broadcast(step.workshop.channel, on=step.number, answered=people)
+def _lock_vote(step: Step, participant: Participant, way: StepType) -> tuple[Step, Board]:
+    locked = base.lock_step(step)  # so that no answer arrives after the close
+    rules.check_accepts_vote(locked, participant, way)
+    return locked, load_board(locked.workshop, locked)
+
+
+def _get_ballot_card(board: Board, step: Step, card_id: int) -> Card:
+    card = board.find_ballot_card(step, card_id)
+    if card is None:
+        raise NotAllowedError(_("This card is no longer on the ballot. Reload the page."))
+    return card
+
+
+def _replace_mark(board: Board, step: Step, participant: Participant, card_id: int, **fields: object) -> None:
+    card = _get_ballot_card(board, step, card_id)
+    Mark.objects.filter(step=step, participant=participant, card__in=[card, *board.list_members(card)]).delete()
+    Mark.objects.create(step=step, card=card, participant=participant, **fields)
+    base.refresh_counts(step.workshop)

@@ -1,82 +1,101 @@
-"""Save project sheets, each tracked as a task with an owner and a deadline."""
+"""Save project sheets, which several people may edit at once, and track confirmed ones as tasks."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import datetime
+from dataclasses import dataclass, field
+from datetime import datetime, time
 from uuid import UUID
 
 from django.db import transaction
-from django.utils.translation import gettext as _
+from django.utils import timezone
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks import actions as tasks_actions
-from boucle.foundation.tasks.models import Task
 from boucle.together.workshops import rules
+from boucle.together.workshops.cards import projects
 from boucle.together.workshops.cards.actions import cards
+from boucle.together.workshops.engine import merge
 from boucle.together.workshops.enums import StepType
-from boucle.together.workshops.formats.projects import MAX_FIELD_LENGTH, PROJECT_FIELDS
-from boucle.together.workshops.models import Card, Step
+from boucle.together.workshops.formats.projects import PROJECT_FIELDS
+from boucle.together.workshops.models import Card, Participant, Step
+from boucle.together.workshops.steps.actions import base
+
+DUE_TIME = time(18)
 
 
 @dataclass(frozen=True)
-class Project:
-    """The content of a project sheet. `carrier` names who is responsible, and `owner` is the account to email."""
+class SheetEdit:
+    """One person's edit. `seen` holds the fields as their form first showed them.
 
-    title: str
-    lines: Mapping[str, str]
-    carrier: str
-    due_at: datetime | None
-    owner: User | None = None
+    `card` is the sheet, or the earlier card that it is about, or None for a blank sheet.
+    """
+
+    fields: Mapping[str, str]  # title, carrier, due_on (ISO 8601) and the PROJECT_FIELDS
+    seen: Mapping[str, str] = field(default_factory=dict)
+    card: Card | None = None
+    form_key: UUID | None = None
 
 
 @transaction.atomic
-def save_project(
-    *,
-    step: Step,
-    user: User,
-    project: Project,
-    origin: Card | None,
-    card: Card | None = None,
-    form_key: UUID | None = None,
-) -> Card:
-    """Create or update a project sheet. If it names someone responsible, also create or update its task."""
-    rules.check_facilitate(step.workshop, user)
-    rules.check_accepts_input(step)
-    if step.way != StepType.PROJECT:
-        raise NotAllowedError(_("This step has no project sheets."))
+def draft_project(*, step: Step, participant: Participant, edit: SheetEdit) -> Card:
+    """Save a participant's edit. It creates no task, since participants have no account."""
+    locked = base.lock_step(step)
+    rules.check_accepts_input(locked)
+    return _save_sheet(locked, edit, participant)
+
+
+@transaction.atomic
+def confirm_project(*, step: Step, user: User, edit: SheetEdit, owner: User | None = None) -> Card:
+    """Save a facilitator's edit, and create or update the project's task. `owner` is the account to remind."""
+    locked = base.lock_step(step)
+    rules.check_facilitate(locked.workshop, user)
+    card, workshop = _save_sheet(locked, edit, None), locked.workshop.contribution
+    due_on = card.project.get("due_on")
+    lines = [f"**{line.label}** {card.project[line.name]}" for line in PROJECT_FIELDS if line.name in card.project]
+    draft = tasks_actions.TaskDraft(
+        title=card.text[:160],
+        role=card.project.get("carrier", "")[:60],
+        owner=owner,
+        due_at=timezone.make_aware(datetime.combine(datetime.fromisoformat(due_on), DUE_TIME)) if due_on else None,
+        detail="\n\n".join(lines)[:2000],
+        origin=workshop,
+    )
+    if card.task is not None:
+        tasks_actions.update_task(task=card.task, draft=draft)
+    else:  # as the system, because a facilitator need not be a coordinator
+        card.task = tasks_actions.create_task(
+            territory=workshop.territory, draft=draft, by=None, situation=workshop.situation
+        )
+        card.save(update_fields=["task"])
+    return card
+
+
+def _save_sheet(step: Step, edit: SheetEdit, author: Participant | None) -> Card:
+    rules.check_step_type(step, StepType.PROJECT)
+    card = _find_sheet(step, edit.card)
     if card is None:
-        card = cards.create_card(step=step, text=project.title, origins=[origin] if origin else (), form_key=form_key)
-    card.text = cards.clean_card_text(project.title)
-    card.project = {
-        line.name: text.clean(project.lines.get(line.name, ""))[:MAX_FIELD_LENGTH]
-        for line in PROJECT_FIELDS
-        if project.lines.get(line.name, "").strip()
-    }
-    if project.carrier.strip():
-        card.task = _create_or_update_task(card, step, project)
-    card.save(update_fields=["text", "project", "task"])
+        about = edit.card or (step.table.topic if step.table else None)
+        card = cards.insert_card(step, edit.fields["title"], cards.Place(about=about), author, edit.form_key)
+    fields = projects.get_fields(card)
+    for name, value in edit.fields.items():
+        current, edited = fields.get(name, ""), text.clean(value)
+        seen = text.clean(edit.seen.get(name, current))
+        if name == "due_on":
+            fields[name] = current if edited == seen else edited
+        else:
+            fields[name] = merge.merge_text(seen, current, edited, " / " if name in ("title", "carrier") else "\n")
+    card.text = cards.clean_card_text(fields.pop("title"))
+    card.project = {name: value for name, value in fields.items() if value}
+    card.save(update_fields=["text", "project"])
     cards.broadcast_card(card)
     return card
 
 
-def _create_or_update_task(card: Card, step: Step, project: Project) -> Task:
-    """Create or update the task as the system, because the facilitator need not be a coordinator."""
-    workshop = step.workshop.contribution
-    draft = tasks_actions.TaskDraft(
-        title=card.text[:160],
-        role=project.carrier,
-        owner=project.owner,
-        due_at=project.due_at,
-        detail=_format_task_detail(card),
-        origin=workshop,
-    )
-    if card.task is not None:
-        return tasks_actions.update_task(task=card.task, draft=draft)
-    return tasks_actions.create_task(territory=workshop.territory, draft=draft, by=None, situation=workshop.situation)
-
-
-def _format_task_detail(card: Card) -> str:
-    lines = [f"**{line.label}** {card.project[line.name]}" for line in PROJECT_FIELDS if line.name in card.project]
-    return "\n\n".join(lines)[:2000]
+def _find_sheet(step: Step, card: Card | None) -> Card | None:
+    """Return the sheet itself, or the sheet about this card that somebody else started meanwhile."""
+    if card is None:
+        return None
+    sheets = step.cards.select_related("task")
+    return (
+        sheets.filter(pk=card.pk) if card.step_id == step.pk else sheets.filter(origins=card, is_aside=False)
+    ).first()

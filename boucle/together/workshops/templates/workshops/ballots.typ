@@ -1,21 +1,29 @@
-// Paper ballots, four per sheet: a step's cards with boxes to tick, and the URL to vote online.
+// Paper ballots: four or two per sheet if every choice fits, or else one ballot on as many pages as it needs.
 #import "base.typ": *
-#set page(paper: "a4", margin: 8mm)
-#show: base.with(language: content.language, size: 9pt)
-#let ballot = block(width: 100%, height: 100%, stroke: (dash: "dashed", thickness: 0.5pt), inset: 4mm, clip: true)[
+#set page(paper: "a4", margin: 10mm)
+#show: base.with(language: content.language, size: 10pt)
+#let ballot = [
   #grid(columns: (1fr, 18mm), gutter: 3mm,
     [
-      #text(size: 11pt, weight: "bold", content.title)
+      #text(size: 12pt, weight: "bold", content.title)
       #linebreak()
       #content.rule
     ],
     image("code.svg", width: 18mm),
   )
-  #for card in content.cards [
-    #grid(columns: (content.boxes * 5mm, 1fr), gutter: 2mm, inset: (y: 0.6mm),
+  #grid(columns: (content.boxes * 5mm, 1fr), column-gutter: 2mm, inset: (y: 1.1mm), stroke: (top: hair),
+    ..content.cards.map(card => (
       range(content.boxes).map(_ => box(width: 3.6mm, height: 3.6mm, stroke: 0.6pt)).join(h(1mm)),
       card,
-    )
-  ]
+    )).flatten()
+  )
 ]
-#grid(columns: (1fr, 1fr), rows: (138mm,) * 2, gutter: 3mm, ballot, ballot, ballot, ballot)
+#let framed(width, height: auto) = block(
+  width: width, height: height, stroke: (dash: "dashed", thickness: 0.5pt), inset: 4mm, ballot
+)
+#context {
+  let columns = (2, 1).find(count => measure(framed(190mm / count)).height <= 138mm)
+  if columns == none { ballot } else {
+    grid(columns: columns, ..(framed(190mm / columns, height: 138mm),) * (2 * columns))
+  }
+}

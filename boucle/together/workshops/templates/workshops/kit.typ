@@ -1,4 +1,4 @@
-// The facilitator's kit: a one-page agenda, then blank cards to cut out, each with the workshop's code.
+// The facilitator's kit: the agenda, then blank cards to cut out, each with the workshop's code.
 #import "base.typ": *
 #set page(paper: "a4", margin: 14mm)
 #show: base.with(language: content.language, size: 10pt)
@@ -10,9 +10,9 @@
   ],
   image("code.svg", width: 32mm),
 )
-#for (number, step) in content.steps.enumerate(start: 1) [
-  #block(breakable: false, above: 3.5mm)[
-    #text(weight: "bold")[#number. #step.title] (#step.minutes #content.words.minutes)
+#for step in content.steps [
+  #block(above: 3.5mm)[
+    #text(weight: "bold", step.title) (#step.time)
     #linebreak()
     #step.instruction
     #if step.help != "" [ #emph(step.help) ]

@@ -1,0 +1,35 @@
+"""Save the prepared sheet of a model."""
+
+from collections.abc import Sequence
+
+from django.db import transaction
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import text
+from boucle.together.consultations.models import Quote
+from boucle.together.workshops import rules
+from boucle.together.workshops.cards.actions import cards
+from boucle.together.workshops.engine import merge
+from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.models import Card
+
+
+@transaction.atomic
+def save_model_sheet(
+    *, card: Card, user: User, name: str, texts: Sequence[tuple[str, str]], quotes: Sequence[Quote]
+) -> None:
+    """Save a model's name, quotes and texts. Each text is a pair: as the form first showed it, and as edited."""
+    locked = cards.lock_card(card)
+    rules.check_lead(locked.step, user)
+    rules.check_step_type(locked.step, StepType.MODELS)
+    current = dict(enumerate(locked.sheet))
+    locked.text = cards.clean_card_text(name)
+    locked.sheet = [
+        merge.merge_text(text.clean(seen), current.get(index, ""), text.clean(edited))
+        for index, (seen, edited) in enumerate(texts)
+    ]
+    if quotes:
+        locked.consultation_id = quotes[0].item.consultation_id
+    locked.save(update_fields=["text", "sheet", "consultation"])
+    locked.quotes.set(quotes)
+    cards.broadcast_card(locked)

@@ -1,0 +1,98 @@
+"""Propose themes for short texts, each named with one or two of their words.
+
+A theme is the most frequent keyword that remains, with the keyword that most often accompanies it. Sentence vectors, if
+given, then add texts that are close in meaning but share neither word.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Sequence
+
+import numpy as np
+
+from boucle.together.workshops.engine import similarity
+
+MIN_KEYWORD_LENGTH = 3
+MAX_KEYWORD_SHARE = 0.5  # a word on most cards is the subject of the whole board
+SMALL_BOARD = 6  # cards; a keyword on this many is never too common
+MIN_COSINE = 0.35  # between centred sentence vectors
+# Words that frame a question or a proposal without saying what it is about.
+FRAME_WORDS = (
+    "comment pourquoi quel quelle quels quelles quand faire fait faut être étant avoir peut peuvent pouvons doit mettre"
+    " rendre donner permettre prendre passer aller plus moins mieux bien bon bonne autre autres même aussi sans entre"
+    " auprès avant après chaque place projet etc fois très trop cela afin ainsi alors déjà encore comme how why what"
+    " which when who the and for with can could should make not our are that this from more without have does"
+)
+
+
+def find_themes(
+    texts: Sequence[str], stems: similarity.Stemmer, vectors: np.ndarray | None = None
+) -> list[similarity.TextGroup]:
+    """Return disjoint themes of at least two texts, the largest first."""
+    ignored = set(stems(FRAME_WORDS))
+    words = [_list_keywords(text, stems, ignored) for text in texts]
+    groups = _group_by_keyword([{stem for stem, _word in pairs} for pairs in words])
+    if vectors is not None and len(texts) > 2:
+        groups = _extend_by_meaning(groups, vectors)
+    themes = [
+        similarity.TextGroup(
+            tuple(sorted(group)), _name_theme([words[index] for index in group], [texts[index] for index in group])
+        )
+        for group in groups
+    ]
+    return sorted(themes, key=lambda theme: -len(theme.indexes))
+
+
+def _list_keywords(text: str, stems: similarity.Stemmer, ignored: set[str]) -> list[tuple[str, str]]:
+    words = [word for word in re.findall(r"[^\W\d_]+", text.lower()) if len(word) >= MIN_KEYWORD_LENGTH]
+    return [(stem, word) for word in words for stem in stems(word) if stem not in ignored]
+
+
+def _group_by_keyword(keywords: list[set[str]]) -> list[list[int]]:
+    frequency = Counter(stem for found in keywords for stem in found)
+    limit = max(SMALL_BOARD, MAX_KEYWORD_SHARE * len(keywords))
+    left = {index: {stem for stem in found if frequency[stem] <= limit} for index, found in enumerate(keywords)}
+    groups: list[list[int]] = []
+    while counts := Counter(stem for found in left.values() for stem in sorted(found)):
+        keyword, count = counts.most_common(1)[0]
+        if count < 2:
+            break
+        together = Counter(stem for found in left.values() if keyword in found for stem in sorted(found - {keyword}))
+        companions = [stem for stem, shared in together.most_common() if shared >= max(2, counts[stem] / 2)]
+        groups.append([index for index, found in left.items() if found & {keyword, *companions[:1]}])
+        left = {index: found for index, found in left.items() if index not in groups[-1]}
+    return groups
+
+
+def _extend_by_meaning(groups: list[list[int]], vectors: np.ndarray) -> list[list[int]]:
+    centred = vectors - vectors.mean(axis=0)
+    unit = centred / np.maximum(np.linalg.norm(centred, axis=1, keepdims=True), 1e-12)
+    cosines = unit @ unit.T
+    extended, left = [list(group) for group in groups], []
+    for index in sorted(set(range(len(vectors))).difference(*groups)):
+        scores = [float(cosines[index, group].mean()) for group in groups]
+        if scores and max(scores) >= MIN_COSINE:
+            extended[scores.index(max(scores))].append(index)
+        else:
+            left.append(index)
+    if len(left) < 2:
+        return extended
+    labels = similarity.assign_clusters(cosines[np.ix_(left, left)], MIN_COSINE).tolist()
+    clusters = [[index for index, label in zip(left, labels, strict=True) if label == one] for one in set(labels)]
+    return extended + [cluster for cluster in clusters if len(cluster) > 1]
+
+
+def _name_theme(words: list[list[tuple[str, str]]], texts: list[str]) -> str:
+    """Return the two commonest keywords, as a phrase if the texts use them so."""
+    counts = Counter(stem for pairs in words for stem in dict(pairs)).most_common(2)
+    top = [stem for stem, count in counts if count == counts[0][1] or count > 1]
+    forms = [Counter(word for pairs in words for found, word in pairs if found == stem) for stem in top]
+    if len(forms) == 2:
+        first, second = ("|".join(form) for form in forms)
+        link = r"(?:[ -]| \w{1,3}[ ’'])"
+        phrase = re.search(
+            rf"\b(?:(?:{first}){link}(?:{second})|(?:{second}){link}(?:{first}))\b", "\n".join(texts).lower()
+        )
+        if phrase:
+            return phrase[0].capitalize()
+    return ", ".join(form.most_common(1)[0][0] for form in forms).capitalize()

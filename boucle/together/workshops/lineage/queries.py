@@ -1,0 +1,123 @@
+"""The themes and quotes that a workshop can take from consultations, and the plan changes that its cards led to."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+
+from django.db.models import Q, QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.models import Note, Section
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.registry import Panel
+from boucle.together.consultations import rules as consultations_rules
+from boucle.together.consultations.coding import queries as coding_queries
+from boucle.together.consultations.enums import Stage
+from boucle.together.consultations.models import Consultation, Quote
+from boucle.together.workshops.models import Card, Workshop
+from boucle.together.workshops.steps.board import load_board
+
+MAX_CONSULTATIONS = 20
+
+
+@dataclass(frozen=True)
+class Theme:
+    """A code of a consultation, or one of its questions, with the quotes that may be shown."""
+
+    key: str
+    label: str
+    consultation: Consultation
+    quotes: list[Quote]
+
+
+@dataclass(frozen=True)
+class PlanChange:
+    card: Card
+    note: Note
+
+    @property
+    def status(self) -> str:
+        if self.note.contribution.state in (State.PROPOSED, State.RETURNED):
+            return _("Awaiting moderation")
+        if self.note.fate == NoteFate.TAKEN:
+            return _("Included in the plan")
+        if self.note.fate == NoteFate.DECLINED or self.note.contribution.state != State.PUBLISHED:
+            return _("Not included in the plan")
+        return _("Reply given") if self.note.answer else _("Awaiting a decision")
+
+
+def list_themes(workshop: Workshop, user: User) -> list[Theme]:
+    """Return the themes of the latest consultations that the user facilitates in or around the workshop's territory."""
+    territory = workshop.contribution.territory
+    nearby = Q(contribution__territory__outward__outside=territory) | Q(facilitator=user)
+    rows = Consultation.objects.filter(nearby).exclude(stage=Stage.DRAFT).select_related("contribution").distinct()
+    allowed = [row for row in rows[:MAX_CONSULTATIONS] if consultations_rules.can_facilitate(row, user)]
+    return [theme for consultation in allowed for theme in _list_consultation_themes(consultation)]
+
+
+def _list_consultation_themes(consultation: Consultation) -> list[Theme]:
+    rows = Quote.objects.filter(item__consultation=consultation, answer__may_quote=True)
+    quotes = list(rows.select_related("item", "answer").prefetch_related("answer__codings"))
+    themes = [
+        Theme(
+            f"code-{code.pk}",
+            code.label,
+            consultation,
+            [quote for quote in quotes if any(one.code_id == code.pk for one in quote.answer.codings.all())],
+        )
+        for code in coding_queries.list_codes(consultation)
+    ]
+    return themes + [
+        Theme(f"item-{item.pk}", item.text, consultation, [quote for quote in quotes if quote.item_id == item.pk])
+        for item in consultation.items.filter(quotes__in=quotes).distinct()
+    ]
+
+
+def load_quotes(cards: Iterable[Card]) -> dict[int, list[Quote]]:
+    """Return the quotes of these cards by card id, leaving out those whose author no longer agrees."""
+    quotes: dict[int, list[Quote]] = defaultdict(list)
+    links = Card.quotes.through.objects.filter(
+        card__in=[card.pk for card in cards if card.consultation_id], quote__answer__may_quote=True
+    )
+    for link in links.select_related("quote__item__consultation__contribution").order_by("pk"):
+        quotes[link.card_id].append(link.quote)
+    return quotes
+
+
+def list_open_sections(workshop: Workshop) -> QuerySet[Section]:
+    """Return the public sections of the plans of the workshop's territory, and of those within or around it."""
+    territory = workshop.contribution.territory
+    nearby = Q(plan__territory__outward__outside=territory) | Q(plan__territory__in=territory.outward.values("outside"))
+    sections = Section.objects.filter(nearby, contribution__state=State.PUBLISHED, plan__opened_at__isnull=False)
+    return sections.select_related("contribution", "plan__territory").distinct().order_by("plan", "position", "pk")
+
+
+def list_plan_changes(workshop: Workshop) -> list[PlanChange]:
+    return _list_changes(Q(card__step__workshop=workshop))
+
+
+def build_section_panel(notes: Sequence[Note]) -> Panel | None:
+    """Show on a plan section which of its published notes came from workshops, and where their cards came from."""
+    rows = []
+    for change in _list_changes(Q(contribution__in=[note.pk for note in notes if note.variety == NoteType.CHANGE])):
+        workshop = change.card.step.workshop
+        board = load_board(workshop)
+        lineage = board.list_lineage(board.cards[change.card.pk])
+        consultations = dict.fromkeys(card.consultation for line in lineage for card in line if card.consultation)
+        rows.append(
+            {
+                "change": change,
+                "workshop": workshop,
+                "consultations": [one.contribution for one in consultations if one.contribution.is_public],
+                "lineage": lineage[:-1] if workshop.has_public_report else [],
+            }
+        )
+    return Panel("workshops/lineage/section.html", {"rows": rows}) if rows else None
+
+
+def _list_changes(condition: Q) -> list[PlanChange]:
+    links = Card.became.through.objects.filter(condition, contribution__note__isnull=False).order_by("pk")
+    related = links.select_related("card__step__workshop__contribution", "contribution__note__section__contribution")
+    return [PlanChange(link.card, link.contribution.note) for link in related]

@@ -1,0 +1,72 @@
+"""Facilitator's pages to import a consultation's themes and to propose a card as a plan change."""
+
+from uuid import uuid4
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.core.fields import TextField, textarea
+from boucle.foundation.core.params import parse_int
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.views.facilitate.layout import private_login_required
+from boucle.together.workshops.lineage import actions, queries
+from boucle.together.workshops.models import Card
+from boucle.together.workshops.steps import access
+
+
+class PlanChangeForm(forms.Form):
+    reason = TextField(label=gettext_lazy("Reason for the change"), max_length=2000, widget=textarea(3))
+    proposed = TextField(
+        label=gettext_lazy("Proposed text of the section"),
+        help_text=gettext_lazy("The card was added at the end. Both texts become public once moderated."),
+        max_length=8000,
+        widget=textarea(14),
+    )
+    form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@private_login_required
+def import_themes(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Turn a consultation's themes and quotes into cards of a step."""
+    workshop, user = access.get_facilitated_or_404(request, reference)
+    step = get_object_or_404(workshop.steps, number=number)
+    if request.method == "POST" and form_actions.run_with_message(
+        request,
+        _("The themes are on the board."),
+        lambda: actions.import_themes(step=step, user=user, keys=request.POST.getlist("themes")),
+    ):
+        return redirect(access.build_dashboard_url(workshop, number))
+    return render(
+        request,
+        "workshops/lineage/themes.html",
+        {"workshop": workshop, "step": step, "themes": queries.list_themes(workshop, user)},
+    )
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@private_login_required
+def propose_plan_change(request: HttpRequest, reference: str, number: int) -> HttpResponseBase:
+    """Propose a card as a change to the plan section named by `?section=`."""
+    workshop, user = access.get_facilitated_or_404(request, reference)
+    card = get_object_or_404(Card, step__workshop=workshop, pk=number, is_aside=False)
+    sections = queries.list_open_sections(workshop)
+    section = sections.filter(pk=parse_int(request.GET.get("section"), 0)).first()
+    context = {"workshop": workshop, "card": card, "sections": sections, "section": section}
+    if section is None:
+        return render(request, "workshops/lineage/proposal.html", context)
+    initial = {"reason": card.text, "proposed": f"{section.contribution.text}\n\n{card.text}"}
+    form = PlanChangeForm(form_actions.get_post_data(request), initial=initial)
+    if form_actions.run_form_action(
+        form, lambda: actions.propose_plan_change(card=card, user=user, section=section, **form.cleaned_data)
+    ):
+        messages.success(request, _("The change is proposed. Participants will see the decision."))
+        return redirect("workshops:card", reference, card.pk)
+    return render(
+        request, "workshops/lineage/proposal.html", context | {"form": form}, status=form_actions.get_form_status(form)
+    )

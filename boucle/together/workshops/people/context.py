@@ -1,0 +1,88 @@
+"""Template context of a participant's page."""
+
+from typing import Any
+
+from boucle.foundation.core import clock
+from boucle.together.workshops.enums import DateAnswer, Stage, StepType
+from boucle.together.workshops.meeting import dates
+from boucle.together.workshops.models import Participant, Step, Table
+from boucle.together.workshops.people import actions
+from boucle.together.workshops.results import outcomes
+from boucle.together.workshops.results.result import Result, Row, StepResult
+from boucle.together.workshops.steps import context as steps_context
+from boucle.together.workshops.steps import programme
+from boucle.together.workshops.steps.board import Board, limit_to_table
+
+
+def build_context(board: Board, participant: Participant, number: int | None) -> dict[str, Any]:
+    """Show the step with this number if it has begun, or else the current step of the plenary or of their table."""
+    workshop, seat = board.workshop, _find_seat(board, participant)
+    own = board.find_step(seat.step) if seat else board.current
+    asked = board.find_step(number or 0)
+    step = None if workshop.stage == Stage.ENDED else asked if asked and asked.began_at else own
+    if step is not None:
+        limit_to_table(board, step)
+    context = steps_context.build_step_context(board, step) | {
+        "participant": participant,
+        "resume_code": actions.get_resume_code(participant),
+        "seat": seat,
+        "is_elsewhere": step is not None and step != own,
+        "is_rapporteur": any(table.rapporteur_id == participant.pk and table.step for table in board.tables),
+        "scopes": " ".join(["all", f"person-{participant.pk}", *_list_scopes(board, step)]),
+    }
+    if step is not None:
+        return context | _build_own_input(context["result"], participant)
+    if workshop.stage == Stage.ENDED:
+        result = Result(board)
+        return context | {
+            "followed": outcomes.list_card_outcomes(result, participant),
+            "plan_changes": result.plan_changes,
+        }
+    upcoming = [tally for tally in dates.list_date_tallies(workshop, participant) if tally.date.starts_at > clock.now()]
+    return context | {"dates": upcoming, "suits": DateAnswer.choices[::-1], "slots": programme.list_slots(board)}
+
+
+def _find_seat(board: Board, participant: Participant) -> Table | None:
+    step = board.current
+    if step is None or step.way != StepType.BREAKOUT:
+        return None
+    return next((table for table in board.list_tables(step) if participant.pk in board.seats[table.pk]), None)
+
+
+def _list_scopes(board: Board, step: Step | None) -> list[str]:
+    """List the events that make the page reload, including a late card in a step that feeds this one."""
+    if step is None:
+        return []
+    scopes = [
+        f"step-{step.number}",
+        f"table-{step.table_id}" if step.table_id else "summaries" if step.way == StepType.SUMMARY else "plenary",
+    ]
+    upstream = board.list_sources(step)
+    for source in upstream:
+        upstream += [one for one in board.list_sources(source) if one not in upstream and not source.is_vote]
+    return scopes + [f"cards-{source.number}" for source in upstream]
+
+
+def _build_own_input(result: StepResult, participant: Participant) -> dict[str, Any]:
+    step = result.step
+    if step.way == StepType.ROTATION and result.board.is_current(step):
+        worksheet = step.get_worksheet(participant.pk)
+        return {"worksheet": worksheet, "own_rows": [Row("", [result.build_worksheet(worksheet, "")])]}
+    if not step.is_vote:
+        return {}
+    ballot = []
+    for tally in result.count.tallies:
+        marks = [mark for mark in tally.marks if mark.participant_id == participant.pk]
+        members = result.board.list_members(tally.card)
+        ballot.append(
+            {
+                "card": tally.card,
+                "members": members,
+                "mark": marks[-1] if marks else None,
+                "dots": sum(mark.value for mark in marks),
+            }
+        )
+    placed = sum(
+        mark.value for tally in result.count.tallies for mark in tally.marks if mark.participant_id == participant.pk
+    )
+    return {"ballot": ballot, "dots_left": step.dots - placed}

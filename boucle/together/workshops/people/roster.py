@@ -1,0 +1,50 @@
+"""The facilitator's list of participants, with their tables and resume codes."""
+
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core.params import get_post_int, parse_int
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.together.consultations.views.facilitate.layout import private_login_required
+from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.models import Table, Workshop
+from boucle.together.workshops.people import actions
+from boucle.together.workshops.steps import access
+from boucle.together.workshops.steps.board import load_board
+from boucle.together.workshops.tables import actions as tables_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@private_login_required
+def participant_list(request: HttpRequest, reference: str) -> HttpResponseBase:
+    """List the participants with their resume codes, seat them, or merge somebody who joined twice."""
+    workshop, user = access.get_facilitated_or_404(request, reference)
+    if request.method == "POST":
+        form_actions.run_with_message(request, _("It is saved."), lambda: _apply(request, workshop, user))
+        return redirect(request.get_full_path())
+    board = load_board(workshop)
+    breakouts = [step for step in board.steps if step.way == StepType.BREAKOUT]
+    number = parse_int(request.GET.get("step"), workshop.step)
+    breakout = next((step for step in breakouts if step.number == number), next(iter(breakouts), None))
+    tables = board.list_tables(breakout) if breakout else []
+    seats = {person: table for table in tables for person in board.seats[table.pk]}
+    people = sorted(board.people, key=lambda person: person.nickname.casefold())
+    rows = [(person, seats.get(person.pk), actions.get_resume_code(person)) for person in people]
+    return render(
+        request,
+        "workshops/people/roster.html",
+        {"workshop": workshop, "rows": rows, "tables": tables, "breakout": breakout},
+    )
+
+
+def _apply(request: HttpRequest, workshop: Workshop, user: User) -> None:
+    participant = get_object_or_404(workshop.participants, pk=get_post_int(request, "participant"))
+    if "duplicate" in request.POST:
+        duplicate = get_object_or_404(workshop.participants, pk=get_post_int(request, "duplicate"))
+        actions.merge_participants(duplicate=duplicate, into=participant, user=user)
+    elif request.POST.get("table"):
+        table = get_object_or_404(Table, breakout__workshop=workshop, pk=get_post_int(request, "table"))
+        tables_actions.assign_table(table=table, user=user, participant=participant)

@@ -1,0 +1,250 @@
+"""The result of a workshop, from which every page, document and data file is rendered."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from datetime import date
+from functools import cached_property
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from boucle.together.consultations.models import Quote
+from boucle.together.workshops.cards import projects
+from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.formats.projects import PROJECT_FIELDS
+from boucle.together.workshops.lineage import queries as lineage_queries
+from boucle.together.workshops.models import Card, Photo, Step, Table
+from boucle.together.workshops.steps import tallies
+from boucle.together.workshops.steps.board import Board
+
+
+@dataclass(frozen=True)
+class Entry:
+    """A card as displayed, with its members if it is a group."""
+
+    card: Card
+    members: list[Card]
+    quotes: list[Quote]
+
+
+@dataclass(frozen=True)
+class Cell:
+    """One list of cards on a board. `key` matches `Card.cell`."""
+
+    name: str
+    lane: int
+    about: int  # id of the grid's subject or of the worksheet, or 0
+    entries: list[Entry]
+
+    @property
+    def key(self) -> str:
+        return f"{self.about}-{self.lane}"
+
+
+@dataclass(frozen=True)
+class Row:
+    """Cells shown side by side: a board's columns, or one criterion for every model."""
+
+    name: str
+    cells: list[Cell]
+
+
+@dataclass(frozen=True)
+class ModelSheet:
+    card: Card
+    texts: list[tuple[str, str]]  # criterion, Markdown
+    quotes: list[Quote]
+    photos: list[Photo]
+
+
+@dataclass(frozen=True)
+class ProjectSheet:
+    card: Card
+    carrier: str
+    due_on: date | None
+    lines: list[tuple[Any, str]]
+    lineage: list[list[Card]]
+
+    @property
+    def status(self) -> str:
+        task = self.card.task
+        if task is None:
+            return _("To be confirmed by the facilitator")
+        return f"{task.get_standing_display()} ({task.reason})" if task.reason else str(task.get_standing_display())
+
+
+@dataclass(frozen=True)
+class TableResult:
+    board: Board
+    table: Table
+
+    @property
+    def people(self) -> int:
+        return len(self.board.list_present(self.table.pk))
+
+    @property
+    def current(self) -> Step | None:
+        return self.board.find_step(self.table.step)
+
+    @property
+    def steps(self) -> list[Step]:
+        return self.board.list_steps(self.table.pk)
+
+    @property
+    def card_count(self) -> int:
+        return sum(len(self.board.list_created(step)) for step in self.steps if step.way != StepType.GROUP)
+
+    @cached_property
+    def key_cards(self) -> list[Card]:
+        return self.board.list_key_cards(self.table)
+
+
+@dataclass(frozen=True)
+class StepResult:
+    board: Board
+    step: Step
+
+    @cached_property
+    def count(self) -> tallies.Count:
+        return self.board.count(self.step)
+
+    @cached_property
+    def inputs(self) -> list[Card]:
+        return self.board.list_inputs(self.step)
+
+    @cached_property
+    def input_entries(self) -> list[Entry]:
+        return self._build_entries(self.inputs)
+
+    @cached_property
+    def entries(self) -> list[Entry]:
+        if self.step.way == StepType.SUMMARY:
+            return [entry for grid in self.grids for entry in grid.entries]
+        return self._build_entries(self.board.list_shown(self.step))
+
+    @cached_property
+    def grids(self) -> list["StepResult"]:
+        """In a synthesis, the model grids to merge, if several tables filled in the same one."""
+        steps = [step for table in self.tables for step in table.steps] if self.step.way == StepType.SUMMARY else []
+        grids = [grid for step in steps if step.way == StepType.GRID and (grid := StepResult(self.board, step)).sheets]
+        same = [grid for grid in grids if grid.step.lanes == grids[0].step.lanes]
+        return same if len(same) > 1 else []
+
+    @cached_property
+    def subjects(self) -> list[Card]:
+        """What a grid's cards are about: its inputs, and former inputs that still have cards."""
+        inputs = [card for grid in self.grids or [self] for card in grid.inputs]
+        used = [self.board.cards.get(entry.card.subject_id or 0) for entry in self.entries]
+        return [card for card in dict.fromkeys([*inputs, *used]) if card is not None and not card.is_aside]
+
+    @cached_property
+    def rows(self) -> list[Row]:
+        if self.step.way == StepType.ROTATION:
+            worksheets = dict.fromkeys(entry.card.worksheet or 0 for entry in self.entries)
+            return [
+                Row(
+                    "",
+                    [
+                        self.build_worksheet(one, _("Worksheet %(number)d") % {"number": number})
+                        for number, one in enumerate(worksheets, 1)
+                    ],
+                )
+            ]
+        step = self.grids[0].step if self.grids else self.step
+        lanes = list(enumerate(step.lanes if step.is_writing and step.lanes else [""]))
+        subjects = {card.pk: card.text for card in self.subjects} if step.way == StepType.GRID else {}
+        cells: dict[tuple[int, int], list[Entry]] = defaultdict(list)
+        for entry in self.entries:
+            card = entry.card
+            about = card.subject_id if card.subject_id and card.subject_id in subjects else 0
+            cells[about, card.lane if card.lane < len(lanes) else 0].append(entry)
+        if not subjects or any(about == 0 for about, _lane in cells):
+            subjects[0] = _("Unassigned")
+        if len(subjects) == 1:
+            (about,) = subjects
+            return [Row("", [Cell(name, lane, about, cells[about, lane]) for lane, name in lanes])]
+        return [
+            Row(name, [Cell(text, lane, about, cells[about, lane]) for about, text in subjects.items()])
+            for lane, name in lanes
+        ]
+
+    @cached_property
+    def tables(self) -> list[TableResult]:
+        return [TableResult(self.board, table) for table in self.board.list_tables(self.step)]
+
+    @cached_property
+    def sheets(self) -> list[ModelSheet]:
+        """The sheets of the models that the step presents or works on."""
+        entries = self.entries if self.step.way == StepType.MODELS else self.input_entries
+        return [
+            ModelSheet(
+                entry.card,
+                [
+                    (name, text)
+                    for name, text in zip(entry.card.step.lanes or [""], entry.card.sheet, strict=False)
+                    if text
+                ],
+                entry.quotes,
+                [photo for photo in self.board.photos if photo.card_id == entry.card.pk],
+            )
+            for entry in entries
+            if entry.card.step.way == StepType.MODELS
+        ]
+
+    @cached_property
+    def projects(self) -> list[ProjectSheet]:
+        return [
+            ProjectSheet(
+                card,
+                projects.get_fields(card).get("carrier", ""),
+                projects.get_deadline(card),
+                [(line.label, card.project[line.name]) for line in PROJECT_FIELDS if card.project.get(line.name)],
+                self.board.list_lineage(card)[:-1],
+            )
+            for card in (self.board.list_created(self.step) if self.step.way == StepType.PROJECT else [])
+        ]
+
+    @property
+    def inputs_without_project(self) -> list[Card]:
+        taken = {origin for sheet in self.projects for origin in self.board.origins[sheet.card.pk]}
+        return [card for card in self.inputs if card.pk not in taken]
+
+    @property
+    def roles(self) -> list[tuple[str, list[str]]]:
+        """Each role, with the nicknames of its players."""
+        people = self.board.list_present(self.step.table_id)
+        return [
+            (role, [person.nickname for person in people if person.scenario_role == role]) for role in self.step.lanes
+        ]
+
+    @property
+    def photos(self) -> list[Photo]:
+        return [photo for photo in self.board.photos if photo.step_id == self.step.pk and photo.card_id is None]
+
+    def build_worksheet(self, worksheet: int, name: str) -> Cell:
+        return Cell(name, 0, worksheet, [entry for entry in self.entries if (entry.card.worksheet or 0) == worksheet])
+
+    def _build_entries(self, cards: list[Card]) -> list[Entry]:
+        quotes = lineage_queries.load_quotes(cards)
+        return [Entry(card, self.board.list_members(card), quotes.get(card.pk, [])) for card in cards]
+
+
+@dataclass(frozen=True)
+class Result:
+    board: Board
+
+    @cached_property
+    def steps(self) -> list[StepResult]:
+        return [StepResult(self.board, step) for step in self.board.steps]
+
+    @cached_property
+    def votes(self) -> list[StepResult]:
+        return [result for result in self.steps if result.step.is_vote and (result.step.began_at or result.count.paper)]
+
+    @cached_property
+    def projects(self) -> list[ProjectSheet]:
+        return [sheet for result in self.steps for sheet in result.projects]
+
+    @cached_property
+    def plan_changes(self) -> list[lineage_queries.PlanChange]:
+        return [change for change in lineage_queries.list_plan_changes(self.board.workshop) if not change.card.is_aside]

@@ -1,0 +1,34 @@
+// The projection: content flows in columns, shown a screenful at a time. Pages turn by themselves until somebody turns one.
+"use strict";
+(() => {
+  const PAGE_MS = 15000;
+  const panel = document.querySelector("#panel"), pager = document.querySelector("#pager");
+  let index = 0, isManual = false, shown = panel.querySelector("[data-shown]").dataset.shown;
+
+  function show(turn = 0) {
+    const pages = panel.querySelector(".pages");
+    const gap = parseFloat(getComputedStyle(pages).columnGap) || 0, width = pages.clientWidth + gap;
+    const count = Math.max(1, Math.ceil((pages.scrollWidth + gap) / width - 0.01));
+    index = (Math.min(index, count - 1) + turn + count) % count;
+    pages.scrollLeft = index * width;
+    pager.hidden = count < 2;
+    pager.querySelector("span").textContent = `${index + 1} / ${count}`;
+  }
+
+  function turnByHand(turn) {
+    isManual ||= Boolean(turn);
+    show(turn);
+  }
+
+  document.querySelector("#workshop").addEventListener("live", () => livePage.refresh(300));
+  panel.addEventListener("live:refreshed", () => {
+    const now = panel.querySelector("[data-shown]").dataset.shown;
+    if (now !== shown) [index, isManual, shown] = [0, false, now];
+    show();
+  });
+  pager.addEventListener("click", ({ target }) => turnByHand(Number(target.dataset.turn || 0)));
+  document.addEventListener("keydown", ({ key }) => turnByHand({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[key]));
+  window.addEventListener("resize", () => show());
+  setInterval(() => isManual || show(1), PAGE_MS);
+  show();
+})();

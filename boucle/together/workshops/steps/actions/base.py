@@ -1,0 +1,43 @@
+"""Row locks and live events shared by all workshop actions."""
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.live import actions as live_actions
+from boucle.together.workshops import rules
+from boucle.together.workshops.models import Step, Workshop
+
+
+def lock_workshop(workshop: Workshop, user: User) -> Workshop:
+    """Reload and lock the workshop.
+
+    Raise ForbiddenError unless the user facilitates it, NotAllowedError if it has ended.
+    """
+    rules.check_facilitate(workshop, user)
+    locked = (
+        Workshop.objects.select_for_update(of=("self",)).select_related("contribution__territory").get(pk=workshop.pk)
+    )
+    rules.check_not_ended(locked)
+    return locked
+
+
+def lock_step(step: Step, leader: rules.Leader | None = None) -> Step:
+    """Reload and lock the step, checking that `leader`, if given, may lead it."""
+    steps = Step.objects.select_for_update(of=("self",))
+    locked = steps.select_related("workshop__contribution", "table__breakout").get(pk=step.pk)
+    if leader is not None:
+        rules.check_lead(locked, leader)
+    return locked
+
+
+def reload_pages(workshop: Workshop, scope: str = "all") -> None:
+    """Reload the participants' pages in a scope: all, table-<id>, step-<number> or person-<id>."""
+    live_actions.broadcast(workshop.channel, reload=scope)
+
+
+def reload_step_pages(step: Step) -> None:
+    """Reload the pages of the step's table, or all pages for a plenary step."""
+    reload_pages(step.workshop, f"table-{step.table_id}" if step.table_id else "all")
+
+
+def refresh_counts(workshop: Workshop) -> None:
+    """Refresh the dashboards and projections, but no participant's page."""
+    live_actions.broadcast(workshop.channel, counts=True)

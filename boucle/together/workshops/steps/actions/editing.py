@@ -1,0 +1,197 @@
+"""Edit a programme: add formats and steps, change, reorder and delete them."""
+
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Max, Q
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, StepType
+from boucle.together.workshops.formats.presets import ALL_FORMATS, TOPIC, FormatStep
+from boucle.together.workshops.formats.step_kinds import STEP_KINDS
+from boucle.together.workshops.models import Card, Mark, Participant, Step, Table, Workshop
+from boucle.together.workshops.steps.actions import base
+
+MAX_STEPS = 40  # in the plenary, and at each table
+PLENARY_TYPES = (StepType.BREAKOUT, StepType.SUMMARY, StepType.MODELS)
+EDITABLE_FIELDS = frozenset(
+    {"title", "instruction", "help", "minutes", "starts_at", "lanes", "settings", "source", "other_sources"}
+)
+
+
+def create_format_steps(workshop: Workshop, format_code: str, table: Table | None = None) -> list[Step]:
+    """Append a format's steps to the programme of a table or of the plenary."""
+    created: list[Step] = []
+    for preset in ALL_FORMATS[format_code].steps:
+        sources = [table.breakout if table and index == TOPIC else created[index - 1] for index in preset.takes]
+        created.append(_create_step(workshop, table, preset, sources))
+    return created
+
+
+def create_table(breakout: Step, name: str, format_code: str, question: str = "") -> Table:
+    topic = Card.objects.create(step=breakout, text=question, written_at=clock.now()) if question else None
+    table = Table.objects.create(breakout=breakout, name=name, topic=topic)
+    create_format_steps(breakout.workshop, format_code, table)
+    return table
+
+
+@transaction.atomic
+def add_format(*, workshop: Workshop, user: User, format_code: str) -> Step:
+    return create_format_steps(base.lock_workshop(workshop, user), format_code)[0]
+
+
+@transaction.atomic
+def add_step(*, workshop: Workshop, user: User, kind: str, table: Table | None = None) -> Step:
+    """Append a preset step. It works on the cards of the latest step that has some to pass on."""
+    locked = base.lock_workshop(workshop, user)
+    way = STEP_KINDS[kind].way
+    if table is not None and way in PLENARY_TYPES:
+        raise NotAllowedError(_("This step is only possible in plenary."))
+    steps = locked.steps.filter(table=table).exclude(way__in=[StepType.TALK, StepType.ROLES])
+    if way in (StepType.PLANE, StepType.GRID):
+        steps = steps.exclude(way=StepType.GRID)  # they compare the models, not the comments on them
+    if kind in ("plane", "models") and locked.steps.filter(way=StepType.MODELS).exists():
+        steps = steps.filter(way=StepType.MODELS)
+    source = steps.last() or (table.breakout if table else None)
+    return _create_step(locked, table, FormatStep(kind), [source] if source and STEP_KINDS[kind].has_inputs else [])
+
+
+def _create_step(workshop: Workshop, table: Table | None, preset: FormatStep, sources: list[Step]) -> Step:
+    kind = STEP_KINDS[preset.kind]
+    last = workshop.steps.aggregate(
+        last_number=Max("number", default=0), last_position=Max("position", filter=Q(table=table), default=0)
+    )
+    if last["last_position"] >= MAX_STEPS:
+        raise NotAllowedError(_("A workshop has at most %(number)d steps.") % {"number": MAX_STEPS})
+    models = workshop.steps.filter(way=StepType.MODELS).last() if preset.kind == "models" else None
+    step = Step.objects.create(
+        workshop=workshop,
+        table=table,
+        number=last["last_number"] + 1,
+        position=last["last_position"] + 1,
+        way=kind.way,
+        title=str(preset.title or kind.title),
+        instruction=str(preset.instruction or kind.instruction),
+        help=str(kind.help),
+        minutes=preset.minutes or kind.minutes,
+        lanes=models.lanes if models else _resolve(kind.lanes),
+        settings={name: _resolve(value) for name, value in (kind.settings | preset.settings).items()},
+        source=next(iter(sources), None),
+        other_sources=[source.number for source in sources[1:]],
+    )
+    for name, *sheet in preset.models:
+        Card.objects.create(step=step, text=str(name), sheet=_resolve(tuple(sheet)), written_at=clock.now())
+    for number, (name, format_code) in enumerate(preset.tables, 1):
+        create_table(step, str(name) or format_table_name(number), format_code, str(preset.question))
+    return step
+
+
+def format_table_name(number: int) -> str:
+    return _("Table %(number)d") % {"number": number}
+
+
+def _resolve(value: Any) -> Any:
+    """Translate lazy texts, so that they can be stored as JSON."""
+    if isinstance(value, tuple):
+        return [str(item) for item in value]
+    return value if isinstance(value, int) else str(value)
+
+
+@transaction.atomic
+def update_step(*, step: Step, user: User, **fields: Any) -> Step:
+    """Change a step. Raise NotAllowedError if that would hide cards or invalidate ballots."""
+    if unknown := set(fields) - EDITABLE_FIELDS:
+        raise TypeError(f"not editable: {sorted(unknown)}")
+    base.lock_workshop(step.workshop, user)
+    locked = base.lock_step(step)
+    settings = locked.settings | fields.pop("settings", {})
+    if settings.get("dots", locked.dots) < locked.dots and locked.marks.exclude(participant=None).exists():
+        raise NotAllowedError(_("People have already voted: the number of dots cannot be lowered."))
+    if fields.get("lanes", locked.lanes) != locked.lanes:
+        _update_lanes(locked, fields["lanes"])
+    for name, value in (fields | {"settings": settings}).items():
+        setattr(locked, name, value)
+    locked.save()
+    base.reload_step_pages(locked)
+    return locked
+
+
+def _update_lanes(step: Step, lanes: list[str]) -> None:
+    """Keep cards under their column when columns are renamed, moved or inserted. Grids follow their model sheets."""
+    moves = _match_lanes(step.lanes, lanes)
+    if step.way == StepType.ROLES:
+        players = list(step.workshop.participants.filter(scenario_role__in=step.lanes))
+        for player in players:
+            index = moves.get(step.lanes.index(player.scenario_role))
+            player.scenario_role = "" if index is None else lanes[index]
+        Participant.objects.bulk_update(players, ["scenario_role"])
+    grids = step.workshop.steps.filter(way=StepType.GRID) if step.way == StepType.MODELS else Step.objects.none()
+    steps = [step.pk, *(grid.pk for grid in grids if grid.lanes == step.lanes)]
+    cards = list(Card.objects.filter(step__in=steps)) if step.lanes and step.way in TYPES_WITH_OWN_CARDS else []
+    for card in cards:
+        is_model = step.way == StepType.MODELS and card.step_id == step.pk
+        used = {index for index, text in enumerate(card.sheet) if text} if is_model else {card.lane}
+        if not card.is_aside and used - moves.keys():
+            raise NotAllowedError(_("A column that has content cannot be removed: empty it first."))
+        if is_model:
+            moved = {moves[index]: card.sheet[index] for index in used & moves.keys()}
+            card.sheet = [moved.get(index, "") for index in range(len(lanes))]
+        else:
+            card.lane = moves.get(card.lane, 0)
+    Card.objects.bulk_update(cards, ["lane", "sheet"])
+    Step.objects.filter(pk__in=steps).update(lanes=lanes)
+
+
+def _match_lanes(old: list[str], new: list[str]) -> dict[int, int]:
+    """Map old column indexes to new ones: by name, then the others in order, as renamed."""
+    moves = {index: new.index(name) for index, name in enumerate(old) if name in new}
+    gone = [index for index in range(len(old)) if index not in moves]
+    return moves | dict(zip(gone, [index for index, name in enumerate(new) if name not in old], strict=False))
+
+
+@transaction.atomic
+def move_step(*, step: Step, user: User, position: int) -> None:
+    """Move a step within its programme. Raise NotAllowedError if a step would precede one whose cards it takes."""
+    workshop = base.lock_workshop(step.workshop, user)
+    steps = list(workshop.steps.filter(table=step.table_id))
+    steps.insert(max(position - 1, 0), steps.pop(steps.index(step)))
+    for index, one in enumerate(steps):
+        for later in steps[index + 1 :]:
+            if later.pk == one.source_id or later.number in one.other_sources:
+                message = _("“%(step)s” takes the cards of “%(source)s” and must come after it.")
+                raise NotAllowedError(message % {"step": one.title, "source": later.title})
+    _save_positions(steps)
+    base.reload_step_pages(step)
+
+
+@transaction.atomic
+def delete_step(*, step: Step, user: User) -> None:
+    """Delete a step. Raise NotAllowedError if it is under way or holds anything, so that nothing is lost."""
+    workshop = base.lock_workshop(step.workshop, user)
+    locked = base.lock_step(step)
+    if locked.began_at is not None:
+        raise NotAllowedError(_("This step has begun and cannot be deleted, but you can skip it."))
+    if locked.table is not None and locked.table.steps.count() == 1:
+        raise NotAllowedError(_("A table needs at least one step."))
+    check_empty(Q(step=locked) | Q(step__table__breakout=locked))
+    for other in workshop.steps.exclude(other_sources=[]):
+        other.other_sources = [number for number in other.other_sources if number != locked.number]
+        other.save(update_fields=["other_sources"])
+    Step.objects.filter(source=locked).update(source=locked.source)
+    locked.delete()
+    _save_positions(list(workshop.steps.filter(table=step.table_id)))
+
+
+def check_empty(steps: Q) -> None:
+    cards = Card.objects.filter(steps, is_aside=False).exclude(step__way=StepType.BREAKOUT)  # the tables' questions
+    if cards.exists() or Mark.objects.filter(steps).exists():
+        raise NotAllowedError(_("It holds cards or votes and cannot be deleted."))
+
+
+def _save_positions(steps: list[Step]) -> None:
+    for position, step in enumerate(steps, 1):
+        step.position = position
+    Step.objects.bulk_update(steps, ["position"])

@@ -1,0 +1,1 @@
+"""Parallel tables: their topics, seats and rapporteurs."""
