@@ -58,7 +58,7 @@ def test_four_roles_play_from_the_first_signal_to_the_second_report(browser: Bro
             page.get_by_role("link", name="Crises").first.click()
         play_evening(Evening(*windows, reach_minute, check_page))
     facts = {str(fact.what): fact.figure for fact in registry.list_facts(exercise.get().situation)}
-    assert (facts["Signaux confirmés"], facts["Signaux démentis"]) == (1, 1)
+    assert (facts["Signalements confirmés"], facts["Signalements démentis"]) == (1, 1)
 
 
 def check_page(page: Page) -> None:
@@ -107,11 +107,11 @@ def press(page: Page, button: str, **typed: str) -> None:
 
 def take_call(evening: Evening) -> None:
     phone, mayor = evening.phone, evening.mayor
-    follow(phone, "Signaux", "Saisir un appel")
+    follow(phone, "Signalements", "Saisir un appel")
     evening.look(phone)
     press(phone, "Enregistrer et inscrire", text="Mon voisin est coincé dans sa cave", place="rue du Lavoir")
     expect(mayor.locator("#latest")).to_contain_text("coincé dans sa cave", timeout=PATIENCE)
-    follow(mayor, "Signaux")
+    follow(mayor, "Signalements")
     evening.look(mayor)
     follow(mayor, "coincé dans sa cave")
     press(mayor, "Confier cette action", title="Sortir le voisin de sa cave", to="Pompiers")
@@ -120,7 +120,7 @@ def take_call(evening: Evening) -> None:
 
 def close_road(evening: Evening) -> None:
     checker = evening.checker
-    follow(checker, "Signaux", "la N61 est coupée")
+    follow(checker, "Signalements", "la N61 est coupée")
     press(checker, "Je vérifie")
     follow(checker, "C’est vrai")
     checker.locator("[name=first_hand][value=team]").check()
@@ -184,7 +184,7 @@ def write_without_network(evening: Evening) -> None:
 
 def deny_rumour(evening: Evening) -> None:
     checker = evening.checker
-    follow(checker, "Signaux", "Le barrage a cédé")
+    follow(checker, "Signalements", "Le barrage a cédé")
     press(checker, "Je vérifie")
     follow(checker, "C’est vrai")
     expect(checker.locator("[name=messages]")).to_have_count(2)

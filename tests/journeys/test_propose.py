@@ -58,8 +58,8 @@ def propose_and_follow(page: Page) -> Contribution:
     page.get_by_label("Un titre court").fill("Recharge au garage des Lampistes")
     page.get_by_role("button", name="Envoyer la correction").click()
     expect(page.get_by_role("heading", level=1)).to_have_text("Recharge au garage des Lampistes")
-    page.get_by_role("link", name="La retirer").click()
-    page.get_by_role("button", name="La retirer").click()
+    page.get_by_role("link", name="Retirer", exact=True).click()
+    page.get_by_role("button", name="Retirer", exact=True).click()
     expect(page.get_by_text("Vous l’avez retirée")).to_be_visible()
     row.refresh_from_db()
     assert row.state == State.WITHDRAWN

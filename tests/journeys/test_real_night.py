@@ -88,7 +88,7 @@ def call_report_and_debrief(page):
     follow(page, "Vue d’ensemble", "Clôture")
     press(page, "Voir le récapitulatif")
     page.locator("button[value=close]").click()
-    expect(page.get_by_label("Que s’est-il passé")).to_have_value("La crue est étale.")
+    expect(page.get_by_label("Que s’est-il passé")).to_have_value("")
     page.get_by_label("Que s’est-il passé").fill("Le gymnase a ouvert en dix minutes.")
     press(page, "Enregistrer le débriefing")
 

@@ -30,7 +30,6 @@ from boucle.during.exchange.models import (
     Notification,
     SmsReply,
 )
-from boucle.during.exchange.models.calls import MAX_UNANSWERED
 from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
@@ -41,7 +40,7 @@ EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
 # A claim stops an item's reminders only for this long, because its owner may be called away.
 URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
-URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=MAX_UNANSWERED)
+URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=F("urgent_after"))
 UNRESOLVED_NEED = Q(stage__in=OPEN_STAGES) & (~Q(contribution__state=State.WITHDRAWN) | Q(urgent_since__isnull=False))
 ALL_ROWS = Q(pk__isnull=False)
 

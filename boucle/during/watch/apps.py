@@ -39,6 +39,7 @@ class WatchConfig(AppConfig):
         unsolicited_received.connect(sms.ingest_sms)
         task_changed.connect(receivers.log_task_step)
         task_changed.connect(workspace_tasks.cancel_unsent_if_refused)
+        task_changed.connect(workspace_tasks.notify_reopening)
         task_ended.connect(workspace_tasks.notify_cancellation)
         action_recorded.connect(receivers.log_action)
         _register_overview_updates()

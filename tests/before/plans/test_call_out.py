@@ -196,6 +196,17 @@ def test_the_end_of_an_exercise_does_not_send_home_those_called_for_a_real_crisi
     assert work(gateway) == [HOLDER, SECOND_PHONE] and "continue pour la crise réelle" in gateway.sent[0][1]
 
 
+def test_the_end_does_not_send_home_somebody_who_may_work_on_another_crisis(gateway):
+    first = activate()
+    work(gateway)
+    second = plan_active.activation(first.scenario, nature=Nature.REAL)
+    second.recipients.update(call_at=None)
+    plan_active.ended(first)
+    work(gateway)
+    texts = " ".join(text for _number, text in gateway.sent)
+    assert "autre crise reste en cours" in texts and "plus à vous" not in texts
+
+
 def test_a_future_start_delays_the_sms_and_a_planned_event_sends_none(gateway):
     activate(nature=Nature.PLANNED)
     activate(starts_at=clock.now() + timedelta(hours=1))

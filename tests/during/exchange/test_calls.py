@@ -9,6 +9,7 @@ from django.test import Client
 from boucle.during.exchange.calls import actions
 from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
+from boucle.during.exchange.queries import URGENT_CALLEE
 from boucle.during.exchange.register.actions import purge_register
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -136,4 +137,5 @@ def test_one_missed_call_to_somebody_on_oxygen_notifies_staff(caller):
         record(caller, name, "again")
     [item] = exchange.items("welfare_call", unattended=True)
     assert item.key == f"welfare_call:{find('Marie').pk}" and "haut risque" in item.status
+    assert item.is_urgent and list(Callee.objects.filter(URGENT_CALLEE)) == [find("Marie")]
     assert find("Marie").due_at <= clock.now() + timedelta(minutes=15) < find("Odile").due_at

@@ -51,7 +51,7 @@ def test_each_step_reports_its_duration(client: Client, crew: Crew) -> None:
     assert silence is not None and silence.minutes == 35
     client.force_login(crew.phone)
     page = client.get(reverse("watch:debrief", args=[crew.room.pk])).content.decode()
-    assert "d’une question à sa réponse, 40 minutes" in page and "a duré 35 minutes" in page
+    assert "d’une question à sa réponse, 40 min" in page and "a duré 35 minutes" in page
     client.force_login(crew.outsider)
     assert client.get(reverse("watch:debrief", args=[crew.room.pk])).status_code == 403
 

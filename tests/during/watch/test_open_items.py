@@ -236,7 +236,7 @@ def test_each_new_emergency_is_texted_to_staff_up_to_a_limit_that_the_last_sms_a
             escalation.escalate_emergencies()
         sms_jobs.send_all_due()
     first, last = sorted((text for _number, text in gateway.sent), key=len)
-    assert sms.transliterate(f"URGENT. {crew.room.situation.name}. Signaux à traiter : 1.") in first
+    assert sms.transliterate(f"URGENT. {crew.room.situation.name}. Signalements : 1 en attente.") in first
     assert "noie" not in first
     assert "sans SMS" in last and "sans SMS" not in first
 

@@ -107,7 +107,9 @@ def test_the_queue_sorts_by_urgency_then_sources_then_age_and_hides_nothing(crew
     assert places == sorted(places) and "Tout (4)" in " ".join(page.split())
     narrow = read(client, f"/room/{crew.room.pk}/signals/?reading=damage&urgency=2&held=nobody")
     assert (
-        said[1] in narrow and said[2] not in narrow and "1 signal que personne ne vérifie" in " ".join(narrow.split())
+        said[1] in narrow
+        and said[2] not in narrow
+        and "1 signalement que personne ne vérifie" in " ".join(narrow.split())
     )
     assert said[0] not in read(client, f"/room/{crew.room.pk}/signals/?q=pain&urgency=poem")
 

@@ -117,7 +117,7 @@ def test_every_page_of_the_menu_opens_inside_the_workspace(crew):
 def test_the_menu_counts_unread_signals_and_hides_what_a_member_cannot_do(crew):
     watch.signal(crew.room, "La cave est inondée")
     page = client_for(crew.phone).get(f"/room/{crew.room.pk}/log/")
-    assert re.search(r"Signaux\s*<b>1</b>", page.text)
+    assert re.search(r"Signalements\s*<b>1</b>", page.text)
     assert "/close/" not in client_for(crew.phone).get(f"/room/{crew.room.pk}/").text
 
 

@@ -147,6 +147,7 @@ def record_call(
 def _schedule_next_call(callee: Callee, hours: int, *, is_unanswered: bool) -> None:
     now = clock.now()
     if is_unanswered and callee.is_on_life_support:
+        callee.urgent_after = 1
         callee.due_at, callee.attention_at = now + LIFE_SUPPORT_RETRY_DELAY, callee.attention_at or now
     else:
         callee.due_at = now + (timedelta(hours=hours) or RETRY_DELAY)

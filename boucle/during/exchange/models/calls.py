@@ -107,6 +107,7 @@ class Callee(models.Model):
     calls = models.PositiveSmallIntegerField(default=0)
     due_at = models.DateTimeField()  # earliest time of the next call
     unanswered = models.PositiveSmallIntegerField(default=0)  # consecutive calls
+    urgent_after = models.PositiveSmallIntegerField(default=MAX_UNANSWERED)  # unanswered calls; 1 on life support
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     attention_at = models.DateTimeField(null=True, blank=True)  # the time from which staff are notified
     taken_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -132,7 +133,7 @@ class Callee(models.Model):
 
     @property
     def is_urgent(self) -> bool:
-        return self.outcome == Outcome.EMERGENCY or self.unanswered >= MAX_UNANSWERED
+        return self.outcome == Outcome.EMERGENCY or self.unanswered >= self.urgent_after
 
     @property
     def is_on_life_support(self) -> bool:

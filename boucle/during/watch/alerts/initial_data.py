@@ -6,7 +6,6 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from django.utils import translation
-from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.entries.presets import PresetMessage
@@ -66,12 +65,16 @@ def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
 
     Shelters named by an earlier alert are removed first.
     """
-    with translation.override(phrases.list_languages(room.situation.territory.country)[0][0]):
-        prefix = _("Open shelter: %(name)s") % {"name": ""}
     shelters = [each for each in shelters_queries.select_shelters(room).filter(closed_at=None) if not each.is_full]
-    named = [prefix + ", ".join(filter(None, [each.name, each.address])) for each in shelters[:MAX_SHELTERS]]
-    steps = [step for step in initial.get("steps", "").splitlines() if not fold(step).startswith(fold(prefix))]
-    return {**initial, "steps": "\n".join([*steps, *named])}
+    names = [", ".join(filter(None, [each.name, each.address])) for each in shelters[:MAX_SHELTERS]]
+    main = phrases.list_languages(room.situation.territory.country)[0][0]
+    fields = {"steps": main} | {f"steps_{code}": code for code in initial.get("languages", ()) if code != main}
+    result = dict(initial)
+    for name, language in fields.items():
+        prefix = phrases.join_with_colon(phrases.get_phrase("shelter", language), "", language).rstrip()
+        steps = [step for step in initial.get(name, "").splitlines() if not fold(step).startswith(fold(prefix))]
+        result[name] = "\n".join([*steps, *(f"{prefix} {each}" for each in names)])
+    return result
 
 
 def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:

@@ -40,7 +40,7 @@ def _build_delays_figure(measured: list[delays.Delay]) -> Figure:
     slowest = max(measured, key=lambda delay: delay.median_minutes)
     return Figure(
         key="delays",
-        headline=_("The longest step: %(step)s, %(minutes)s minutes half of the time")
+        headline=_("The longest step: %(step)s, %(minutes)s min half of the time")
         % {"step": slowest.name, "minutes": format_number(slowest.median_minutes)},
         reading=_("Half of the time it took less than the disc says; the diamond is the slowest case."),
         title=_("How long each step took"),
@@ -126,7 +126,7 @@ def list_facts(situation: Situation) -> list[Fact]:
         Fact(_("Lines of the log"), room.last_line, "", page),
     ]
     facts += [
-        Fact(_("Half of the time, %(step)s") % {"step": delay.name}, delay.median_minutes, _("minutes"), page)
+        Fact(_("Half of the time, %(step)s") % {"step": delay.name}, delay.median_minutes, "min", page)
         for delay in delays.measure_delays(room)
     ]
     facts += _list_shelter_facts(room)

@@ -36,6 +36,10 @@ class Inventory:
     def urgent_count(self) -> int:
         return sum(group.urgent_count for group in self.groups)
 
+    @property
+    def needs_warning(self) -> bool:
+        return bool(self.urgent_count or self.frozen)
+
 
 def load_open_inventory(room: Room) -> Inventory:
     situation = room.situation

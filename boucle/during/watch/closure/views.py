@@ -35,7 +35,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     inventory, lots = queries.load_open_inventory(room), moderation_situation.group_by_theme(situation)
     form = ClosingForm(request.POST or None, lots=lots, inventory=inventory)
     choices, step = form.get_choices(), request.POST.get("step") if form.is_valid() else "choose"
-    if step == "close":
+    if step == "close" or (step == "close_if_unchanged" and not _needs_preview(situation, inventory, choices)):
         return _close_and_redirect(request, situation, user, choices)
     context = {
         **situation_context.set_situation_context(request, situation),
@@ -58,6 +58,16 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     )
     context["kept_task_count"] = len(inventory.tasks) - len(choices.task_ids)
     return render(request, "watch/closing/preview.html", context)
+
+
+def _needs_preview(
+    situation: Situation, inventory: queries.Inventory, choices: closure_situation.ClosingChoices
+) -> bool:
+    """Return whether closing would end, cancel or archive something, or leave an emergency behind."""
+    themes = {group.key for group in moderation_situation.group_by_theme(situation)}
+    kept = choices.hand_over.theme_ids if moderation_situation.can_hand_over(situation) else ()
+    is_ending = choices.alert_ids or choices.notice_ids or choices.task_ids or themes.difference(kept)
+    return bool(is_ending) or inventory.needs_warning
 
 
 def _close_and_redirect(

@@ -33,6 +33,8 @@ def _build_signal_source() -> ItemSource:
     tasks = Task.objects.open().filter(signals=OuterRef("pk"), is_refused=False)
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
         has_task=Exists(tasks),
+        has_done_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing=TaskStatus.DONE)),
+        has_refused_task=Exists(Task.objects.filter(signals=OuterRef("pk"), is_refused=True)),
         task_role=Subquery(tasks.values("role")[:1]),
         is_withdrawn=Exists(Message.objects.filter(signal=OuterRef("pk"), contribution__state=State.WITHDRAWN)),
     )
@@ -59,8 +61,12 @@ def _build_signal_item(signal: Any) -> OpenItem:
         status = _("withdrawn by its author, to check")
     elif signal.unread:
         status = _("unread")
+    elif signal.has_task:
+        status = _("a task was assigned")
+    elif signal.has_refused_task:
+        status = _("could not be done, to be reassigned")
     else:
-        status = _("a task was assigned") if signal.has_task else signal.get_rung_display()
+        status = _("the team has finished: check, then close") if signal.has_done_task else signal.get_rung_display()
     title = Truncator(signal.unread[0].text if signal.unread else signal.title).chars(MAX_TITLE)
     place = (signal.unread and signal.unread[0].place) or signal.place
     return OpenItem(
@@ -71,7 +77,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
         territory_id=signal.room.situation.territory_id,
         situation_id=signal.room_id,
         since=signal.unread_since or signal.first_at,
-        due_at=None if is_urgent else due_at,
+        due_at=None if is_urgent and signal.unread else due_at,  # an unread emergency is due at once
         is_urgent=is_urgent,
         owner=str(signal.holder) if verification_queries.is_claimed(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),

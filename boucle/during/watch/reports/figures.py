@@ -184,7 +184,7 @@ def build_open_item_figures(room: Room) -> Iterator[Figure]:
         yield _build_figure("open.other_urgent", _("Of these emergencies, attached to another crisis"), count, page)
     requests = room.signals.filter(queue.OPEN, reading=MessageCategory.REQUEST).count()
     signals = f"{reverse('watch:signals', args=[room.pk])}?reading={MessageCategory.REQUEST.value}"
-    yield _build_figure("open.request", _("Open signals that ask for help"), requests, signals)
+    yield _build_figure("open.request", _("Open signals that may ask for help (sorted or not)"), requests, signals)
     for kind, label in (("welfare_call", _("Vulnerable people to reach")), ("need", _("Open mutual aid requests"))):
         yield _build_figure(f"open.{kind}", label, groups[kind].count if kind in groups else 0, f"{page}&kind={kind}")
     if "need" in groups and (count := groups["need"].other_count):

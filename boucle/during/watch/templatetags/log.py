@@ -13,7 +13,8 @@ register = template.Library()
 
 # “ligne 12”, “lines 12, 14 and 15”, “signal n° 4”: both languages, whatever the active one.
 REFERENCE = re.compile(
-    r"\b(lignes?|lines?|signaux|signals?)(\s+(?:n°\s*)?)(\d{1,9}(?:(?:,\s*|\s+(?:et|and)\s+)\d{1,9})*)", re.I
+    r"\b(lignes?|lines?|signalements?|signaux|signals?)(\s+(?:n°\s*)?)(\d{1,9}(?:(?:,\s*|\s+(?:et|and)\s+)\d{1,9})*)",
+    re.I,
 )
 NUMBER = re.compile(r"\d+")
 

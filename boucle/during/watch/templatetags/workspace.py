@@ -36,6 +36,12 @@ def tasks_to_confirm(context: template.Context, situation: Situation) -> dict[st
     return {"tasks": situation.tasks.open().exclude(evidence=""), "here": context["request"].get_full_path()}
 
 
+@register.inclusion_tag("watch/shelters/links.html", takes_context=True)
+def shelter_links(context: template.Context, room: Room) -> dict[str, Any]:
+    """Show each open shelter's check-in link, or the button that creates it. For members who may publish."""
+    return {"shelters": room.shelters.filter(closed_at=None), "origin": context["request"].build_absolute_uri("/")[:-1]}
+
+
 @register.inclusion_tag("watch/workspace/start_buttons.html")
 def start_buttons(user: User) -> dict[str, Any]:
     scopes = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR)

@@ -11,8 +11,9 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.events import action_recorded
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
@@ -52,7 +53,7 @@ def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipi
     message = f"{subject} " + (
         _("You are still needed for the real crisis: %(situation)s.") % {"situation": other.activation.situation.name}
         if other
-        else _("You no longer need to come.")
+        else _format_release(activation)
     )
     mobiles = call_out.list_mobiles(recipient, situation.territory.country) if sms_queries.has_gateway() else []
     if mobiles:
@@ -74,6 +75,16 @@ def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipi
         once={"subject": subject, "text": message},
     )
     return True
+
+
+def _format_release(activation: Activation) -> str:
+    """Release people only if no other real crisis runs here: its starter and staff may be in no call-out."""
+    others = Situation.objects.running().filter(territory=activation.situation.territory_id, nature=Nature.REAL)
+    if other := others.exclude(pk=activation.situation_id).first():
+        return _("Another crisis is still running: %(situation)s. If you work on it, carry on.") % {
+            "situation": other.name
+        }
+    return _("You no longer need to come.")
 
 
 def _list_identifiers(recipient: Recipient, country: str) -> set[str]:

@@ -1,5 +1,6 @@
 """Submit a member's log entry. A note that is urgent or suggests danger also becomes a signal, to be followed up."""
 
+import re
 from dataclasses import replace
 
 from django.db import transaction
@@ -11,6 +12,10 @@ from boucle.during.watch.signals.actions import ingest
 from boucle.foundation.accounts.models import User
 from boucle.foundation.danger import detector
 
+# "Ellé à 3,60 m": a river's name and its height, and nothing else.
+GAUGE_READING = re.compile(r"(?:l[ae] |l['’])?[^\W\d][\w-]* ?(?:à|at|:) ?\d{1,2}[.,]\d{1,2} ?m\.?", re.IGNORECASE)
+WATER = re.compile(r"\b(?:eaux?|water)\b", re.IGNORECASE)  # may be the level inside a home
+
 
 @transaction.atomic
 def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str = "") -> LogEntry:
@@ -19,6 +24,7 @@ def submit_entry(*, room: Room, draft: entries.EntryDraft, user: User, role: str
     entry = entries.create_entry(room=room, draft=draft, user=user, role=role)
     # Other kinds stay open by themselves; a reply or an outgoing message needs no follow-up.
     is_news = entry.kind == EntryKind.NOTE and entry.direction != Direction.OUT and entry.settles_id is None
+    is_news &= not GAUGE_READING.fullmatch(entry.text) or bool(WATER.search(entry.text))
     is_urgent = entry.priority == Priority.URGENT
     is_alarming = is_news and not is_urgent and entry.signal_id is None and detector.may_be_in_danger(entry.text)
     if is_alarming or (is_urgent and (is_news or entry.room.situation.is_closed)):

@@ -89,7 +89,7 @@ def shelter_settings(request: HttpRequest, number: int, pk: int) -> HttpResponse
     destinations = [each for each in queries.list_alternatives(shelter) if rules.can_enter(each.room, ctx.user)]
     if command := _find_command(request, shelter, ctx, destinations):
         form_actions.run_with_message(request, *command)
-        return redirect(request.path)
+        return redirect("watch:board", number) if "overview" in request.POST else redirect(request.path)
     form = EditShelterForm(form_actions.get_post_data(request), shelter=shelter)
 
     def save() -> None:

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.needs.views import PAGES as NEED_PAGES
 from boucle.during.watch.models import Observation
-from boucle.during.watch.signals.reporting import actions
+from boucle.during.watch.signals.reporting import actions, progress
 from boucle.during.watch.signals.reporting.forms import CorrectReportForm, ReportForm
 from boucle.during.watch.sources.rooms import list_open_situations
 from boucle.during.watch.views import get_watched_territory
@@ -62,8 +62,14 @@ class ReportPages(ContributionPages):
         return {
             "signal": message.signal if message else None,
             "message": message,
+            "response": progress.describe_response(message.signal) if message else "",
             "is_emergency": actions.is_open_emergency(own.contribution),
         }
+
+    def list_history(self, contribution: Contribution) -> list[queries.HistoryEntry]:
+        """Label the first step as a sending, because a report is not a proposal."""
+        *later, first = super().list_history(contribution)
+        return [*later, replace(first, what=_("Report sent by you"))]
 
     def build_form(self, request: HttpRequest, own: Observation) -> CorrectReportForm:
         row = own.contribution

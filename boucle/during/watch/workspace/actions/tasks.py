@@ -22,7 +22,7 @@ from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.tasks.enums import TaskStatus
+from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 from boucle.foundation.tasks.models import Task
 
 
@@ -64,6 +64,13 @@ def notify_cancellation(*, task: Task, **kwargs: Any) -> None:
         notify_by_sms(task=task, text=text, update=str(int(task.ended_at.timestamp())))
 
 
+def notify_reopening(*, task: Task, source: str, **kwargs: Any) -> None:
+    """Tell the assignees of an ended task that it is to be done again."""
+    if task.is_open and source not in OPEN_STATUSES:
+        text = _("Task to do again: %(title)s. %(note)s") % {"title": task.title, "note": ""}
+        notify_by_sms(task=task, text=text.strip(), update=f"step{task.steps.count()}")
+
+
 def cancel_unsent_if_refused(*, task: Task, **kwargs: Any) -> None:
     """Cancel the unsent assignment messages of a task that its team has returned."""
     if task.is_refused:
@@ -79,6 +86,8 @@ def notify_by_sms(*, task: Task, text: str, update: str = "") -> None:
     if task.situation is None or not sms_queries.has_gateway():
         return
     prefix = "" if task.situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} "
+    if queries.select_running(task.territory).exclude(pk=task.situation.pk).exists():
+        prefix += f"{task.situation.name}. "
     for contact in Contact.objects.filter(entrusted__task=task, email=""):
         if number := phones.find_mobile(contact.phone, task.territory.country):
             enqueue.enqueue_sms(
