@@ -11,9 +11,9 @@ from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.steps.actions import lessons
 from boucle.before.plans.activation.actions import activations
-from boucle.during.watch import privacy
 from boucle.during.watch.actions import get_or_create_room
 from boucle.during.watch.models import Room
+from boucle.during.watch.reports import privacy
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation

@@ -14,9 +14,9 @@ from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
 from boucle.before.plans.models import Activation, Debrief
-from boucle.during.watch import privacy
 from boucle.during.watch.board.debrief import build_delay_context
 from boucle.during.watch.models import SituationReport
+from boucle.during.watch.reports import privacy
 from boucle.during.watch.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads

@@ -5,10 +5,9 @@ from dataclasses import replace
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
-from boucle.during.watch import privacy
 from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Check, LogEntry, Room, SituationReport
-from boucle.during.watch.reports import sections
+from boucle.during.watch.reports import privacy, sections
 from boucle.during.watch.verification.queries import DECIDED_LEVELS
 
 

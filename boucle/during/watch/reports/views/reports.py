@@ -12,11 +12,11 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.commons.moderation import engine as moderation_engine
-from boucle.during.watch import privacy, rules
+from boucle.during.watch import rules
 from boucle.during.watch.alerts import approvers
 from boucle.during.watch.enums import CapCertainty, CapSeverity
 from boucle.during.watch.models import SituationReport
-from boucle.during.watch.reports import citations, figures, queries, sections
+from boucle.during.watch.reports import citations, figures, privacy, queries, sections
 from boucle.during.watch.reports.actions import drafts, emails, signatures
 from boucle.during.watch.reports.exports import edxl, pdf
 from boucle.during.watch.reports.forms import CONFIDENCES, SEVERITIES, ReportForm

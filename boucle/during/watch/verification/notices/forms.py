@@ -7,9 +7,9 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.watch import privacy
 from boucle.during.watch.enums import Topic, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
+from boucle.during.watch.reports import privacy
 from boucle.during.watch.verification import engine
 from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.verification.notices.actions import DECIMALS
