@@ -138,10 +138,10 @@ def _write_and_watch(port: int, room: Room, people: int) -> tuple[dict[int, floa
                 write_times.append(now - connection.sent_at)
                 continue
             due.append((now + POLL_INTERVAL, "page", number))
-            last = LAST_ID.search(connection.read)
+            last = LAST_ID.search(connection.buffer)
             if last:
                 if number == 0:
-                    room.record_events(connection.read)
+                    room.record_events(connection.buffer)
                 new = int(last[1])
                 seen[number].update(dict.fromkeys(range(after[number] + 1, new + 1), now))
                 after[number] = new

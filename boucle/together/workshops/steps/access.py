@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache
+from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
 from boucle.together.workshops.models import Step, Workshop
@@ -30,7 +31,8 @@ def get_workshop_or_404(request: HttpRequest, code: str) -> Workshop:
     workshop = people_actions.find_workshop_by_code(code)
     if workshop is None:
         raise Http404
-    layout.set_nearest_page_context(request, workshop.contribution.territory)
+    if not live_views.is_background_write(request):  # which renders no page
+        layout.set_nearest_page_context(request, workshop.contribution.territory)
     return workshop
 
 
