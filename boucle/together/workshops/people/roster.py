@@ -7,10 +7,11 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import get_post_int, parse_int
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.enums import StepType
-from boucle.together.workshops.models import Table, Workshop
+from boucle.together.workshops.models import Participant, Table, Workshop
 from boucle.together.workshops.people import actions
 from boucle.together.workshops.steps import access
 from boucle.together.workshops.steps.board import load_board
@@ -41,10 +42,17 @@ def participant_list(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _apply(request: HttpRequest, workshop: Workshop, user: User) -> None:
-    participant = get_object_or_404(workshop.participants, pk=get_post_int(request, "participant"))
+    participant = _get_posted_participant(request, workshop, "participant")
     if "duplicate" in request.POST:
-        duplicate = get_object_or_404(workshop.participants, pk=get_post_int(request, "duplicate"))
+        duplicate = _get_posted_participant(request, workshop, "duplicate")
         actions.merge_participants(duplicate=duplicate, into=participant, user=user)
     elif request.POST.get("table"):
         table = get_object_or_404(Table, breakout__workshop=workshop, pk=get_post_int(request, "table"))
         tables_actions.assign_table(table=table, user=user, participant=participant)
+
+
+def _get_posted_participant(request: HttpRequest, workshop: Workshop, name: str) -> Participant:
+    participant = workshop.participants.filter(pk=get_post_int(request, name)).first()
+    if participant is None:
+        raise NotAllowedError(_("Choose a participant from the list."))
+    return participant

@@ -3,7 +3,13 @@
 (() => {
   const PAGE_MS = 15000;
   const panel = document.querySelector("#panel"), pager = document.querySelector("#pager");
-  let index = 0, isManual = false, shown = panel.querySelector("[data-shown]").dataset.shown;
+  let index = 0, isManual = false, shown, timer;
+
+  function restart(step) {
+    [index, isManual, shown] = [0, false, step];
+    clearInterval(timer);
+    timer = setInterval(() => isManual || show(1), PAGE_MS);
+  }
 
   function show(turn = 0) {
     const pages = panel.querySelector(".pages");
@@ -23,12 +29,12 @@
   document.querySelector("#workshop").addEventListener("live", () => livePage.refresh(300));
   panel.addEventListener("live:refreshed", () => {
     const now = panel.querySelector("[data-shown]").dataset.shown;
-    if (now !== shown) [index, isManual, shown] = [0, false, now];
+    if (now !== shown) restart(now);
     show();
   });
   pager.addEventListener("click", ({ target }) => turnByHand(Number(target.dataset.turn || 0)));
   document.addEventListener("keydown", ({ key }) => turnByHand({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 }[key]));
   window.addEventListener("resize", () => show());
-  setInterval(() => isManual || show(1), PAGE_MS);
+  restart(panel.querySelector("[data-shown]").dataset.shown);
   show();
 })();
