@@ -27,6 +27,7 @@ MIN_FINAL_RATE = 0.7  # relative to the first part
 MAX_MEMORY_MIB = 64.0  # growth allowed after the first part
 REPEATS = 20
 MIN_RATIO = 1 / 60  # of the raw insert rate: each row is also parsed, validated, routed and notified
+TARGET_RATE = 1000  # rows a second, reading included; shown but not enforced, since it depends on the machine
 MAX_READ_SECONDS = 60.0  # for 100,000 rows
 HEADER = [
     "Nom",
@@ -63,7 +64,8 @@ def main() -> None:
             f"{file_format:5} read in {measured.read:.1f} s (≤ {allowed:.0f});"
             f" {first:.0f} rows/s at first, {last:.0f} at last"
             f" (≥ ×{MIN_FINAL_RATE}); memory +{measured.memory:.0f} MiB (< {MAX_MEMORY_MIB:.0f}); ratio {ratio:.3f}"
-            f" (≥ {MIN_RATIO:.3f})",
+            f" (≥ {MIN_RATIO:.3f}); {number / (measured.read + sum(measured.parts)):.0f} rows/s in all"
+            f" (target {TARGET_RATE})",
             flush=True,
         )
     if not held:

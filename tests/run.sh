@@ -11,16 +11,19 @@ if [ -n "${CHANGED:-}" ]; then
     # shellcheck disable=SC2086  # split into one argument per path
     set -- $chosen "$@"
 fi
-# In parallel: install the browser and Kannel, and rebuild both test databases if the migrations changed.
+# In parallel: install the browser, Kannel and GDAL, and rebuild both test databases if the migrations changed.
 sh tests/browser.sh &
 browser=$!
 sh tests/kannel.sh &
 kannel=$!
+sh tests/gdal.sh &
+gdal=$!
 "$BIN/python" -m tests.databases &
 database=$!
 "$BIN/python" -m tests.postgresql true
 wait $browser
 wait $kannel
+wait $gdal
 wait $database
 echo "== SQLite"
 # Three processes for two processors: some tests wait for a server or a browser.

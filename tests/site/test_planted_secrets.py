@@ -2,9 +2,9 @@
 
 import re
 
-import pytest
 from django.test import Client
 
+from tests import scenes
 from tests.factories import accounts
 from tests.site import planted
 from tests.site.planted import Response
@@ -23,10 +23,13 @@ def leaks(answers: dict[str, Response]) -> list[str]:
     ]
 
 
-@pytest.mark.django_db
-def test_no_route_leaks_a_private_marker() -> None:
+@scenes.scene
+def town() -> planted.Town:
+    return planted.plant()
+
+
+def test_no_route_leaks_a_private_marker(town: planted.Town) -> None:
     """Requested anonymously, then by a signed-in user without any scope."""
-    town = planted.plant()
     stranger = Client()
     stranger.force_login(accounts.stranger())
     for client in (Client(), stranger):

@@ -32,11 +32,16 @@ COLUMNS = (
     Column("sources", _("what it rests on, Markdown"), attrgetter("sheet.sources")),
     Column("link", _("where the thing itself is"), attrgetter("sheet.link")),
     Column("archived_link", _("a copy of that page"), attrgetter("sheet.archived_link")),
-    Column("held_on", _("day of a session, or of fieldwork"), attrgetter("sheet.held_on")),
+    Column("held_on", _("day of a session, or of fieldwork"), attrgetter("sheet.held_on"), type="date"),
     Column("part", _("sub-theme of its session"), attrgetter("sheet.part")),
     Column("session", _("reference of its session"), attrgetter("sheet.session_reference")),
     Column("reuse_of", _("reference of the article that it reuses"), attrgetter("sheet.reused_reference")),
-    Column("reuses", _("how many others did it too, as everybody may read it"), attrgetter("sheet.reuses_count")),
+    Column(
+        "reuses",
+        _("how many others did it too, as everybody may read it"),
+        attrgetter("sheet.reuses_count"),
+        type="integer",
+    ),
     Column("item", _("of a reference: CSL-JSON"), attrgetter("sheet.item")),
 )
 LOOKUPS = {

@@ -16,8 +16,8 @@ COLUMNS = (
     Column(
         "audiences", _("for whom; empty: for everybody"), lambda row: enums.decode_audiences(row.initiative.audiences)
     ),
-    Column("starts_on", _("first day"), attrgetter("initiative.starts_on")),
-    Column("ends_on", _("last day"), attrgetter("initiative.ends_on")),
+    Column("starts_on", _("first day"), attrgetter("initiative.starts_on"), type="date"),
+    Column("ends_on", _("last day"), attrgetter("initiative.ends_on"), type="date"),
     Column(
         "hours",
         _("opening hours, OpenStreetMap syntax"),
@@ -28,7 +28,7 @@ COLUMNS = (
     Column("phone", _("public telephone"), attrgetter("initiative.public_phone")),
     Column("email", _("public email"), attrgetter("initiative.public_email")),
     Column("website", _("public page"), attrgetter("initiative.public_url")),
-    Column("is_full", _("enough helpers for now"), attrgetter("initiative.is_full")),
+    Column("is_full", _("enough helpers for now"), attrgetter("initiative.is_full"), type="boolean"),
 )
 LABELS = {
     "title": _("Title"),

@@ -21,6 +21,7 @@ class Column:
     meaning: Any  # lazy translation
     read: Callable[[Any], Any]
     added_on: str = ""  # ISO date; set it on a new column, so that it goes after the released CSV columns
+    type: str = "string"  # in Table Schema's terms; lists and objects count as strings, as in CSV
 
 
 @dataclass(frozen=True)

@@ -22,7 +22,6 @@ class Entry:
     label: Any  # lazy translation
     route: str
     package: str = ""  # dotted path; the entry is current when the page's view is in this package
-    query: str = ""
     in_territory: bool = True  # its route takes the territory's slug
 
 
@@ -33,8 +32,7 @@ MAIN_MENU = (
     Entry(_("Take part"), "consultations:list", "boucle.together"),
 )
 OPEN_DATA_LINKS = (
-    Entry(_("All fiches: CSV"), "initiatives:list", query="format=csv"),
-    Entry(_("All fiches: GeoJSON"), "initiatives:list", query="format=geojson"),
+    Entry(_("Datasets and map layers"), "open_data:page"),
     Entry(_("Follow with Atom"), "opendata:feed"),
     Entry(_("Programming interface"), "opendata:api", in_territory=False),
 )
@@ -52,7 +50,7 @@ READING_LINKS = (
     Entry(_("Search everywhere"), "search:everywhere"),
     Entry(_("User guide"), "site:guides", in_territory=False),
 )
-FOLLOW_LINKS = (READING_LINKS[0], OPEN_DATA_LINKS[2])
+FOLLOW_LINKS = (READING_LINKS[0], OPEN_DATA_LINKS[1])
 FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
     "open_data": OPEN_DATA_LINKS,
     "here": ABOUT_LINKS,
@@ -91,8 +89,7 @@ def build_links(entries: Iterable[Entry], territory: Territory | None, package: 
 def _build_entry_url(entry: Entry, territory: Territory | None) -> str:
     if entry.in_territory and territory is None:
         return ""
-    url = reverse(entry.route, args=[territory.slug] if entry.in_territory and territory else [])
-    return f"{url}?{entry.query}" if entry.query else url
+    return reverse(entry.route, args=[territory.slug] if entry.in_territory and territory else [])
 
 
 def get_view_module(request: HttpRequest) -> str:

@@ -24,10 +24,10 @@ COLUMNS = (
     Column("happened", _("what happened"), attrgetter("lesson.happened")),
     Column("why", _("why"), attrgetter("lesson.why")),
     Column("next", _("what is to be done from now on"), attrgetter("lesson.next")),
-    Column("novelty", _("how new, 1 to 3; 0: not said"), attrgetter("lesson.novelty")),
-    Column("severity", _("how serious, 1 to 3; 0: not said"), attrgetter("lesson.severity")),
+    Column("novelty", _("how new, 1 to 3; 0: not said"), attrgetter("lesson.novelty"), type="integer"),
+    Column("severity", _("how serious, 1 to 3; 0: not said"), attrgetter("lesson.severity"), type="integer"),
     Column("loop", _("single, double, learning, or empty"), attrgetter("lesson.loop")),
-    Column("is_positive", _("whether it went well"), attrgetter("lesson.is_positive")),
+    Column("is_positive", _("whether it went well"), attrgetter("lesson.is_positive"), type="boolean"),
     Column("verdict", _("last decision: accepted, amended or refused"), attrgetter("lesson.verdict")),
     Column("reason", _("its reason"), attrgetter("lesson.reason")),
 )

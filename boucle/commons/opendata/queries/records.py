@@ -56,12 +56,15 @@ def iter_records(search_filter: filters.BaseFilter) -> Iterator[Record]:
         batch = pagination.fetch_batch(
             search_filter, after, FULLTEXT_CHUNK_SIZE if search_filter.q else CHUNK_SIZE if after else FIRST_CHUNK_SIZE
         )
-        ids = [row.id for row in batch.found]
-        for first in range(0, len(ids), CHUNK_SIZE):
-            yield from throttling.throttle(_fetch_records(search_filter, ids[first : first + CHUNK_SIZE]))
+        yield from load_records(search_filter, [row.id for row in batch.found])
         if not batch.has_next:
             return
         after = batch.next_cursor(search_filter.sort)
+
+
+def load_records(search_filter: filters.BaseFilter, ids: Sequence[int]) -> Iterator[Record]:
+    for first in range(0, len(ids), CHUNK_SIZE):
+        yield from throttling.throttle(_fetch_records(search_filter, ids[first : first + CHUNK_SIZE]))
 
 
 def _fetch_records(search_filter: filters.BaseFilter, ids: Sequence[int]) -> list[Record]:

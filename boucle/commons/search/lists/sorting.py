@@ -204,6 +204,15 @@ def _fetch_circle(search_filter: Filter, radius: float) -> tuple[list[FoundRow],
     return [row for row in measured if -row.key <= reach], len(fetched) > MAX_CIRCLE_ROWS
 
 
+def fetch_without_point(search_filter: Filter, below: int, number: int) -> list[int]:
+    """Fetch the ids, below `below` and highest first, of the rows that have no point of their own."""
+    ranges = [(engine.NO_TILE, engine.NO_TILE), (engine.APPROXIMATE_OFFSET, conditions.MAX_KEY)]
+    tables, condition = conditions.join_ranges(ranges)
+    where = conditions.match_index_key(search_filter).add(condition).add("+s.contribution_id < %s", below)
+    sql = f"SELECT s.contribution_id FROM {tables} WHERE {where.sql} ORDER BY +s.contribution_id DESC LIMIT {number}"
+    return [row[0] for row in fetch_rows(sql, where.parameters)]
+
+
 def _fetch_unlocated(search_filter: Filter) -> list[FoundRow]:
     """Fetch the rows without a location. They match anywhere in the territory and sort last."""
     if search_filter.box is not None:

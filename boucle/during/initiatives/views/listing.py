@@ -40,7 +40,7 @@ def fiche_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_page_context(
         request, territory, search_filter.situation or situations_queries.get_current_situation(territory)
     )
-    known = _build_context(search_filter, warnings, request.GET)
+    known = build_list_context(search_filter, warnings, request.GET)
     if search_filter.q and not known["rows"]:
         counts_actions.record_empty_search(
             territory=territory, q=search_filter.q, address=guard_rules.get_client_ip(request)
@@ -54,7 +54,7 @@ def _negotiate_format(request: HttpRequest) -> str:
     return types.get(request.get_preferred_type(["text/html", *types]) or "", "")
 
 
-def _build_context(search_filter: filters.Filter, warnings: list[str], params: QueryDict) -> dict[str, Any]:
+def build_list_context(search_filter: filters.Filter, warnings: list[str], params: QueryDict) -> dict[str, Any]:
     page = pagination.get_page(search_filter)
     numbered = pagination.number_page(page, params)
     view = search_filter.view or "liste"

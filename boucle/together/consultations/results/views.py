@@ -8,20 +8,14 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import downloads, page_cache
-from boucle.together.consultations.budget import report as budget_report
 from boucle.together.consultations.budget.views import results
-from boucle.together.consultations.consent import report as consent_report
-from boucle.together.consultations.delphi import report as delphi_report
 from boucle.together.consultations.delphi import views as delphi_views
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
-from boucle.together.consultations.opinions import report as opinions_report
 from boucle.together.consultations.opinions.views import results as opinions_results
 from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.results import access, report
-from boucle.together.consultations.results.report import Report
+from boucle.together.consultations.results import access, builders, report
 from boucle.together.consultations.views import layout
-from boucle.together.consultations.vote import report as vote_report
 from boucle.together.consultations.vote import views as vote_views
 
 ResultsRenderer = Callable[[HttpRequest, Consultation], HttpResponseBase]
@@ -49,21 +43,12 @@ def results_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     return response if access.are_results_public(consultation) else page_cache.mark_private(response)
 
 
-REPORT_BUILDERS: dict[Method, Callable[[Consultation], Report]] = {
-    Method.DELPHI: delphi_report.build_delphi_report,
-    Method.OPINIONS: opinions_report.build_opinions_report,
-    Method.BUDGET: budget_report.build_budget_report,
-    Method.CONSENT: consent_report.build_consent_report,
-    Method.VOTE: vote_report.build_vote_report,
-}
-
-
 @require_safe
 def report_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a consultation's report and method checklist. Forbidden for an exercise or while results are hidden."""
     consultation = access.get_published_or_404(request, reference, *Method)
     try:
-        content = _build_report(consultation)
+        content = builders.build_method_report(consultation)
     except report.NotReadyError:
         return redirect("consultations:results", reference)  # that page explains that the map is being computed
     context = {"row": consultation, "report": content, "unsaid": report.get_missing_label()}
@@ -76,7 +61,9 @@ def report_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 def download_report_pdf(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Download the report as PDF."""
     try:
-        content = report.render_pdf(_build_report(access.get_published_or_404(request, reference, *Method)))
+        content = report.render_pdf(
+            builders.build_method_report(access.get_published_or_404(request, reference, *Method))
+        )
     except report.NotReadyError:
         return access.retry_later_response()
     response = HttpResponse(content, content_type="application/pdf")
@@ -87,10 +74,8 @@ def download_report_pdf(request: HttpRequest, reference: str) -> HttpResponseBas
 def download_report_json(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Download the report as JSON."""
     try:
-        return access.json_response(asdict(_build_report(access.get_published_or_404(request, reference, *Method))))
+        return access.json_response(
+            asdict(builders.build_method_report(access.get_published_or_404(request, reference, *Method)))
+        )
     except report.NotReadyError:
         return access.retry_later_response()
-
-
-def _build_report(consultation: Consultation) -> Report:
-    return REPORT_BUILDERS[Method(consultation.method)](consultation)

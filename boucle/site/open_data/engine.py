@@ -1,0 +1,114 @@
+"""What a dataset and its rows are, and the filters by area and time."""
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, NamedTuple
+
+import shapely
+
+from boucle.foundation.core.tiles import Box
+from boucle.foundation.territories.models import Territory
+
+OPEN_LICENCE = "etalab-2.0"  # SPDX
+LICENCE_URL = "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"
+BATCH_SIZE = 500
+
+Period = tuple[datetime | None, datetime | None]  # None: no limit on that side
+Position = tuple[int, ...]  # where a row stands in its dataset, for paging
+
+
+@dataclass(frozen=True)
+class Field:
+    name: str
+    description: Any  # lazy translation
+    type: str = "string"  # in Table Schema's terms
+
+
+class Row(NamedTuple):
+    position: Position
+    values: dict[str, Any]  # by field name. A located row has `lat` and `lon`.
+    period: Period = (None, None)
+    shape: Any = None  # a Shapely geometry, if the row is more than a point
+
+
+@dataclass(frozen=True)
+class Selection:
+    """Hints that let a large dataset use its indexes. Sources must honour `after` and `id`, and may ignore the rest."""
+
+    after: Position = ()
+    id: str = ""
+    box: Box | None = None
+    size: int = BATCH_SIZE  # how many rows the caller expects to read
+
+
+@dataclass(frozen=True)
+class Summary:
+    count: int | None  # None: not known without building the rows
+    first_at: datetime | None = None
+    changed_at: datetime | None = None
+    licences: frozenset[str] = frozenset()
+
+    @property
+    def is_open_licence(self) -> bool:
+        return self.licences <= {OPEN_LICENCE}
+
+
+@dataclass(frozen=True)
+class Layer:
+    """An OGC collection. Each has one type of geometry, because QGIS shows only one type per layer."""
+
+    key: str
+    title: Any
+    dimension: int = 0  # 0: points, 1: lines, 2: areas
+
+
+@dataclass(frozen=True)
+class Dataset:
+    key: str  # part of URLs and of the catalogue's identifiers, so it never changes
+    title: Any
+    description: Any
+    keywords: Any  # separated by commas
+    route: str  # of the public page that shows the same rows; takes the territory's slug
+    fields: Sequence[Field]
+    read: Callable[[Territory, Selection], Iterator[Row]]
+    summarize: Callable[[Territory], Summary]
+    is_live: bool = False  # it changes by the minute in a crisis
+    layers: Sequence[Layer] = ()
+
+
+def select(rows: Iterable[Row], selection: Selection) -> Iterator[Row]:
+    """Apply a selection to the rows of a small dataset, which must be in ascending order of position."""
+    return (row for row in rows if row.position > selection.after and selection.id in ("", row.values["id"]))
+
+
+def get_geometry(row: Row, dimension: int | None = None) -> Mapping[str, Any] | None:
+    """Return the row's GeoJSON geometry of that dimension, or its most detailed one."""
+    if dimension == 0 or (dimension is None and row.shape is None):
+        lat, lon = row.values.get("lat"), row.values.get("lon")
+        return None if lat is None else {"type": "Point", "coordinates": [lon, lat]}
+    shape = row.shape if dimension is None else _extract_parts(row.shape, dimension)
+    # RFC 7946 wants outer rings counterclockwise.
+    return None if shape is None else dict(shapely.geometry.mapping(shapely.orient_polygons(shape)))
+
+
+def _extract_parts(shape: Any, dimension: int) -> Any:
+    parts = [part for part in shapely.get_parts(shapely.get_parts(shape)) if shapely.get_dimensions(part) == dimension]
+    return (shapely.MultiLineString if dimension == 1 else shapely.MultiPolygon)(parts) if parts else None
+
+
+def is_in_box(geometry: Mapping[str, Any] | None, box: Box) -> bool:
+    """A row without a geometry matches any box, as OGC API - Features requires. A box may cross the antimeridian."""
+    if geometry is None:
+        return True
+    spans = [(box.west, box.east)] if box.west <= box.east else [(box.west, 180.0), (-180.0, box.east)]
+    if geometry["type"] == "Point":
+        lon, lat = geometry["coordinates"]
+        return box.south <= lat <= box.north and any(west <= lon <= east for west, east in spans)
+    shape = shapely.geometry.shape(geometry)
+    corners = (shapely.MultiPoint([(west, box.south), (east, box.north)]) for west, east in spans)
+    return any(shape.intersects(each.envelope) for each in corners)
+
+
+def overlaps(one: Period, other: Period) -> bool:
+    return all(start is None or end is None or start <= end for start, end in ((one[0], other[1]), (other[0], one[1])))

@@ -1,0 +1,1 @@
+"""The public rows of each dataset."""

@@ -1,0 +1,1 @@
+"""The open-data page, its downloads, the catalogue and the iframes."""
