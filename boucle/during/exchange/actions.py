@@ -147,7 +147,12 @@ def select_requester_calls(need: Need) -> QuerySet[Notification]:
 
 def claim_callee(*, callee: Callee, user: User) -> None:
     snooze = queries.URGENT_SNOOZE if callee.is_urgent else queries.SNOOZE
-    Callee.objects.filter(pk=callee.pk).update(owner=user, attention_at=clock.now() + snooze)
+    alike = [
+        each.pk
+        for each in queries.select_other_open_calls(callee)
+        if (each.outcome, each.is_urgent) == (callee.outcome, callee.is_urgent)
+    ]
+    Callee.objects.filter(pk__in=[callee.pk, *alike]).update(owner=user, attention_at=clock.now() + snooze)
 
 
 def lock_need(need: Need) -> Need:

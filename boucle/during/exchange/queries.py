@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models import BigIntegerField, Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.text import Truncator
@@ -35,12 +35,26 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages.models import MAX_PENDING
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 
 EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
 # A claim stops an item's reminders only for this long, because its owner may be called away.
 URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
 URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=F("urgent_after"))
+OPEN_CALLEE = Q(campaign__ended_at=None) & ~Q(outcome__in=SAFE_OUTCOMES)
+CALLEE_RANK = Case(
+    When(outcome=Outcome.EMERGENCY, then=0),
+    When(URGENT_CALLEE, then=1),
+    When(outcome=Outcome.VISIT, then=2),
+    When(outcome__in=OUTCOMES_TO_CALL, then=3),
+    default=4,
+)
+EXERCISE_ID = Case(  # 0 for real calls
+    When(Q(campaign__situation=None) | Q(campaign__situation__nature__in=PUBLIC_NATURES), then=0),
+    default=F("campaign__situation"),
+    output_field=BigIntegerField(),
+)
 UNRESOLVED_NEED = Q(stage__in=OPEN_STAGES) & (~Q(contribution__state=State.WITHDRAWN) | Q(urgent_since__isnull=False))
 ALL_ROWS = Q(pk__isnull=False)
 
@@ -91,18 +105,25 @@ def select_callbacks() -> QuerySet[Notification]:
 
 
 def select_callees() -> QuerySet[Callee]:
-    rank = Case(
-        When(outcome=Outcome.EMERGENCY, then=0),
-        When(URGENT_CALLEE, then=1),
-        When(outcome=Outcome.VISIT, then=2),
-        When(outcome__in=OUTCOMES_TO_CALL, then=3),
-        default=4,
-    )
-    return Callee.objects.select_related("campaign", "owner").order_by(rank, "-unanswered", "pk")
+    return Callee.objects.select_related("campaign", "owner").order_by(CALLEE_RANK, "-unanswered", "pk")
 
 
 def select_callees_to_reach() -> QuerySet[Callee]:
-    return select_callees().filter(campaign__ended_at=None).exclude(outcome__in=SAFE_OUTCOMES)
+    """Select each person once: of their open calls in several campaigns, the most worrying, then the latest."""
+    first = _select_same_person().order_by(CALLEE_RANK, F("attention_at").asc(nulls_last=True), "-pk")
+    return select_callees().alias(exercise=EXERCISE_ID).filter(OPEN_CALLEE, pk=Subquery(first.values("pk")[:1]))
+
+
+def select_other_open_calls(callee: Callee) -> QuerySet[Callee]:
+    """Select the same person's open calls in other campaigns. An exercise is kept apart from everything else."""
+    exercise = Callee.objects.filter(pk=callee.pk).annotate(exercise=EXERCISE_ID).values("exercise")
+    calls = select_callees().alias(exercise=EXERCISE_ID).exclude(pk=callee.pk)
+    return calls.filter(OPEN_CALLEE, contact=callee.contact_id, exercise=Subquery(exercise))
+
+
+def _select_same_person() -> QuerySet[Callee]:
+    calls = Callee.objects.alias(exercise=EXERCISE_ID)
+    return calls.filter(OPEN_CALLEE, contact=OuterRef("contact"), exercise=OuterRef("exercise"))
 
 
 def get_unattended_since(need: Need) -> datetime | None:
@@ -274,7 +295,7 @@ def _note_source() -> ItemSource:
 def _build_callback_source() -> ItemSource:
     return ItemSource(
         kind="callback",
-        label=_("People to call back"),
+        label=_("Callbacks to make"),
         rows=select_callbacks(),
         build=lambda callback: _build_need_item(
             callback.need,
@@ -321,6 +342,8 @@ def _build_welfare_call_source() -> ItemSource:
         territory_field="campaign__territory",
         situation_field="campaign__situation",
         urgent=URGENT_CALLEE,
+        # The one item of a person whom two crises call must appear in both.
+        shared=Q(Exists(Callee.objects.filter(OPEN_CALLEE, contact=OuterRef("contact")).exclude(pk=OuterRef("pk")))),
         unattended=Q(attention_at__lte=clock.now()),
     )
 

@@ -139,3 +139,30 @@ def test_one_missed_call_to_somebody_on_oxygen_notifies_staff(caller):
     assert item.key == f"welfare_call:{find('Marie').pk}" and "haut risque" in item.status
     assert item.is_urgent and list(Callee.objects.filter(URGENT_CALLEE)) == [find("Marie")]
     assert find("Marie").due_at <= clock.now() + timedelta(minutes=15) < find("Odile").due_at
+
+
+def call_again(client, name):
+    """Start a second campaign, and return the person's calls in the first and in the second."""
+    client.post("/t/bron/neighbours/calls/", {"name": "Seconde nuit"})
+    return Callee.objects.filter(contact__name__contains=name).order_by("pk")
+
+
+def test_a_person_in_two_campaigns_is_one_item_and_a_later_answer_settles_both(caller):
+    record(caller, "Marie", "again")
+    calls = call_again(caller, "Marie")
+    assert len(exchange.items("welfare_call")) == 3
+    caller.post(f"/neighbours/call/{calls[1].pk}/", {"outcome": "fine"})
+    assert [each.outcome for each in calls] == [Outcome.FINE] * 2 and len(exchange.items("welfare_call")) == 2
+
+
+@pytest.mark.parametrize("outcome", ["emergency", "visit"])
+def test_an_earlier_emergency_or_visit_is_closed_only_by_a_caller_who_saw_it(caller, outcome):
+    record(caller, "Marie", outcome, heard="Volets fermés")
+    first, second = call_again(caller, "Marie")
+    url = f"/neighbours/call/{second.pk}/"
+    assert caller.post(url, {"outcome": "fine"}).url == f"/neighbours/call/{first.pk}/"
+    assert f"welfare_call:{first.pk}" in [item.key for item in exchange.items("welfare_call")]
+    page = caller.get(url).text
+    assert "Volets fermés" in page and f'name="seen" value="{first.version}"' in page
+    caller.post(url, {"outcome": "fine", "seen": first.version})
+    assert len(exchange.items("welfare_call")) == 2

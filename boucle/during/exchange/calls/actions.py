@@ -1,6 +1,6 @@
 """Run a campaign of welfare calls to the people in the register of vulnerable people."""
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from datetime import timedelta
 from typing import Any
 
@@ -111,18 +111,18 @@ def record_call(
     user: User | None = None,
     has_answered: bool = False,
     knows_emergency: bool = False,
+    seen: Container[str] = (),
 ) -> Callee:
     """Record the outcome of a call or a visit, and schedule the next call in `hours`.
 
-    `has_answered` is True if the person answered and asked to be called again. A safe outcome ends the person's
-    emergency only if `knows_emergency` is True, which means that the user's page showed that emergency.
+    `has_answered` is True if the person asked to be called again. A safe outcome ends an emergency only if the user's
+    page showed it: `knows_emergency` says so for this call, and `seen` holds the versions of the person's other calls.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.now()
     locked.campaign, note = campaign, text.clean(heard)[:MAX_NOTE_LENGTH]
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
-    was_emergency = locked.outcome == Outcome.EMERGENCY
-    ends_emergency = was_emergency and knows_emergency and outcome in SAFE_OUTCOMES
+    ends_emergency = locked.outcome == Outcome.EMERGENCY and knows_emergency and outcome in SAFE_OUTCOMES
     CallAttempt.objects.create(
         callee=locked, user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now
     )
@@ -136,12 +136,28 @@ def record_call(
     _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
     locked.taken_by = locked.taken_until = None
     locked.save()
-    if locked.outcome == Outcome.FINE:
-        RegisteredPerson.objects.filter(contact=locked.contact_id).update(confirmed_on=clock.today())
-    elif not locked.is_safe:  # submitted from a page opened before the campaign ended
+    if locked.is_safe:
+        _settle_person(locked, user, seen)
+    else:  # perhaps submitted from a page opened before the campaign ended
         Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     _announce_if_all_called(locked)
     return locked
+
+
+def _settle_person(callee: Callee, user: User | None, seen: Container[str]) -> None:
+    """Copy a safe outcome to the person's other open calls, except an unseen emergency or visit."""
+    if callee.outcome == Outcome.FINE:
+        RegisteredPerson.objects.filter(contact=callee.contact_id).update(confirmed_on=clock.today())
+    note = _("Recorded in the campaign “%(name)s”.") % {"name": callee.campaign.name}
+    for other in queries.select_other_open_calls(callee):
+        if other.needs_help and other.version not in seen:
+            continue
+        unchanged = Callee.objects.filter(pk=other.pk, outcome=other.outcome, calls=other.calls)
+        if unchanged.update(outcome=callee.outcome, unanswered=0, attention_at=None, calls=other.calls + 1):
+            CallAttempt.objects.create(callee=other, user=user, outcome=callee.outcome, note=note, at=clock.now())
+            other.attempts.update(is_reviewed=True)
+            other.calls += 1
+            _announce_if_all_called(other)
 
 
 def _schedule_next_call(callee: Callee, hours: int, *, is_unanswered: bool) -> None:

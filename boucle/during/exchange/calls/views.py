@@ -169,8 +169,10 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     if request.POST.get("outcome") in (*Outcome.values, "later") and request.POST["outcome"] != Outcome.WAITING:
         return _record_call(request, callee, user)
     register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
+    others = list(queries.select_other_open_calls(callee).prefetch_related("attempts__user"))
     context = {
         "callee": callee,
+        "others": [each for each in others if each.outcome != Outcome.WAITING],
         "campaign": campaign,
         "contact": callee.contact,
         "attempts": list(callee.attempts.select_related("user")),
@@ -190,7 +192,13 @@ def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpRespon
         user=user,
         has_answered=choice == "later",
         knows_emergency="knows_emergency" in request.POST,
+        seen=request.POST.getlist("seen"),
     )
+    if saved.is_safe and (unseen := queries.select_other_open_calls(saved).first()):
+        messages.warning(
+            request, _("An emergency or a visit is still open for this person. Read it before closing it.")
+        )
+        return redirect("exchange:one_call", unseen.pk)
     if saved.outcome != Outcome.EMERGENCY:
         messages.success(request, _("It is noted."))
         return redirect("exchange:campaign", callee.campaign_id)

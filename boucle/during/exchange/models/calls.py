@@ -136,6 +136,15 @@ class Callee(models.Model):
         return self.outcome == Outcome.EMERGENCY or self.unanswered >= self.urgent_after
 
     @property
+    def needs_help(self) -> bool:
+        return self.is_urgent or self.outcome == Outcome.VISIT
+
+    @property
+    def version(self) -> str:
+        """A token that a form carries to prove that it showed this call as it now stands."""
+        return f"{self.pk}:{self.outcome}:{self.calls}"
+
+    @property
     def is_on_life_support(self) -> bool:
         return bool(LIFE_SUPPORT.search(fold(self.known)))
 
