@@ -287,3 +287,16 @@ def test_an_unreadable_period_is_refused(text):
 
 def test_a_belgian_slash_does_not_split_a_number():
     assert phones.list_numbers("0470/00.00.15, 04/200.00.15", "BE") == ["+32470000015", "+3242000015"]
+
+
+@pytest.mark.parametrize(("hours", "nature", "count"), [(13, None, 0), (0, Nature.REAL, 0), (0, Nature.EXERCISE, 1)])
+def test_a_queued_stand_down_is_dropped_once_expired_or_superseded(gateway, mailoutbox, hours, nature, count):
+    first = activate()
+    work(gateway)
+    reply("Non", HOLDER)
+    work(gateway)
+    plan_active.ended(first)
+    if nature:
+        plan_active.activation(first.scenario, nature=nature)
+    work(gateway, minutes=60 * hours)
+    assert sum("Levée" in each.subject for each in mailoutbox) == count

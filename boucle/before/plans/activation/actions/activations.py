@@ -166,6 +166,7 @@ def activate_cell(
         plays_alone=plays_alone and scenario is not None and situation.nature == Nature.EXERCISE,
     )
     action_recorded.send(sender=None, situation=situation, text=_format_activation(activation, tasks), user=user)
+    stand_down.cancel_superseded(situation)
     alert_people(activation=activation, measure_tasks=list(zip(measures, tasks, strict=True)), by=user)
     return activation
 

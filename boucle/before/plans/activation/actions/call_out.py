@@ -37,6 +37,11 @@ def build_answer_path(recipient: Recipient) -> str:
     return reverse("plans:call_out", args=[ANSWER_SIGNER.sign(recipient.pk)])
 
 
+def build_expiry_context() -> dict[str, str]:
+    """Return the email context that stops a message from being sent once the call-out period is over."""
+    return {"expires_at": (clock.now() + CALL_OUT_PERIOD).isoformat()}
+
+
 def list_mobiles(recipient: Recipient, country: str) -> list[str]:
     return list(filter(phones.is_mobile, phones.list_numbers(recipient.phone, country)))
 
@@ -159,6 +164,7 @@ def _hand_over(deputy: Recipient, replaced: Recipient, message: str, key: str) -
             dedupe=key,
             user=deputy.user,
             contact=None if deputy.user else deputy.contact,
+            context=build_expiry_context(),
             once={"subject": f"{prefix}{situation.name}. {subject}", "text": message},
         )
 

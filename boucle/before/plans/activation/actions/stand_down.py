@@ -43,6 +43,15 @@ def cancel_unsent(activation: Activation) -> None:
         messages_actions.cancel_unsent(prefix=f"{_get_batch(activation)}:")
 
 
+def cancel_superseded(situation: Situation) -> None:
+    """Cancel the territory's queued stand-downs, which contradict a new call-out. An exercise spares real ones."""
+    ended = Activation.objects.filter(
+        situation__territory=situation.territory_id, ended_at__gt=clock.now() - call_out.CALL_OUT_PERIOD
+    )
+    for each in ended if situation.nature in PUBLIC_NATURES else ended.exclude(situation__nature__in=PUBLIC_NATURES):
+        cancel_unsent(each)
+
+
 def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipient]) -> bool:
     """Queue one person's messages. Return False if they have neither a usable mobile nor an email address."""
     situation, batch = activation.situation, _get_batch(activation)
@@ -72,6 +81,7 @@ def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipi
         dedupe=f"{batch}:{recipient.pk}",
         user=recipient.user,
         contact=None if recipient.user else recipient.contact,
+        context=call_out.build_expiry_context(),
         once={"subject": subject, "text": message},
     )
     return True
