@@ -1,6 +1,7 @@
 """The pages of alerts: the form, the approval, what the public and programs read."""
 
 from datetime import timedelta
+from types import SimpleNamespace
 from typing import Any
 from xml.etree import ElementTree as Xml
 
@@ -11,6 +12,10 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import Content
 from boucle.before.plans.interview import model_text
+from boucle.during.watch.alerts import banner, initial_data
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.alerts.forms import AlertForm
+from boucle.during.watch.closure.actions import situation as closure_situation
 from boucle.during.watch.models import ExternalAlert, PublicAlert, Source
 from boucle.during.watch.subscribers.audience import Audience
 from boucle.foundation.core import clock
@@ -163,7 +168,9 @@ def test_every_public_page_shows_an_active_alert(crew: Crew, client: Client) -> 
     assert address in client.get(other).content.decode()
     assert "Montez." in client.get(home).content.decode()
     with clock.freeze(alert.expires_at):
-        assert LOUD not in client.get(other).content.decode() + client.get(home).content.decode()
+        assert all("Dernière consigne" in client.get(page).text for page in (home, other))
+        closure_situation.close_situation(situation=crew.room.situation, user=crew.mayor)
+        assert LOUD not in Client().get(other).text + Client().get(home).text
 
 
 def test_an_external_alert_is_displayed_beside_ours_with_its_source(crew: Crew, client: Client) -> None:
@@ -200,3 +207,26 @@ def test_query_count_does_not_grow_with_alerts(
             Client().get(public)
         with django_assert_num_queries(ROOM_QUERIES):
             client.get(room)
+
+
+def test_every_model_alert_is_accepted_as_supplied_unless_it_names_no_area(crew: Crew) -> None:
+    texts = [each["alert"] for each in model_text.load("hazards").values() if "alert" in each]
+    for text in [*texts, *(text for _title, text in model_text.load("shared")["alerts"])]:
+        message = SimpleNamespace(text=f"Bron : {text}", language="fr", hazard="")
+        initial = initial_data.build_preset_initial(crew.room, message)
+        form = AlertForm(initial, initial=initial, place=crew.room.situation.territory)
+        assert list(form.errors) == (["streets"] if "secteur indiqué" in text else []), text
+        assert form.has_area == bool(form.errors)
+        assert AlertForm({**initial, "streets": "quai Brizeux"}, initial=initial, place=form.place).is_valid()
+
+
+def test_an_expired_alert_stays_as_the_last_instruction_until_it_is_lifted(crew: Crew) -> None:
+    alert = send(crew)
+    url = reverse("watch:public_alerts", args=[crew.room.situation.territory.slug])
+    with clock.freeze(alert.expires_at + timedelta(hours=1)):
+        assert "pas encore renouvelée ni levée" in Client().get(url).text
+        [shown] = banner.list_banner_alerts(crew.room.situation.territory)
+        assert shown.first.until.startswith("Dernière consigne")
+        publication.cancel_alert(alert=alert, user=crew.mayor, reason="Eau conforme")
+        assert "Dernière consigne" not in Client().get(url).text
+    assert not crew.room.entries.filter(text__regex="Fin de l’alerte.*Fin de l’alerte").exists()

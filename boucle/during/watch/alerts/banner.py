@@ -12,11 +12,12 @@ from boucle.foundation.territories.models import Territory
 
 
 def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:
-    """Return the alerts in force, newest first. Cancellations appear only on the alerts page."""
+    """Return the alerts in force, then the lapsed ones. Cancellations appear only on the alerts page."""
     if territory is None or not _has_alerts_or_warnings(territory):
         return []
     now = clock.now()
-    return [display.LocalizedAlert(alert) for alert in _get_cached_alerts(territory) if alert.expires_at > now]
+    alerts = (each for each in _get_cached_alerts(territory) if each.expires_at > now or queries.is_lapsed(each))
+    return [display.localize_for_public(alert) for alert in alerts]
 
 
 def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:
@@ -34,7 +35,7 @@ def list_banner_warnings(territory: Territory | None) -> list[sources_queries.Lo
 @territories_queries.cache_by_revision
 def _has_alerts_or_warnings(place: Territory) -> bool:
     """Return whether the territory has any alert or official warning, in a single query."""
-    alerts = queries.select_public(place).filter(expires_at__gt=clock.now())
+    alerts = queries.select_public(place).filter(queries.match_shown())
     return Territory.objects.filter(
         Exists(alerts) | Exists(sources_queries.select_warnings(place)), pk=place.pk
     ).exists()
@@ -48,4 +49,4 @@ def _get_warnings(place: Territory) -> tuple[ExternalAlert, ...]:
 @territories_queries.cache_by_revision
 def _get_cached_alerts(place: Territory) -> tuple[PublicAlert, ...]:
     """Return the alerts from a per-revision cache. Sending, updating or cancelling an alert bumps the revision."""
-    return tuple(alert for alert in queries.list_current(place) if alert.type != CapMessageType.CANCEL)
+    return tuple(alert for alert in queries.list_shown(place) if alert.type != CapMessageType.CANCEL)

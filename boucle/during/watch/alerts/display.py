@@ -1,7 +1,7 @@
 """An alert's texts in each language, for display and for pasting into other alerting systems."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 
 from django.conf import settings
@@ -73,11 +73,14 @@ class AlertText:
 @dataclass(frozen=True)
 class LocalizedAlert:
     alert: PublicAlert
+    is_lapsed: bool = False
 
     @cached_property
     def localized_texts(self) -> list[AlertText]:
         language = (translation.get_language() or "fr")[:2]
         texts = build_alert_texts(self.alert)
+        if self.is_lapsed:
+            texts = [replace(each, until=_format_lapse(self.alert, each.language)) for each in texts]
         return sorted(texts, key=lambda each: each.language != language or each.untranslated_steps > 0)
 
     @property
@@ -91,6 +94,17 @@ class LocalizedAlert:
     @property
     def area(self) -> str:
         return format_area(self.alert)
+
+
+def localize_for_public(alert: PublicAlert) -> LocalizedAlert:
+    return LocalizedAlert(alert, is_lapsed=alert.has_expired)
+
+
+def _format_lapse(alert: PublicAlert, language: str) -> str:
+    with translation.override(language if language in dict(settings.LANGUAGES) else "en"):
+        text = _("Last instruction, given on %(day)s at %(time)s, not yet renewed or lifted")
+    given = timezone.localtime(alert.sent_at)
+    return text % {"day": f"{given:%d/%m}", "time": f"{given:%H:%M}"}
 
 
 def build_alert_texts(alert: PublicAlert) -> list[AlertText]:

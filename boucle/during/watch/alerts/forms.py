@@ -24,6 +24,9 @@ MAX_STEPS = 8
 MAX_COMMUNE_CHECKBOXES = 80  # beyond this, names are entered as text
 MAX_RADIUS_KM = 100
 BULLET = re.compile(r"^(?:[-–•*]|\d{1,2}[.)])\s*")
+UNNAMED_AREA = re.compile(
+    r"\b(?:secteur|zone|quartier|périmètre)s? (?:indiqué|concerné)e?s?\b(?!\s*[:(])", re.IGNORECASE
+)
 
 
 class PresetStepsField(forms.MultipleChoiceField):
@@ -160,7 +163,12 @@ class AlertForm(forms.Form):
         return (
             any(name in self.fields and self[name].value() for name in ("communes", "point", "streets", "polygon"))
             or "radius" in self.errors
+            or self.find_unnamed_area() is not None
         )
+
+    def find_unnamed_area(self) -> re.Match[str] | None:
+        """Find words such as "le secteur indiqué", which only make sense beside the name of an area."""
+        return UNNAMED_AREA.search(f"{self['headline'].value() or ''} {self['steps'].value() or ''}")
 
     @property
     def has_translation_errors(self) -> bool:
@@ -193,7 +201,16 @@ class AlertForm(forms.Form):
             self.validate_circle(data)
         else:
             data["members"] = self.resolve_communes(data.get("communes") or ())
+        self.reject_unnamed_area(data)
         return data
+
+    def reject_unnamed_area(self, data: dict[str, Any]) -> None:
+        has_address = data.get("point") and not points.parse_point(data["point"])
+        if (found := self.find_unnamed_area()) and not (data["streets"] or data.get("communes") or has_address):
+            error = _(
+                "The alert says “%(words)s” but names no area. List the streets, or name the area in the text instead."
+            )
+            self.add_error("streets", error % {"words": found[0]})
 
     def reject_blanks(self) -> None:
         """Reject a prepared message that still has a blank to fill in, such as "[streets]"."""

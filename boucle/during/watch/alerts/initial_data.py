@@ -105,10 +105,8 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
 
 def _split_message(text: str, suffix: str) -> dict[str, str]:
     sentences = SENTENCE_BREAK.split(text.strip())
-    return {
-        f"headline{suffix}": " ".join(sentences[:HEADLINE_SENTENCES]),
-        f"steps{suffix}": "\n".join(sentences[HEADLINE_SENTENCES:]),
-    }
+    cut = min(HEADLINE_SENTENCES, len(sentences) - 1)  # the form requires at least one step
+    return {f"headline{suffix}": " ".join(sentences[:cut]), f"steps{suffix}": "\n".join(sentences[cut:])}
 
 
 def list_stale_translations(initial: Mapping[str, Any], data: Mapping[str, Any]) -> list[str]:

@@ -60,10 +60,21 @@ def list_current(territory: Territory) -> list[PublicAlert]:
     return list(select_public(territory).filter(~Exists(SENT_SUCCESSORS), expires_at__gt=clock.now()))
 
 
+def match_shown() -> Q:
+    """Match the alerts in force, and the expired ones of an open situation: silence would read as an all-clear."""
+    is_unlifted = Q(room__situation__closed_at=None) & ~Q(type=CapMessageType.CANCEL)
+    return ~Exists(SENT_SUCCESSORS) & (Q(expires_at__gt=clock.now()) | is_unlifted)
+
+
+def list_shown(territory: Territory) -> list[PublicAlert]:
+    """Return the alerts and cancellations that the public pages show, with the expired ones last."""
+    return sorted(select_public(territory).filter(match_shown()), key=lambda alert: alert.has_expired)
+
+
 def has_other_danger(end: PublicAlert) -> bool:
     """Return whether another alert, an official warning or another real crisis is in force where `end` applies."""
     territory = end.room.situation.territory
-    alerts = [each for each in list_current(territory) if each.pk != end.follows_id]
+    alerts = [each for each in list_shown(territory) if each.pk != end.follows_id]
     crises = [each for each in situations_queries.list_overlapping(territory) if each.pk != end.room_id]
     return (
         any(each.type != CapMessageType.CANCEL for each in alerts)
@@ -98,6 +109,17 @@ def is_in_force(alert: PublicAlert) -> bool:
     is_followed = getattr(alert, "is_followed", False)
     is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
     return is_published and not is_followed and alert.expires_at > clock.now()
+
+
+def is_lapsed(alert: PublicAlert) -> bool:
+    """Return whether an alert expired in an open situation, neither renewed nor lifted. It needs `is_followed`."""
+    is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
+    is_latest = is_published and not getattr(alert, "is_followed", False)
+    return is_latest and alert.has_expired and not alert.room.situation.is_closed
+
+
+def is_shown(alert: PublicAlert) -> bool:
+    return is_in_force(alert) or is_lapsed(alert)
 
 
 def find_reminder(alert: PublicAlert) -> LogEntry | None:

@@ -13,7 +13,7 @@ from boucle.during.watch.enums import (
     CapUrgency,
 )
 from boucle.during.watch.models.room import Room
-from boucle.foundation.core import ids
+from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
@@ -134,3 +134,7 @@ class PublicAlert(models.Model):
 
     def __str__(self) -> str:
         return self.event
+
+    @property
+    def has_expired(self) -> bool:
+        return self.expires_at <= clock.now()

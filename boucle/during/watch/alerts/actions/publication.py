@@ -109,6 +109,7 @@ def discard_alert(*, alert: PublicAlert, user: User) -> None:
     rules.check_enter(alert.room, user)
     actions.lock_room(alert.room)
     if PublicAlert.objects.filter(pk=alert.pk, sent_at=None).delete()[0]:
+        approvers.cancel_approval_emails(alert.uid)
         live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
 
 
@@ -196,13 +197,8 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
         settled = approvers.log_override(
             room=alert.room, user=user, role=role, text=text, reason=alert.override_reason, settles=settled
         )
-    template = {
-        CapMessageType.ALERT: _("Alert to the public: %(what)s"),
-        CapMessageType.UPDATE: _("New words of the alert: %(what)s"),
-        CapMessageType.CANCEL: _("End of the alert: %(what)s"),
-    }[CapMessageType(alert.type)]
     draft = entries.EntryDraft(
-        template % {"what": alert.texts[0]["headline"]},
+        _format_publication(alert),
         direction=Direction.OUT,
         channel=Channel.WEB,
         recipient=_("the public"),
@@ -215,6 +211,18 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
         shelter_changes.settle_questions(alert.follows)
     if alert.type == CapMessageType.ALERT:
         evidence.note_act(situation_id=alert.room_id, act=Act.ALERT, text=draft.text)
+
+
+def _format_publication(alert: PublicAlert) -> str:
+    headline, language = alert.texts[0]["headline"], alert.texts[0]["language"]
+    if alert.type == CapMessageType.CANCEL and headline.startswith(phrases.get_phrase("over", language)):
+        return str(headline)
+    template = {
+        CapMessageType.ALERT: _("Alert to the public: %(what)s"),
+        CapMessageType.UPDATE: _("New words of the alert: %(what)s"),
+        CapMessageType.CANCEL: _("End of the alert: %(what)s"),
+    }[CapMessageType(alert.type)]
+    return template % {"what": headline}
 
 
 def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAlert:

@@ -32,7 +32,7 @@ def _log_renewal_reminder(alert: PublicAlert) -> bool:
     if LogEntry.objects.filter(uid=uid).exists():
         return False
     end = timezone.localtime(alert.expires_at)
-    text = _("Expiry of the alert “%(what)s”: %(time)s. Renew it, or record here that it may end.") % {
+    text = _("Expiry of the alert “%(what)s”: %(time)s. Renew it or end it.") % {
         "what": alert.texts[0]["headline"],
         "time": f"{end:%d/%m %H:%M}",
     }
@@ -49,7 +49,8 @@ def _log_expiry(alert: PublicAlert) -> bool:
     if LogEntry.objects.filter(uid=uid).exists():
         return False
     _log_renewal_reminder(alert)  # the worker may have been down until now
-    text = _("The alert “%(what)s” is over: nobody renewed it.") % {"what": alert.texts[0]["headline"]}
+    text = _("The alert “%(what)s” has expired. The public sees it as the last instruction until it is ended.")
+    text %= {"what": alert.texts[0]["headline"]}
     draft = entries.EntryDraft(text, uid=uid, sender="Boucle")
     entries.create_entry(room=alert.room, draft=draft)
     situation.invalidate_pages(alert.room.situation)

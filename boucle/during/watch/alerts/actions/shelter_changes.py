@@ -26,13 +26,17 @@ def review_alerts(shelter: Shelter) -> None:
                 _ask_for_update(alert, shelter)
 
 
-def settle_questions(alert: PublicAlert) -> None:
-    """Settle the questions about the shelters of an alert that has been updated or ended."""
+def list_open_questions(alert: PublicAlert) -> list[LogEntry]:
     shelters = named_shelters.list_named(alert)
     uids = [_build_uid(alert, each, is_closed=is_closed) for each in shelters for is_closed in (True, False)]
-    for question in LogEntry.objects.filter(uid__in=uids, settled_by=None, strike=None):
+    return list(LogEntry.objects.filter(uid__in=uids, settled_by=None, strike=None))
+
+
+def settle_questions(alert: PublicAlert) -> None:
+    """Settle the questions about the shelters of an alert that has been updated or ended."""
+    for question in list_open_questions(alert):
         draft = entries.EntryDraft(
-            _("The alert that named this shelter has been replaced."), settles=question, is_follow_up=True
+            _("The alert that named this shelter has been updated or ended."), settles=question, is_follow_up=True
         )
         entries.create_entry(room=alert.room, draft=draft)
 

@@ -24,10 +24,10 @@ from boucle.foundation.situations.views import layout
 def public_alert_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List the alerts and official warnings in force in a territory."""
     territory = layout.set_nearest_page_context(request, layout.find_covered_territory(slug) or get_public_home(slug))
-    current = queries.list_current(territory)
+    current = queries.list_shown(territory)
     context = {
         "place": territory,
-        "alerts": [display.LocalizedAlert(alert) for alert in current if alert.type != CapMessageType.CANCEL],
+        "alerts": [display.localize_for_public(alert) for alert in current if alert.type != CapMessageType.CANCEL],
         "ends": [display.LocalizedAlert(alert) for alert in current if alert.type == CapMessageType.CANCEL],
         "outside": sources_queries.list_alerts_in_force(territory),
         "coverage": coverage.get_coverage(territory),

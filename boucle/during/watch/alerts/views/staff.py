@@ -35,9 +35,9 @@ def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
     for alert in alerts:
         alert.room = ctx.room
     context = {
-        "in_force": [alert for alert in alerts if queries.is_in_force(alert)],
+        "in_force": [alert for alert in alerts if queries.is_shown(alert)],
         "drafts": [alert for alert in alerts if alert.sent_at is None],
-        "over": [alert for alert in alerts if alert.sent_at and not queries.is_in_force(alert)],
+        "over": [alert for alert in alerts if alert.sent_at and not queries.is_shown(alert)],
         "messages_ready": initial_data.list_preset_messages(ctx.room),
     }
     return render_room(request, ctx, "watch/alerts/alerts.html", context)
