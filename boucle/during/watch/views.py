@@ -16,6 +16,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from boucle.during.watch import actions, queries, rules
+from boucle.during.watch.log.handover import actions as handover_actions
 from boucle.during.watch.models import Room, Seat
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -126,7 +127,9 @@ def choose_role(request: HttpRequest, number: int) -> HttpResponseBase:
         actions.leave_seat(room=ctx.room, user=ctx.user)
     else:
         role = request.POST.get("role", "")
-        form_actions.run_with_message(request, "", lambda: actions.take_seat(room=ctx.room, user=ctx.user, role=role))
+        form_actions.run_with_message(
+            request, "", lambda: handover_actions.take_role(room=ctx.room, user=ctx.user, role=role)
+        )
     back = request.POST.get("back", "")
     board = reverse("watch:board", args=[number])
     return redirect(back if back.startswith(board) else board)

@@ -2,6 +2,7 @@
 
 import io
 import zipfile
+from datetime import timedelta
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -15,7 +16,7 @@ from boucle.during.watch.enums import EntryKind
 from boucle.during.watch.log.actions import entries
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
-from tests.factories import accounts, plan_active, watch
+from tests.factories import accounts, plan_active, tasks, watch
 
 ANSWERS = {"format": "debrief", "people": 4, "expected": "Une heure.", "happened": "Deux heures.", "why": "La clé."}
 
@@ -121,3 +122,13 @@ def test_the_timeline_of_a_long_log_says_what_it_leaves_out(activation, monkeypa
     )
     timeline = report.build_report(room).sections[-1]
     assert [row[2] for row in timeline.rows] == ["Évacuer"] and "sur 2" in timeline.paragraphs[0]
+
+
+def test_the_report_judges_lateness_at_the_end_like_its_figures(activation):
+    situation = activation.situation
+    tasks.task(situation.territory, situation=situation, title="Barrières", due_at=clock.now() + timedelta(hours=1))
+    Activation.objects.update(ended_at=clock.now())
+    with clock.freeze(clock.now() + timedelta(days=2)):
+        sections = report.build_report(actions.get_or_create_room(situation)).sections
+    [row] = [row for section in sections for row in section.rows if row[0] == "Barrières"]
+    assert "retard" not in row[3]

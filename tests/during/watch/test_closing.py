@@ -12,7 +12,8 @@ from boucle.during.exchange.matching.actions import workflow
 from boucle.during.exchange.matching.actions.periodic import process_matches
 from boucle.during.exchange.models import Match
 from boucle.during.watch.alerts import queries as alerts_queries
-from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.alerts.actions import publication, reminders
+from boucle.during.watch.closure import queries as closure_queries
 from boucle.during.watch.closure.actions import retention
 from boucle.during.watch.closure.actions import situation as closure_situation
 from boucle.during.watch.enums import CapMessageType
@@ -221,3 +222,13 @@ def test_only_a_coordinator_reopens(crew: Crew, client: Client) -> None:
     assert (client.get(page).status_code, client.post(page).status_code) == (200, 403)
     client.force_login(crew.outsider)
     assert client.get(page).status_code == 403
+
+
+def test_the_preview_omits_a_question_that_ending_its_alert_settles(crew: Crew) -> None:
+    alert = test_alerts.send(crew)
+    with clock.freeze(alert.expires_at - timedelta(minutes=5)):
+        reminders.process_expiring_alerts()
+        inventory = closure_queries.load_open_inventory(crew.room)
+    choices = closure_situation.ClosingChoices(alert_ids=frozenset([alert.pk]))
+    assert [group.kind for group in inventory.frozen] == ["log_entry"]
+    assert closure_situation.without_settled_questions(inventory, choices).frozen == []

@@ -19,7 +19,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
-from tests.factories import watch
+from tests.factories import tasks, watch
 from tests.factories.watch import Crew
 
 
@@ -125,3 +125,13 @@ def test_the_page_is_for_the_crew_and_has_a_fixed_number_of_queries(
     assert "Rappeler 11" in page and "12 engagements, 12 lignes à pointer" in page
     client.force_login(crew.outsider)
     assert client.get(handover_url(crew)).status_code == 403
+
+
+def test_a_shift_reads_the_note_of_a_done_task_and_taking_a_role_is_logged_once(crew: Crew, client: Client) -> None:
+    task = tasks.task(crew.room.situation.territory, situation=crew.room.situation)
+    tasks_actions.finish_task(task=task, by=crew.mayor, evidence="Le pont reste ouvert")
+    client.force_login(crew.press)
+    for _click in range(2):
+        client.post(reverse("watch:role", args=[crew.room.pk]), {"role": "Maire"})
+    assert "Le pont reste ouvert" in client.get(handover_url(crew)).text
+    assert crew.room.entries.filter(text__contains="prend le poste").count() == 1

@@ -326,3 +326,6 @@ def test_unmet_needs_count_an_alarming_note_once_and_guesses_apart(crew, mayor):
     crew.room.signals.filter(pk=emergency.pk).update(reading="damage", urgency=Urgency.HIGH)
     counts = people.count_people(crew.room)
     assert (counts.unmet_needs, counts.unsorted_requests) == (2, 1)
+    crew.room.signals.filter(pk=emergency.pk).update(reading="rumour")
+    counts = people.count_people(crew.room)
+    assert (counts.unmet_needs, counts.unsorted_requests) == (1, 2)

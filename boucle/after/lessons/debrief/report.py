@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.lessons.debrief import queries
 from boucle.after.lessons.models import Change, Decision
+from boucle.before.plans.models import Activation
 from boucle.during.watch.enums import EntryKind, Priority
 from boucle.during.watch.models import Room
 from boucle.during.watch.queries import is_exercise
@@ -61,7 +62,7 @@ def build_report(room: Room) -> Report:
         sections=[
             *_iter_findings(situation),
             _build_figures(situation),
-            _build_task_section(_("Planned against actual"), situation.tasks.all()),
+            _build_task_section(_("Planned against actual"), situation.tasks.all(), _find_end(situation)),
             _build_decisions(room),
             *_iter_follow_up(situation),
             _build_timeline(room),
@@ -105,8 +106,14 @@ def _build_figures(situation: Situation) -> Section:
     return _build_table(_("The event in figures"), {_("Indicator"): 3, _("Value"): 1}, rows)
 
 
-def _build_task_section(title: str, tasks: QuerySet[Task]) -> Section:
-    files, now = Prefetch("files", EvidenceFile.objects.defer("content")), clock.now()
+def _find_end(situation: Situation) -> datetime | None:
+    """Return the time at which the figures judge whether a task is late."""
+    ended_at = Activation.objects.filter(situation=situation).values_list("ended_at", flat=True).first()
+    return ended_at or situation.closed_at
+
+
+def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | None = None) -> Section:
+    files, now = Prefetch("files", EvidenceFile.objects.defer("content")), as_of or clock.now()
     rows = [
         [
             task.title,

@@ -73,7 +73,7 @@ def _build_activity_figure(timestamps: list[datetime]) -> Figure:
     counts = [count for _at, count in bars]
     return Figure(
         key="lines",
-        headline=_("%(count)s lines in the log, by periods of %(minutes)s minutes")
+        headline=_("%(count)s lines in the log, by periods of %(minutes)s min")
         % {"count": len(timestamps), "minutes": minutes},
         reading=_("By the hour at which things happened. A gap may be calm, or nobody writing."),
         title=_("Lines of the log over time"),
@@ -135,7 +135,7 @@ def list_facts(situation: Situation) -> list[Fact]:
         facts.append(Fact(_("Of these, not known to be safe"), sum(not each.is_safe for each in callees), "", page))
     gap = delays.find_longest_gap(room.entries.values_list("happened_at", flat=True))
     if gap is not None:
-        facts.append(Fact(_("Longest silence of the log"), gap.minutes, _("minutes"), page))
+        facts.append(Fact(_("Longest silence of the log"), gap.minutes, "min", page))
     return facts
 
 
@@ -146,7 +146,7 @@ def _list_shelter_facts(room: Room) -> list[Fact]:
     delay = min(each.opened_at for each in shelters) - room.situation.activated_at
     return [
         Fact(_("Shelters opened"), len(shelters), "", page),
-        Fact(_("Time until the first shelter opened"), max(0, round(delay.total_seconds() / 60)), _("minutes"), page),
+        Fact(_("Time until the first shelter opened"), max(0, round(delay.total_seconds() / 60)), "min", page),
         Fact(_("People received in shelters"), shelters_queries.count_received(room), "", page),
         Fact(_("Highest occupancy of a shelter"), max(each.peak for each in shelters) or None, "", page),
     ]

@@ -56,6 +56,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     context["preview"] = moderation_situation.preview_closing(
         situation, closure_situation.with_matched_offers(situation, choices)
     )
+    context["inventory"] = closure_situation.without_settled_questions(inventory, choices)
     context["kept_task_count"] = len(inventory.tasks) - len(choices.task_ids)
     return render(request, "watch/closing/preview.html", context)
 

@@ -249,7 +249,9 @@ def build_fiche_figures(room: Room) -> Iterator[Figure]:
         waiting=Count("pk", filter=Q(state=State.PROPOSED)),
     )
     page = reverse("watch:report_fiches", args=[room.pk])
-    yield _build_figure("fiches.published", _("Published fiches"), counts["published"], f"{page}?show=published")
+    yield _build_figure(
+        "fiches.published", _("Published fiches, apart from shelters"), counts["published"], f"{page}?show=published"
+    )
     yield _build_figure(
         "fiches.waiting", _("Fiches that wait for a decision"), counts["waiting"], f"{page}?show=proposed"
     )

@@ -13,7 +13,9 @@ from boucle.during.watch.shelters import vulnerable
 from boucle.during.watch.shelters.queries import HAS_UNMET_NEEDS, build_message_id, select_shelters
 from boucle.during.watch.signals import queue
 
-IS_REQUEST = queue.URGENT | Q(reading=MessageCategory.REQUEST, is_sorted=True)
+IS_RUMOUR = Q(reading=MessageCategory.RUMOUR)
+IS_REQUEST = (queue.URGENT & ~IS_RUMOUR) | Q(reading=MessageCategory.REQUEST, is_sorted=True)
+MAY_BE_REQUEST = Q(reading=MessageCategory.REQUEST) | (queue.URGENT & IS_RUMOUR & Q(is_sorted=False))
 
 
 @dataclass(frozen=True)
@@ -61,5 +63,5 @@ def _count_requests(room: Room, stays: QuerySet[Household]) -> tuple[int, int]:
     # An alarming note is also a signal, which must not count a second time.
     repeated = room.messages.filter(external_id__in=[build_message_id(uuid5(key, note)) for key, note in notes])
     signals = room.signals.filter(queue.OPEN).exclude(pk__in=repeated.values("signal"))
-    unsorted = signals.filter(reading=MessageCategory.REQUEST).exclude(IS_REQUEST)
+    unsorted = signals.filter(MAY_BE_REQUEST).exclude(IS_REQUEST)
     return needs + len(notes) + signals.filter(IS_REQUEST).count(), unsorted.count()

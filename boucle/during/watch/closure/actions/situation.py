@@ -9,7 +9,8 @@ from boucle.before.plans.activation.actions import activations
 from boucle.commons.moderation.actions import close, reopen
 from boucle.commons.moderation.queries.situation import HandOver
 from boucle.during.watch import actions
-from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.alerts.actions import publication, shelter_changes
 from boucle.during.watch.closure import queries
 from boucle.during.watch.closure.actions import retention
 from boucle.during.watch.log.actions import entries
@@ -65,6 +66,22 @@ def reopen_situation(*, situation: Situation, user: User) -> Situation:
 def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOver:
     chosen = choices.hand_over
     return replace(chosen, contribution_ids=chosen.contribution_ids | queries.list_matched_offer_ids(situation))
+
+
+def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoices) -> queries.Inventory:
+    """Leave out the log's urgent questions that ending the chosen alerts will settle."""
+    count = sum(
+        len(shelter_changes.list_open_questions(alert)) + (alerts_queries.find_reminder(alert) is not None)
+        for alert in inventory.alerts
+        if alert.pk in choices.alert_ids
+    )
+    groups = (
+        replace(group, count=group.count - count, urgent_count=max(0, group.urgent_count - count))
+        if group.kind == "log_entry"
+        else group
+        for group in inventory.frozen
+    )
+    return replace(inventory, frozen=[group for group in groups if group.count > 0])
 
 
 def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:

@@ -34,3 +34,13 @@ def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> L
     template = _("Handover, %(role)s. Open at this moment: %(open)s.")
     text = template % {"role": role, "open": queries.load_handover(locked).summary}
     return entries.create_entry(room=locked, draft=entries.EntryDraft(text), user=user, role=role)
+
+
+@transaction.atomic
+def take_role(*, room: Room, user: User, role: str) -> None:
+    """Give a role to the user without replacing anybody, and log the change."""
+    held = actions.lock_room(room).seats.filter(user=user, until=None).first()
+    seat = actions.take_seat(room=room, user=user, role=role)
+    if seat != held and not room.situation.is_closed:
+        text = _("%(name)s takes the role: %(role)s.") % {"name": user, "role": seat.role}
+        entries.create_entry(room=room, draft=entries.EntryDraft(text), user=user, role=seat.role)

@@ -15,7 +15,10 @@ from boucle.during.watch.models import LogEntry, Notice, PublicAlert, Room, Seat
 from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.core import clock, text
+from boucle.foundation.tasks.enums import TaskStatus
+from boucle.foundation.tasks.models import Task
 
+SHIFT = timedelta(hours=12)
 URGENT_WINDOW = timedelta(hours=6)  # older urgent entries are already known, or still listed as open
 
 
@@ -42,6 +45,7 @@ class Handover:
     groups: list[ItemGroup]  # all other open items
     alerts: list[PublicAlert]  # in force
     notices: list[Notice]  # in force
+    done_tasks: list[Task]  # recent, with a note
     now: datetime
 
     @property
@@ -70,6 +74,7 @@ def load_handover(room: Room) -> Handover:
     now = clock.now()
     lines = list(select_open_entries(room))
     by_kind = {kind: [entry for entry in lines if entry.kind == kind] for kind in OPEN_ENTRY_KINDS}
+    done = Task.objects.filter(situation=room.pk, standing=TaskStatus.DONE, ended_at__gte=now - SHIFT)
     return Handover(
         decisions=by_kind[EntryKind.DECISION],
         promises=by_kind[EntryKind.PROMISE],
@@ -77,8 +82,9 @@ def load_handover(room: Room) -> Handover:
         asked=_list_pending_acknowledgements(room),
         urgent=_list_recent_urgent(room, now, exclude=lines),
         groups=[group for group in list_open_items(situation=room.situation, limit=10) if group.kind != "log_entry"],
-        alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
+        alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_shown(alert)],
         notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
+        done_tasks=list(done.exclude(evidence="").order_by("-ended_at")),
         now=now,
     )
 
