@@ -16,6 +16,14 @@ ADDRESSES = """/t/bron/ /t/bron/list/ /t/bron/search/ /t/bron/actors/ /t/bron/li
 /subscriptions/leave/token/ /testimony-became/token/ /health /metrics /api/v1/fiches /api/v1/fiches/7Q4K2ZB
 /api/v1/follow /api/v1/follow/verify /api/v1/themes /api/v1/territories""".split()
 
+# The released OpenAPI document called these optional, although the API refused requests without them (without a
+# territory, once the site has several). The API itself accepts what it did.
+CORRECTED = {
+    "GET /api/v1/fiches requires territory",
+    *(f"Proposal_{kind} requires territory" for kind in ("initiative", "sheet", "actor")),
+    *(f"Proposal_{kind} requires kind" for kind in ("sheet", "actor")),
+}
+
 
 @pytest.mark.shared
 @pytest.mark.parametrize("part", ["commands", "routes", "api", "settings", "exports", "engines"])
@@ -26,7 +34,7 @@ def test_the_released_surface_is_unchanged(part, db) -> None:
     else:
         current = set(getattr(surface, f"list_{part}")())
     assert sorted(released - current) == []
-    newly_required = [fact for fact in current - released if fact.partition(" requires ")[0] in released]
+    newly_required = [fact for fact in current - released - CORRECTED if fact.partition(" requires ")[0] in released]
     assert newly_required == []
 
 

@@ -171,7 +171,7 @@ class EmailForm(SettingsForm):
     )
     smtp_tls = forms.ChoiceField(
         label=gettext_lazy("Encryption"),
-        choices=[("", gettext_lazy("on ports 465 and 587")), ("1", gettext_lazy("on any port"))],
+        choices=[("", gettext_lazy("automatic (ports 465 and 587)")), ("1", gettext_lazy("always required"))],
         required=False,
     )
     smtp_user = _line(gettext_lazy("User name"), gettext_lazy("Usually the full email address."))

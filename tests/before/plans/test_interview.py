@@ -98,6 +98,8 @@ def test_the_interview_ticks_known_risks_resumes_and_is_purged_when_abandoned() 
     KnownRisk.objects.create(territory=place, code="11", label="Inondation", hazard="flood")
     assert "flood" in client.get(url).context["form"]["hazards"].value()
     answer(client, place, "risks", hazards=["heat"], pause="")
+    assert client.get(url).context["step"] == "risks"
+    answer(client, place, "risks", hazards=["heat"])
     assert answer(client, place, "team", person2_phone="06 39 98 00 01").status_code == 422
     assert client.get(url).context["step"] == "team"
     assert answer(client, place, "contacts")["Location"].endswith("?step=team") and not Plan.objects.exists()
@@ -261,3 +263,18 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None
     paper = documents.build_pack_document(whole, packs.build_pack(whole, "Maire"))
     assert paper.qr_address.endswith(f"?next={paper.url}")
     assert "06 39 98 00 02" in [each.contact.phone for each in whole.iter_entries() if getattr(each, "rank", 0) == 2]
+
+
+def test_opening_a_plan_publishes_only_the_reviewed_sections_that_are_ticked(pcs: Plan) -> None:
+    ticked, unticked, unreviewed = pcs.sections.order_by("pk")[:3]
+    pcs.sections.filter(pk__in=[ticked.pk, unticked.pk]).update(reviewed_on=clock.today())
+    client, url = plan_pages.client_for(pcs.created_by), f"/plans/{pcs.slug}/open/"
+    assert client.get(url).text.count('name="section"') == 2
+    client.post(url, {"section": [each.contribution.reference for each in (ticked, unreviewed)]})
+    assert list(pcs.sections.filter(contribution__state="published")) == [ticked]
+
+
+def test_a_reviewed_plan_with_blanks_is_not_called_up_to_date(pcs: Plan) -> None:
+    pcs.sections.update(reviewed_on=clock.today())
+    page = plan_pages.client_for(pcs.created_by).get(f"/plans/{pcs.slug}/").text
+    assert "encore des passages à compléter" in page and "Toutes sont à jour" not in page

@@ -9,7 +9,7 @@ from schemathesis.checks import CHECKS, load_all_checks
 
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.api import openapi_schema
-from tests.commons.opendata.test_api import SOUP
+from tests.commons.opendata.test_api import SOUP, post
 from tests.factories import initiatives
 
 EXAMPLES = 12
@@ -58,6 +58,11 @@ def run_operation(schema, name, token, bron, published):
 
     run()
     return statuses
+
+
+def test_a_site_with_one_territory_still_accepts_requests_without_it(bron, client):
+    assert client.get("/api/v1/fiches").status_code == 200
+    assert post(client, keys.create_key(name="Mairie", territory=bron, per_hour=5), SOUP).status_code == 201
 
 
 @pytest.mark.django_db

@@ -30,11 +30,12 @@ SHELTER_FIELDS = ("name", "address", "lat", "lon", "seats", "beds")  # what the 
 
 
 @transaction.atomic
-def save_step(*, territory: Territory, user: User, step: str, data: dict[str, Any]) -> None:
+def save_step(*, territory: Territory, user: User, step: str, data: dict[str, Any], is_paused: bool = False) -> None:
     accounts_rules.check_coordinate(user, territory.pk)
     interviews = Interview.objects.select_for_update()
     interview, _is_new = interviews.get_or_create(territory=territory, defaults={"updated_at": clock.now()})
     interview.answers = queries.rekey_people(territory, interview.answers) | {step: data}
+    interview.answers["paused"] = {"step": step} if is_paused else {}
     interview.updated_at = clock.now()
     if step in ("team", "roles"):
         interview.answers["people"] = queries.list_team(territory, interview.answers)

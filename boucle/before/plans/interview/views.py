@@ -18,18 +18,20 @@ from boucle.foundation.territories.models import Territory
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def answer_interview(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Ask one step of the interview that drafts a plan: `?step=`, by default the first unanswered one."""
+    """Ask one step of the interview that drafts a plan: `?step=`, by default where it was left."""
     place = views.get_coordinated_territory(request, slug)
     answers, names = queries.get_answers(place), list(STEPS)
-    step = request.GET.get("step") or _find_unanswered_step(place, answers) or names[-1]
+    paused = answers.get("paused", {}).get("step")
+    step = request.GET.get("step") or paused or _find_unanswered_step(place, answers) or names[-1]
     if step not in STEPS or place.country not in model_text.COUNTRIES:
         raise Http404
     form = STEPS[step](form_actions.get_post_data(request), territory=place, answers=answers, step=step)
     if "plan" in request.GET:
         form.initial = {**form.initial, "plan": request.GET["plan"]}
     if form.is_valid():
-        actions.save_step(territory=place, user=current_user.get_member(request), step=step, data=form.cleaned_data)
-        if "pause" in request.POST:
+        user, is_paused = current_user.get_member(request), "pause" in request.POST
+        actions.save_step(territory=place, user=user, step=step, data=form.cleaned_data, is_paused=is_paused)
+        if is_paused:
             messages.success(request, _("Your answers are saved. You can resume from this page."))
             return redirect("plans:new", place.slug)
         if step == names[-1]:

@@ -54,6 +54,8 @@ def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]
     )
     if any(placed.section.is_unreviewed_model for placed in whole_plan.sections):
         metadata["state"] = _("Draft plan with unreviewed model text")
+    elif any(placed.section.has_blanks for placed in whole_plan.sections):
+        metadata["state"] = _("Draft plan with passages to complete")
     return metadata
 
 

@@ -81,6 +81,13 @@ def publish_section(*, section: Section, user: User, note: str = "", seen: int |
 
 
 @transaction.atomic
+def open_plan_with_sections(*, plan: Plan, user: User, sections: list[Section]) -> None:
+    actions.open_to_public(plan=plan, user=user)
+    for section in sections:
+        publish_section(section=reload_section(section), user=user)
+
+
+@transaction.atomic
 def revise_section(
     *, section: Section, user: User, content: dict[str, Any], note: str = "", seen: int | None = None
 ) -> Section:

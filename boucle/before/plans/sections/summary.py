@@ -61,7 +61,11 @@ def format_plan_summary(tree: PlanTree, changed: list[ChangedSection]) -> str:
 def _format_status_counts(tree: PlanTree) -> str:
     counts = tree.counts
     if counts[Mark.CURRENT] == len(tree.nodes) > 1:
-        return _("All are up to date.")
+        blanks = sum(node.section.has_blanks for node in tree.nodes)
+        message = ngettext(
+            "%(count)d still has passages to complete.", "%(count)d still have passages to complete.", blanks
+        )
+        return message % {"count": blanks} if blanks else _("All are up to date.")
     parts = [_format_status_count(mark, counts[mark]) for mark in Mark if counts[mark]]
     return capfirst(", ".join(parts)) + "."
 

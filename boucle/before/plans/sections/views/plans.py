@@ -14,8 +14,10 @@ from boucle.before.plans.forms import PlanForm
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.interview import queries as interview_queries
 from boucle.before.plans.models import Plan
+from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections import summary, tree
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -84,12 +86,16 @@ def _get_plan_initial(plan: Plan) -> dict[str, Any]:
 @require_http_methods(["GET", "HEAD", "POST"])
 @current_user.require_sign_in
 def open_plan(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Make a plan's published sections public, after confirmation."""
+    """Make a plan's published sections public, and publish the reviewed drafts that are ticked."""
     plan, user = views.get_managed_plan(request, slug)
+    reviewed = queries.list_sections().filter(plan=plan, contribution__state=State.PROPOSED).exclude(reviewed_on=None)
     if request.method != "POST":
         published = queries.list_sections().published().filter(plan=plan).order_by("contribution__title")
-        return views.render_plan_page(request, "plans/work/open.html", {"plan": plan, "again": published})
-    actions.open_to_public(plan=plan, user=user)
+        context = {"plan": plan, "again": published, "reviewed": reviewed.order_by("pk")}
+        return views.render_plan_page(request, "plans/work/open.html", context)
+    ticked = set(request.POST.getlist("section"))
+    chosen = [section for section in reviewed.order_by("pk") if section.contribution.reference in ticked]
+    sections_actions.open_plan_with_sections(plan=plan, user=user, sections=chosen)
     messages.success(request, _("The plan is open: everybody reads each section that you publish."))
     return redirect("plans:plan", plan.slug)
 
