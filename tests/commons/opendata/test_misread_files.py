@@ -5,8 +5,9 @@ import sys
 
 import pytest
 
-from boucle.commons.opendata.actions import runs
+from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.queries import imports
+from boucle.during.initiatives.enums import decode_audiences
 from boucle.foundation.files.engine import lambert, workbooks
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import actions as situations_actions
@@ -148,3 +149,59 @@ def test_lambert_coordinates_are_converted(load):
 )
 def test_belgian_coordinates_are_within_three_metres_of_proj(x, y, expected):
     assert lambert.to_wgs84(lambert.find_projection(x, y), x, y) == pytest.approx(expected, abs=2e-5)
+
+
+@pytest.mark.parametrize(("old", "new"), [("3 rue", "33 rue"), ("Granit", "Granite")])
+def test_a_dry_run_does_not_change_what_the_import_does(load, ain, old, new):
+    rows = "Nom;Thème;Adresse;Commune;Description\nBuffet Granit;manger;3 rue Haute;Gex;Un repas chaud.\n"
+    rows += "Soupe;manger;1 rue Basse;Gex;Le midi.\nPain;manger;2 rue Neuve;Gex;Le soir.\n"
+    first = load("liste.csv", rows)
+    run = read(ain, rows.replace(old, new), "liste.csv", user=first.user, choices=runs.ImportChoices(publishes=True))
+    batches.start_dry_run(run=run)
+    batches.process_batch(run_id=run.pk)
+    run.refresh_from_db()
+    assert run_import(run) == {"revised": 1, "known": 2}
+    assert Contribution.objects.count() == 3
+
+
+@pytest.mark.parametrize(
+    ("header", "state"), [("Date de naissance", "published"), ("Né le", "published"), ("Date", "proposed")]
+)
+def test_a_date_of_birth_is_not_published(load, header, state):
+    load("liste.csv", f"Association;Thème;Commune;{header}\nCoup de Pouce;manger;Gex;12/03/1951\n")
+    ((found, starts_on),) = stored("state", "initiative__starts_on")
+    assert (found, starts_on is None) == (state, state == "published")
+
+
+@pytest.mark.parametrize(
+    ("cell", "audiences", "is_quoted"),
+    [
+        ("pas de familles", [], True),
+        ("tous sauf enfants et ados", [], True),
+        ("femmes seules", [], True),
+        ("familles, réfugiés", ["families"], True),
+        ("personnes âgées, sans domicile fixe", ["elderly", "homeless"], False),
+        ("Tout public", [], False),
+    ],
+)
+def test_an_audience_is_never_inverted_or_widened_silently(load, cell, audiences, is_quoted):
+    run = load("liste.csv", f"Nom;Thème;Commune;Public;Description\nCantine;manger;Gex;{cell};Un repas.\n")
+    ((bits, description),) = stored("initiative__audiences", "text")
+    assert (decode_audiences(bits), cell in description, cell in run.report) == (audiences, is_quoted, is_quoted)
+
+
+@pytest.mark.parametrize(
+    ("cell", "is_reported"),
+    [("lundi 9h-12h et 2h-5h", True), ("lundi 9h-5h", True), ("lundi 02h-05h", False), ("lundi 20h-7h", False)],
+)
+def test_hours_that_may_be_in_the_afternoon_are_reported(load, cell, is_reported):
+    run = load("liste.csv", f"Nom;Thème;Commune;Horaires\nCantine;manger;Gex;{cell}\n")
+    assert ("après-midi" in run.report, cell in stored("initiative__hours")[0]) == (is_reported, is_reported)
+
+
+def test_a_place_whose_status_is_closed_is_not_published(load):
+    run = load(
+        "liste.csv", "Nom;Thème;Commune;Statut\nCantine;manger;Gex;fermé définitivement\nSoupe;manger;Gex;ouvert\n"
+    )
+    assert stored("title") == ["Soupe"]
+    assert "fermé définitivement" in run.report

@@ -34,7 +34,8 @@ def start_import(*, run: ImportRun) -> None:
 
 
 def _start_stage(run: ImportRun, stage: Stage) -> None:
-    run.rows.update(outcome="", sentence="", title="", has_personal_data=False)
+    # The matches of a dry run are cleared too: a fiche that a row still points to would count as taken.
+    run.rows.update(outcome="", sentence="", title="", has_personal_data=False, contribution=None)
     run.stage = stage
     run.save(update_fields=["stage"])
     wakeup.wake_workers()

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
-from boucle.commons.opendata.engine import drafts, mapping, privacy
+from boucle.commons.opendata.engine import cells, drafts, mapping, privacy
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
@@ -40,6 +40,7 @@ class RowImporter:
         self.theme_words = imports.list_theme_names(run.situation)
         shared, columns = frozenset(run.namesakes), run.ordered_mapping
         self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in rows if not row.problem}
+        self.status_columns = cells.list_status_columns(run.columns)
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
         self.first: dict[str, ImportRow] = {}
@@ -60,6 +61,9 @@ class RowImporter:
                 draft.data["title"],
                 first.contribution,
             )
+        if status := cells.find_closed_status(row.cells, self.status_columns):
+            message = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
+            return RowResult(Outcome.SKIPPED, message % {"status": status[:60]}, draft.data["title"])
         if error := self.communes.resolve(draft.postal_code, draft.commune).error:
             return RowResult(Outcome.SKIPPED, error, draft.data["title"])
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.readings)]
@@ -109,9 +113,16 @@ class RowImporter:
             data["commune"] = f"{draft.postal_code} {draft.commune}".strip()
         for name, offered in self.choices.items():
             if data.get(name):
-                matched, unmatched = mapping.match_choices(data[name], offered)
+                cell, label = data[name], self.labels[name]
+                matched, unmatched = mapping.match_choices(cell, offered)
                 data[name] = matched if self.is_multiple_choice(name) else "".join(matched[:1])
-                notes += [_format_dropped_note(self.labels[name], part) for part in unmatched]
+                if unmatched and name == "audiences":  # it may be a condition of access, which people must know
+                    data["text"] += "\n\n" + cells.format_cell_list({str(label): cell}, [str(label)])
+                    notes.append(
+                        _("%(field)s: “%(cell)s” is added to the description.") % {"field": label, "cell": cell[:60]}
+                    )
+                else:
+                    notes += [_format_dropped_note(label, part) for part in unmatched]
         return data
 
     def is_multiple_choice(self, name: str) -> bool:

@@ -5,6 +5,8 @@ import re
 from collections.abc import Iterable, Mapping
 from datetime import UTC, date, datetime
 
+from boucle.commons.opendata.engine import synonyms
+from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import dates, scalars
@@ -55,6 +57,16 @@ def parse_is_full(value: str) -> ParsedCell[str]:
     if answer is None:
         return ParsedCell("false", NEITHER_NOTE, {"cell": value[:60]})
     return ParsedCell("true" if answer else "false", REMARK_NOTE if len(words) > 1 else "", {"cell": value[:60]})
+
+
+def list_status_columns(columns: Iterable[str]) -> list[str]:
+    return [column for column in columns if synonyms.STATUS_HEADER.search(files.normalize_header(column))]
+
+
+def find_closed_status(cells: Mapping[str, str], columns: Iterable[str]) -> str:
+    """Return the cell that says the place is closed or the event cancelled, or ""."""
+    values = (cells.get(column, "") for column in columns)
+    return next((value for value in values if synonyms.CLOSED_STATUS.match(files.normalize_header(value))), "")
 
 
 def truncate_title(title: str) -> tuple[str, str]:

@@ -138,18 +138,21 @@ def _match_by_synonym(source: str, themes: Sequence[ThemeNames]) -> str:
 def match_choices(source: str, offered: Mapping[str, Sequence[str]]) -> tuple[list[str], list[str]]:
     """Return the choice values that a cell matches, and the parts of the cell that match none.
 
-    `offered` maps each value to its labels. A word such as "everybody" is ignored.
+    `offered` maps each value to its labels. A word such as "everybody" is ignored. A cell with a negation matches
+    nothing.
     """
+    is_label = any(files.normalize_header(source) in map(files.normalize_header, names) for names in offered.values())
+    if not is_label and synonyms.NEGATION.search(files.normalize_header(source)):
+        return [], [source]
     matched: dict[str, None] = {}
     unmatched = []
     for part in filter(None, map(str.strip, re.split(r"[,;/|\n]|\bet\b|\band\b", source))):
         folded = files.normalize_header(part)
         exact = [value for value, names in offered.items() if folded in map(files.normalize_header, (value, *names))]
-        called = [
-            value for value in offered if set(folded.split()) & synonyms.AUDIENCE_SYNONYMS.get(value, frozenset())
-        ]
+        words = set(folded.split()) - synonyms.AUDIENCE_FILLERS - synonyms.EVERYBODY_WORDS
+        called = [value for value in offered if words and words <= synonyms.AUDIENCE_SYNONYMS.get(value, frozenset())]
         matched.update(dict.fromkeys(exact or called))
-        if not exact and not called and not set(folded.split()) & synonyms.EVERYBODY_WORDS:
+        if words and not exact and not called:
             unmatched.append(part)
     return list(matched), unmatched
 

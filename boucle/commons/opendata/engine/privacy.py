@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import UTC, datetime
 
 from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
@@ -44,6 +45,7 @@ PLACE_WORDS = frozenset(
     "association boulangerie cafe centre chez college ecole espace ferme foyer garage gymnase lycee maison mediatheque"
     " parc pharmacie place residence saint sainte salle stade".split()
 )
+MIN_BIRTH_AGE = 10  # years: nobody lists an event that old, so its date is probably a date of birth
 CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
 
@@ -92,6 +94,9 @@ def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: 
     found = [match for value in data.values() for pattern in (mobile, WEBMAIL) for match in pattern.findall(value)]
     if _is_person_name(data["title"]):
         found, is_person = [data["title"], *found], True
+    last_day = data.get("ends_on", "")
+    if re.fullmatch(r"\d{4}-\d\d-\d\d", last_day) and int(last_day[:4]) <= datetime.now(UTC).year - MIN_BIRTH_AGE:
+        found.append(last_day)
     if is_person:
         found += [data[name] for name in CONTACT_FIELDS if data.get(name)]
     return list(dict.fromkeys(found))

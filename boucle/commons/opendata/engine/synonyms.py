@@ -65,7 +65,8 @@ HEADER_PATTERNS = {
     target: re.compile(pattern)
     for target, pattern in {
         "": r"horodat|timestamp|\bmaj\b|mise a jour|modifi|creation|saisi|interne|confidenti|observation|remarque|fax"
-        r"|siret|rgpd|consent|code (d acces|porte|alarme)|digicode|\bcles?\b",
+        r"|siret|rgpd|consent|code (d acces|porte|alarme)|digicode|\bcles?\b"
+        r"|naissance|\bnee? le\b|birth|geboorte|anniversaire|\bdeces\b|adhesion|inscription|embauche",
         "postal_code": r"\bcode post|\bcp\b|\bzip\b",
         "lat": r"\b(lat|latitude|y)\b(?! a)(?!.*\w{9})",
         "lon": r"\b(lon|lng|longitude|x)\b(?!.*\w{9})",
@@ -77,7 +78,9 @@ HEADER_PATTERNS = {
         "hours": r"\b(horaires?|hours|permanences?|jours? d ouverture)\b",
         "starts_on": r"\b(debut|start|date d ouverture|a partir)\b",
         "ends_on": r"\b(fin|end|date de fermeture|jusqu)\b",
-        "dates": r"^dates? ",
+        # Only an event's date, because "Date de …" is as often about a person.
+        "dates": r"^dates? .*\b(evenement|manifestation|atelier|action|activite|animation|collecte|distribution|seance"
+        r"|reunion|prevue|rendez vous|horaires?|heures?|event)s?\b",
         "is_full": r"^(est )?(complet|plein|sature)\b",
         "theme": r"\b(themes?|thematiques?|categories?|rubriques?|type d|type de|nature|domaine)\b",
         "details": r"\b(capacite|places|lits|tarifs?|prix|quantite|conditions?)\b",
@@ -136,6 +139,17 @@ AUDIENCE_SYNONYMS: dict[str, frozenset[str]] = {
     }.items()
 }
 EVERYBODY_WORDS = frozenset("tout tous toute toutes everybody everyone all any".split())
+# Words that may stand beside an audience without changing it. Any other word may restrict it: “femmes seules”.
+AUDIENCE_FILLERS = LINKING_WORDS | frozenset(
+    "personne personnes people public publics pour for situation sans fixe monde ouvert gens qui vivent vivant".split()
+)
+NEGATION = re.compile(
+    r"\b(sauf|pas|non|hors|ni|excepte|exclu\w*|interdit\w*|except|not|no)\b|\bsans\b(?! (abri|domicile))"
+)
+STATUS_HEADER = re.compile(r"\b(statut|status|etat|situation|actif)\b")
+CLOSED_STATUS = re.compile(
+    r"\b(fermee?|annulee?|supprimee?|terminee?|suspendue?|inactif|closed|cancelled|n existe plus)\b"
+)
 
 # Theme slug → words that files use for it.
 THEME_SYNONYMS: dict[str, str] = {

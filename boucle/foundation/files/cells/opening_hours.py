@@ -43,6 +43,9 @@ TOKENS = re.compile(
     r"|[\s,;/&+.:|()]+|\b(?:et|and|puis|then|de|du|des|d'|le|les|la|l'|on|the|from|ouvert(?:ure|es?|s)?|open"
     r"|horaires?|opening hours|hours|non[- ]stop|sans interruption)(?:(?<=')|\b)"
 )
+ONE_AM, SEVEN_AM = 60, 7 * 60
+EXPLICIT_MORNING = re.compile(r"(?<![\d:h.])0[1-7]\s?[h:]|\d\s?a\.?m\b")
+AMBIGUOUS_NOTE = _("“%(cell)s” may mean night or afternoon hours: it is kept as a remark. Write 14h, or 02h.")
 NO_HOURS_NOTE = _("“%(cell)s” gives no hours: it is kept as a remark.")
 UNPARSABLE_NOTE = _("“%(cell)s” cannot be read as hours: it is kept as a remark.")
 
@@ -70,10 +73,21 @@ def parse_opening_hours(cell: str) -> ParsedCell[str]:
     folded = text.fold(value).replace("’", "'")
     remark = '"' + value.replace('"', "'")[:MAX_REMARK_LENGTH] + '"'
     try:
-        expression = _format_rules(_parse_rules(folded))
+        rules = _parse_rules(folded)
+        if not EXPLICIT_MORNING.search(folded) and any(
+            _may_be_afternoon(span) for rule in rules for span in rule.spans
+        ):
+            return ParsedCell(remark, AMBIGUOUS_NOTE, {"cell": value}, is_unclear=True)
+        expression = _format_rules(rules)
     except weekly_hours.HoursError:
         return ParsedCell(remark, UNPARSABLE_NOTE, {"cell": value}, is_unclear=True)
     return ParsedCell(expression) if expression else ParsedCell(remark, NO_HOURS_NOTE, {"cell": value})
+
+
+def _may_be_afternoon(span: weekly_hours.Span) -> bool:
+    """Return True for "2h-5h" or "9h-5h", which usually end at 17:00."""
+    opens, closes = span[0], span[1] % weekly_hours.MINUTES_PER_DAY
+    return ONE_AM <= opens <= weekly_hours.NOON and ONE_AM <= closes <= SEVEN_AM and opens != closes
 
 
 def _is_osm_expression(value: str) -> bool:
