@@ -31,6 +31,7 @@ class StepType(models.TextChoices):
 
 WRITING_TYPES = (StepType.CARDS, StepType.REWRITE, StepType.GRID, StepType.TURNS, StepType.ROTATION)
 TYPES_WITH_OWN_CARDS = (*WRITING_TYPES, StepType.PROJECT, StepType.MODELS)
+TYPES_WITH_THEMES = (*WRITING_TYPES, StepType.PROJECT, StepType.TALK)  # can import a consultation's themes
 VOTING_TYPES = (StepType.DOTS, StepType.CONSENT, StepType.PLANE)
 TYPES_WITH_INPUTS = (
     *VOTING_TYPES,

@@ -2,6 +2,7 @@
 
 import csv
 import io
+import re
 import zipfile
 
 import pytest
@@ -11,6 +12,7 @@ from lxml import etree
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.coding import themes
+from boucle.together.consultations.coding.actions import codebook
 from boucle.together.consultations.enums import Access, ItemType
 from boucle.together.consultations.models import Code, Coding
 from tests import scenes
@@ -120,6 +122,31 @@ def test_only_chosen_and_allowed_quotes_reach_results_report_and_panel(row, desk
     for text in (*pages, mail.outbox[0].body):
         assert "Le suivi manque." in text and f"Citation {allowed.pk}" in text
         assert f"Citation {refused.pk}" not in text and "🙁" not in text
+
+
+def test_the_synthesis_and_a_proposal_share_their_quotes(row, desk):
+    tag_all(desk, row)
+    coding, url = Coding.objects.get(code__label="Suivi"), consultation_url(row, "synthesis")
+    desk.post(url, {f"shown-{coding.pk}": "on", f"text-{coding.pk}": "Reformulée"})
+    item = codebook.create_item_from_codes(
+        consultation=row, user=consultations.facilitator(row), text="Suivre", codes=[coding.code]
+    )
+    page, key = consultation_url(row, "quotes", item.number), coding.answer_id.hex
+    assert [(line["text"], line["is_shown"]) for line in desk.get(page).context["lines"]] == [("Reformulée", True)]
+    ticked = {f"shown-{key}": "1", f"text-{key}": "Corrigée"}
+    for data, expected in ((ticked, ["Corrigée"]), ({}, []), (ticked, ["Corrigée"])):
+        desk.post(page, data)
+        assert [each["text"] for each in desk.get(url).context["quote_rows"] if each["is_shown"]] == expected
+        assert [text for theme in themes.build_public_theme_table(row).themes for text in theme.quotes] == expected
+    desk.post(url, {f"text-{coding.pk}": "Corrigée"})
+    assert not item.quotes.exists()
+
+
+def test_no_turnout_table_shows_that_a_whole_group_answered(row, desk):
+    consultations.close(row)
+    for name in ("panel", "consultation", "results"):
+        assert re.search(r"Pompiers.*?3\s(ou\splus|or more)", desk.get(consultation_url(row, name)).text, re.S), name
+    assert desk.get(consultation_url(row, "results")).context["people"].total.came != 8
 
 
 def test_a_co_facilitator_manages_it_and_a_copy_has_its_design_but_no_people(row, desk):

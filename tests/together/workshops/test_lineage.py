@@ -10,22 +10,30 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.messages import jobs
+from boucle.together.consultations.coding.actions import synthesis
 from boucle.together.consultations.enums import ItemType
-from boucle.together.consultations.models import Answer, Code, Coding, Quote
+from boucle.together.consultations.models import Answer, Code, Coding
 from boucle.together.workshops.models import Card
 from tests.factories import consultations, plans, workshops
 from tests.together.workshops.clients import join, press, read, send
 
 
 def test_a_plan_section_shows_the_consultation_and_the_workshop_behind_a_change(db: None, client: Client) -> None:
-    delphi = consultations.consultation()
+    delphi = consultations.consultation(minimum_cell=3)
     question = consultations.item(delphi, ItemType.OPEN)
-    consultations.answered(consultations.open_round(delphi, [question]), "Prévenez-nous la veille.")
+    round_ = consultations.open_round(delphi, [question])
+    for _ in range(3):
+        consultations.answered(round_, "Dites-le à Mme Dupont.")
+    consultations.close_round(round_)
     made, user = workshops.workshop("free", place=delphi.contribution.territory)
     Answer.objects.update(may_quote=True)
     code = Code.objects.create(consultation=delphi, label="Être prévenu", created_at=clock.now())
-    Coding.objects.create(code=code, answer=Answer.objects.get(), coder=user)
-    Quote.objects.create(answer=Answer.objects.get(), item=question, text="Prévenez-nous la veille.")
+    coding = Coding.objects.create(code=code, answer=Answer.objects.first(), coder=user)
+
+    def publish(quote: str) -> None:
+        synthesis.save_synthesis(consultation=delphi, user=user, text="", quotes={coding.pk: quote})
+
+    publish("Prévenez-nous.")
     section = plans.section(plans.plan(made.contribution.territory, user=user))
     client.force_login(user)
     for _ in range(2):
@@ -34,8 +42,18 @@ def test_a_plan_section_shows_the_consultation_and_the_workshop_behind_a_change(
     press(client, made, "steps", kind="powerful")
     press(client, made, "go", step=1)
     heron = join(made, "Héron", email="heron@exemple.be")
+    publish("Prévenez-nous la veille.")
     assert "Prévenez-nous la veille." in read(heron, f"/w/{made.code}/")
     Answer.objects.update(may_quote=False)
+    assert "Prévenez-nous la veille." not in read(heron, f"/w/{made.code}/")
+    Answer.objects.update(may_quote=True)
+    press(client, made, "steps", kind="presentation")
+    press(client, made, "steps/3/themes", themes=[f"code-{code.pk}"])
+    press(client, made, "go", step=3)
+    for address in (f"/w/{made.code}/", reverse("workshops:screen", args=[made.code])):
+        talk = read(client if "screen" in address else heron, address)
+        assert "Prévenez-nous la veille." in talk and f"/c/{delphi.contribution.reference}/results/" in talk
+    publish("")
     assert "Prévenez-nous la veille." not in read(heron, f"/w/{made.code}/")
     press(client, made, "go", step=2)
     send(heron, made, "write", step=2, about=theme.pk, text="Un SMS la veille")

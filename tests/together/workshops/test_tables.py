@@ -5,11 +5,15 @@ import re
 import pytest
 from django.test import Client
 
+from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
-from boucle.together.workshops.cards.actions import cards
+from boucle.together.workshops.cards.actions import cards, marks
 from boucle.together.workshops.engine import merge
 from boucle.together.workshops.models import Card, Participant, Table, Workshop
+from boucle.together.workshops.steps import programme
 from boucle.together.workshops.steps.actions import editing
+from boucle.together.workshops.steps.board import load_board
+from boucle.together.workshops.tables import actions as tables_actions
 from tests.factories import accounts, workshops
 from tests.together.workshops.clients import join, press, read, read_pdf, send
 
@@ -54,6 +58,37 @@ def test_each_table_runs_its_own_steps_and_a_late_card_reaches_its_table(client:
     )
 
 
+def test_a_corrected_vote_reassigns_idle_tables_and_warns_about_the_others(client: Client) -> None:
+    made = lead(client, "cnfpt", 2)
+    press(client, made, "paper", on=2, text="A\nB\nC\nD\nE\nF")
+    field = {card.text: f"hands_{card.pk}" for card in Card.objects.all()}
+    press(client, made, "go", step=4)
+    press(client, made, "hands", on=4, **{field[name]: 9 - rank for rank, name in enumerate("ABCD")})
+    press(client, made, "go", step=5)
+    press(client, made, "paper", on=Table.objects.get(topic__text="C").step, text="Déjà au travail")
+    assert "plus retenue" not in press(client, made, "hands", on=4, **{field["E"]: 20})
+    page = press(client, made, "hands", on=4, **{field["F"]: 30})
+    assert [table.topic.text for table in Table.objects.all()] == ["A", "B", "C", "E"]
+    assert "Table 3 travaille sur une question qui n’est plus retenue" in page and "n’a pas de table : F" in page
+    made.held_at = clock.now().replace(hour=8)
+    assert [slot.step.position for slot in programme.list_slots(load_board(made)) if slot.is_new_day] == [1, 5]
+
+
+def test_the_plenary_shows_the_grid_and_placements_of_a_table_without_a_summary(client: Client) -> None:
+    made = lead(client, "liege", 7)
+    assert "/themes/" not in read(client, f"/workshops/{made.contribution.reference}/lead/")
+    press(client, made, "go", step=8)
+    table, model, heron = Table.objects.all()[1], Card.objects.all()[1], join(made, "Héron")
+    grid, plane = table.steps.all()
+    person = Participant.objects.get()
+    tables_actions.assign_table(table=table, user=made.facilitator, participant=person)
+    assert send(heron, made, "write", step=grid.number, about=model.pk, text="Trop lent") == ""
+    press(client, made, "go", step=plane.number)
+    marks.place_on_plane(step=plane, participant=person, card_id=model.pk, x=20, y=70)
+    page = press(client, made, "go", step=made.steps.get(way="summary").number)
+    assert "Trop lent" in page and re.search(r'class="point-number" x="20"[^>]*>2<', page)
+
+
 def test_somebody_who_changes_device_or_joins_twice_counts_once(client: Client) -> None:
     made = lead(client, "debrief", 1)
     phone, laptop, twin = join(made, "Héron"), Client(), join(made, "Héron 2")
@@ -69,6 +104,7 @@ def test_somebody_who_changes_device_or_joins_twice_counts_once(client: Client) 
     heron, duplicate = Participant.objects.all()
     press(client, made, "people", participant=heron.pk, duplicate=duplicate.pk)
     assert [(tally.dots, tally.card.author) for tally in workshops.result(made, 2).count.tallies] == [(2, heron)]
+    assert "ont été fusionnés" in read(twin, f"/w/{made.code}/")
 
 
 def test_everybody_speaks_once_before_anybody_speaks_again(client: Client) -> None:

@@ -130,11 +130,13 @@ def list_quote_candidates(item: Item) -> list[QuoteCandidate]:
     coded = Q(pk__in=Coding.objects.filter(code__items=item).values("answer"))
     answers = allowed.filter(coded | (Q(item=item) & ~Q(reason=""))).select_related("item", "sheet__voice__group")
     quotes = {quote.answer_id: quote for quote in Quote.objects.filter(item=item)}
+    related = Quote.objects.filter(Q(coding__code__items=item) | Q(item__origins__items=item))
+    reworded = dict(related.values_list("answer", "text"))
     named = feedback.list_nameable_groups(item.consultation, item.consultation.minimum_cell)
     return [
         QuoteCandidate(
             answer,
-            _get_quotable_text(answer),
+            reworded.get(answer.pk) or _get_quotable_text(answer),
             _get_group_name(answer) if _get_group_name(answer) in named else "",
             quotes.get(answer.pk),
         )

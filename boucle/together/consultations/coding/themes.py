@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from uuid import UUID
 
 from django.db.models import QuerySet
+from django.db.models.functions import Coalesce
 
 from boucle.together.consultations.coding import queries
 from boucle.together.consultations.engine import delphi_groups
-from boucle.together.consultations.models import Code, Coding, Consultation, Synthesis
+from boucle.together.consultations.models import Code, Coding, Consultation, Quote, Synthesis
 
 
 @dataclass(frozen=True)
@@ -16,7 +17,11 @@ class Theme:
     code: Code
     people: int
     by_group: tuple[tuple[str, int], ...]  # name, people
-    quotes: tuple[str, ...]
+    published: tuple[Quote, ...]
+
+    @property
+    def quotes(self) -> tuple[str, ...]:
+        return tuple(sorted({quote.text for quote in self.published}))
 
     @property
     def title(self) -> str:
@@ -40,17 +45,26 @@ def get_synthesis(consultation: Consultation) -> str:
     return Synthesis.objects.filter(consultation=consultation).values_list("text", flat=True).first() or ""
 
 
+def load_quotes(consultation: Consultation) -> dict[tuple[int, UUID], Quote]:
+    """Return the published quotes by code and answer, whether they were ticked for the theme or for an item."""
+    rows = Quote.objects.filter(answer__item__consultation=consultation, answer__may_quote=True).annotate(
+        code_id=Coalesce("coding__code", "item__origins")
+    )
+    # A theme's own row comes last, and so is the one kept.
+    ordered = sorted(rows, key=lambda quote: (quote.coding_id is not None, -quote.pk))
+    return {(quote.code_id, quote.answer_id): quote for quote in ordered if quote.code_id}
+
+
 def build_theme_table(consultation: Consultation) -> ThemeTable:
     """Count each person once per theme, whichever coder applied the code."""
     people: dict[Code, set[UUID]] = defaultdict(set)
-    quotes: dict[int, list[str]] = defaultdict(list)
+    answers: dict[Code, set[UUID]] = defaultdict(set)
     for coding in select_codings(consultation).select_related("code", "answer__sheet"):
         people[coding.code].add(coding.answer.sheet.voice_id)
-        if coding.quote and coding.answer.may_quote:
-            quotes[coding.code_id].append(coding.quote)
+        answers[coding.code].add(coding.answer_id)
     if not people:
         return ThemeTable(0, (), ())
-    members = _group_respondents(consultation)
+    members, quotes = _group_respondents(consultation), load_quotes(consultation)
     sizes = {name: len(each) for name, each in members.items()}
     names = _select_visible(members, consultation.minimum_cell)
     themes = [
@@ -58,7 +72,7 @@ def build_theme_table(consultation: Consultation) -> ThemeTable:
             code,
             len(ids),
             tuple((name, len(ids & members[name])) for name in names),
-            tuple(sorted(set(quotes[code.pk]))),
+            tuple(quotes[code.pk, pk] for pk in sorted(answers[code]) if (code.pk, pk) in quotes),
         )
         for code, ids in people.items()
     ]

@@ -70,7 +70,7 @@ def get_verdict_badge(verdict: Verdict) -> VerdictBadge:
         Verdict.AGREED: VerdictBadge(_("Agreement"), "published"),
         Verdict.REJECTED: VerdictBadge(_("Rejection"), "rejected"),
         Verdict.UNDECIDED: VerdictBadge(_("Neither for nor against"), "archived"),
-        Verdict.NO_CONSENSUS: VerdictBadge(_("Not yet"), "closed"),
+        Verdict.NO_CONSENSUS: VerdictBadge(_("No consensus"), "closed"),
         Verdict.TOO_FEW: VerdictBadge(_("Too few opinions"), "stale"),
     }[verdict]
 

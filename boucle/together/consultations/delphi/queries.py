@@ -13,7 +13,8 @@ from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Group, Item, Panellist, Round, RoundItem
 from boucle.together.consultations.opinions import queries as opinions_queries
-from boucle.together.consultations.queries import public
+from boucle.together.consultations.panel.turnout import DisplayCount, mask_extreme_count
+from boucle.together.consultations.queries import public, small_cells
 
 DEFAULT_SCALE = (1.0, 9.0)
 PLACEMENT_SCALE = (-100.0, 100.0)  # both axes
@@ -198,16 +199,12 @@ class GroupTurnout:
     group: Group | None
     population: int | None
     invited: int
-    came: int | None
-    sent: tuple[int | None, ...]
+    came: DisplayCount | None
+    sent: tuple[DisplayCount | None, ...]
 
     @property
     def name(self) -> str:
         return self.group.name if self.group else ""
-
-    @property
-    def shares(self) -> tuple[float | None, ...]:
-        return tuple(None if count is None or not self.invited else count / self.invited for count in self.sent)
 
 
 @dataclass(frozen=True)
@@ -242,14 +239,18 @@ def count_turnout(answers: DelphiAnswers) -> PanelTurnout:
     sent = _count_ballots(answers)
     groups = list(consultation.groups.all())
     shown = {
-        name: _suppress_small_groups(counts, answers.rule.minimum_cell) for name, counts in [("", came), *sent.items()]
+        name: _suppress_groups(counts, invited if consultation.is_anonymous else {}, answers.rule.minimum_cell)
+        for name, counts in [("", came), *sent.items()]
     }
+    total_came: DisplayCount = sum(came.values())
+    if consultation.is_anonymous:
+        total_came = mask_extreme_count(sum(came.values()), sum(invited.values()), consultation.minimum_cell)
     return PanelTurnout(
         total=GroupTurnout(
             None,
             consultation.population or consultation.contribution.territory.population,
             sum(invited.values()),
-            sum(came.values()),
+            total_came,
             tuple(sum(counts.values()) for counts in sent.values()),
         ),
         lines=tuple(_build_group_turnout(group, invited, shown) for group in groups),
@@ -268,13 +269,14 @@ def _count_ballots(answers: DelphiAnswers) -> dict[object, Counts]:
     return counts
 
 
-def _suppress_small_groups(counts: Counts, minimum: int) -> Mapping[int | None, int]:
+def _suppress_groups(counts: Counts, invited: Counts, minimum: int) -> Mapping[int | None, DisplayCount]:
     visible = delphi_groups.select_visible_groups({str(group): count for group, count in counts.items()}, minimum)
-    return {group: count for group, count in counts.items() if str(group) in visible}
+    large = {group: count for group, count in counts.items() if str(group) in visible}
+    return small_cells.mask_high_counts(large, invited, minimum)
 
 
 def _build_group_turnout(
-    group: Group, invited: Counts, shown: Mapping[object, Mapping[int | None, int]]
+    group: Group, invited: Counts, shown: Mapping[object, Mapping[int | None, DisplayCount]]
 ) -> GroupTurnout:
     came, *sent = (counts.get(group.pk) for counts in shown.values())
     return GroupTurnout(group, group.population, invited.get(group.pk, 0), came, tuple(sent))

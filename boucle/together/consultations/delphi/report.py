@@ -72,7 +72,7 @@ def _build_turnout_table(turnout: PanelTurnout) -> Table:
             line.name or _("Everybody"),
             format_number(line.population),
             format_number(line.invited),
-            *(_("hidden") if count is None else format_number(count) for count in line.sent),
+            *(format_number(count) if isinstance(count, int) else count or _("hidden") for count in line.sent),
         )
         for line in (*turnout.lines, turnout.total)
     ]

@@ -29,7 +29,6 @@ class Coding(models.Model):
     answer = models.ForeignKey(Answer, models.CASCADE, related_name="codings")
     coder = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, related_name="+")
     passages = models.JSONField(default=list)  # [start, end] character offsets; empty for the whole answer
-    quote = models.CharField(max_length=600, blank=True)  # reviewed by the facilitator, and public under the theme
 
     class Meta:
         ordering = ["id"]
@@ -53,10 +52,12 @@ class Synthesis(models.Model):
 
 
 class Quote(models.Model):
-    """An excerpt anonymized by the facilitator and shown, with consent, next to an item of a later round."""
+    """An excerpt anonymized by the facilitator and published, with consent, under a theme or next to an item."""
 
     answer = models.ForeignKey(Answer, models.CASCADE, related_name="quotes")
-    item = models.ForeignKey(Item, models.CASCADE, related_name="quotes")
+    # One of the two is set. `coding.actions.quotes` keeps a theme and the items derived from it in step.
+    item = models.ForeignKey(Item, models.CASCADE, null=True, blank=True, related_name="quotes")
+    coding = models.ForeignKey(Coding, models.CASCADE, null=True, blank=True, related_name="quotes")
     side = models.CharField(max_length=7, choices=Side.choices, default=Side.FOR)
     text = models.CharField(max_length=600)
     said = models.PositiveIntegerField(default=1)  # people who expressed the same idea

@@ -126,7 +126,7 @@ def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
     message = _("%(name)s: %(came)s of those who took part, %(lives)s of those it concerns.")
     skewed = []
     for entry in turnout.groups:
-        if entry.answered is not None:
+        if isinstance(entry.answered, int):
             sample, population = entry.answered / turnout.respondents, (entry.group.population or 0) / everybody
             ratio = max(sample / population, population / sample if sample else 2 * SKEW_RATIO)
             shares = {"came": formatting.format_percentage(sample), "lives": formatting.format_percentage(population)}

@@ -177,19 +177,21 @@ def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayT
 
     People who are in no group are treated as one more group, so that their count cannot be found by subtraction.
     """
-    lines, visible = counts.lines, {}
+    lines, shown = counts.lines, {}
+    invited = {index: line.invited for index, line in enumerate(lines)}
     for name in ("came", "sent", "left"):
         sizes = {index: getattr(line, name) for index, line in enumerate(lines)}
         remainder = getattr(counts.total, name) - sum(sizes.values())
-        visible[name] = small_cells.select_visible_groups(
-            sizes | ({REMAINDER_KEY: remainder} if remainder else {}), minimum
+        visible = small_cells.select_visible_groups(sizes | ({REMAINDER_KEY: remainder} if remainder else {}), minimum)
+        shown[name] = small_cells.mask_high_counts(
+            {key: sizes[key] for key in sizes if key in visible}, invited, minimum
         )
     return [
         DisplayTurnoutLine(
             line.group,
             line.population,
             line.invited,
-            *(getattr(line, name) if index in visible[name] else _("hidden") for name in ("came", "sent", "left")),
+            *(shown[name].get(index, _("hidden")) for name in ("came", "sent", "left")),
         )
         for index, line in enumerate(lines)
     ]

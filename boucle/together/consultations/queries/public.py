@@ -14,11 +14,11 @@ from boucle.together.consultations.queries import lookups, small_cells
 
 @dataclass(frozen=True)
 class PublicGroup:
-    """Turnout of a stakeholder group; `answered` is None if hidden or unknown."""
+    """Turnout of a stakeholder group; `answered` is None if hidden or unknown, and a text if masked."""
 
     group: Group
     invited: int
-    answered: int | None
+    answered: int | str | None
 
 
 @dataclass(frozen=True)
@@ -103,10 +103,10 @@ def _list_public_groups(consultation: Consultation) -> list[PublicGroup]:
     answered = dict.fromkeys([group.pk for group in groups], 0)
     answered |= dict(_select_respondents(consultation).order_by().values_list("group").annotate(Count("pk")))
     visible = small_cells.select_visible_groups(answered, consultation.minimum_cell)
-    return [
-        PublicGroup(group, invited.get(group.pk, 0), answered[group.pk] if group.pk in visible else None)
-        for group in groups
-    ]
+    shown = small_cells.mask_high_counts(
+        {pk: answered[pk] for pk in visible}, invited if consultation.is_anonymous else {}, consultation.minimum_cell
+    )
+    return [PublicGroup(group, invited.get(group.pk, 0), shown.get(group.pk)) for group in groups]
 
 
 @dataclass(frozen=True)

@@ -3,6 +3,8 @@
 from collections.abc import Hashable, Mapping
 from typing import TypeVar
 
+from django.utils.translation import gettext as _
+
 Key = TypeVar("Key", bound=Hashable)
 
 
@@ -18,3 +20,13 @@ def select_visible_groups(sizes: Mapping[Key, int], minimum: int) -> frozenset[K
     if hidden and sum(hidden) < minimum and visible:
         visible.remove(min(visible, key=lambda key: (sizes[key], str(key))))
     return frozenset(visible)
+
+
+def mask_high_counts(counts: Mapping[Key, int], invited: Mapping[Key, int], minimum: int) -> dict[Key, int | str]:
+    """Mask the counts that would show that all or nearly all the people invited in a group took part."""
+    absent = {key: invited[key] - count for key, count in counts.items() if 0 < count <= invited.get(key, 0)}
+    shown: dict[Key, int | str] = dict(counts)
+    for key in absent.keys() - select_visible_groups(absent, minimum):
+        floor = _("%(count)s or more") % {"count": max(minimum, invited[key] - minimum + 1)}
+        shown[key] = floor if absent[key] < minimum else _("hidden")
+    return shown

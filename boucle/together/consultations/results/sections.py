@@ -45,7 +45,8 @@ def build_turnout_section(consultation: Consultation, turnout: public.PublicTurn
 
 
 def _build_group_row(group: public.PublicGroup, is_panel: bool) -> tuple[str, ...]:
-    answered = _("hidden") if group.answered is None else _format_optional_count(group.answered)
+    count = group.answered
+    answered = _format_optional_count(count) if isinstance(count, int) else count or _("hidden")
     return (
         group.group.name,
         _format_optional_count(group.group.population),

@@ -108,7 +108,10 @@ class ModelSheetForm(SharedForm):
         criteria = {f"text_{index}": name for index, name in enumerate(card.step.lanes or [_("Model sheet")])}
         texts = dict(zip(criteria, card.sheet, strict=False))
         super().__init__(data, files, initial={"name": card.text, "quotes": [quote.pk for quote in chosen], **texts})
-        self.criteria, self.quotes = list(criteria), {quote.pk: quote for quote in [*chosen, *quotes]}
+        # A quote is listed under its theme and under the items derived from it, but is offered once.
+        taken = {(quote.answer_id, quote.text) for quote in chosen}
+        others = {key: quote for quote in quotes if (key := (quote.answer_id, quote.text)) not in taken}.values()
+        self.criteria, self.quotes = list(criteria), {quote.pk: quote for quote in [*chosen, *others]}
         for name, label in criteria.items():
             self.fields[name] = TextField(label=label, required=False, max_length=8000, widget=textarea(4))
         self.fields["text_0"].help_text = _(

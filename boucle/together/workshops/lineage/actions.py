@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.enums import Template
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards.actions import cards
-from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS
+from boucle.together.workshops.enums import TYPES_WITH_THEMES
 from boucle.together.workshops.lineage import queries
 from boucle.together.workshops.models import Card, Step, Workshop
 from boucle.together.workshops.people import emails
@@ -30,7 +30,7 @@ from boucle.together.workshops.steps.actions import base
 def import_themes(*, step: Step, user: User, keys: Collection[str]) -> list[Card]:
     """Create one card per theme, with its quotes. A theme is imported once per step."""
     locked = base.lock_step(step, user)
-    rules.check_step_type(locked, *TYPES_WITH_OWN_CARDS)
+    rules.check_step_type(locked, *TYPES_WITH_THEMES)
     themes = [theme for theme in queries.list_themes(locked.workshop, user) if theme.key in keys]
     if not themes:
         raise NotAllowedError(_("Tick at least one theme."))

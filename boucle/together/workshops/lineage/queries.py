@@ -14,6 +14,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.registry import Panel
 from boucle.together.consultations import rules as consultations_rules
 from boucle.together.consultations.coding import queries as coding_queries
+from boucle.together.consultations.coding.themes import build_public_theme_table
 from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, Quote
 from boucle.together.workshops.models import Card, Workshop
@@ -59,14 +60,10 @@ def list_themes(workshop: Workshop, user: User) -> list[Theme]:
 
 def _list_consultation_themes(consultation: Consultation) -> list[Theme]:
     rows = Quote.objects.filter(item__consultation=consultation, answer__may_quote=True)
-    quotes = list(rows.select_related("item", "answer").prefetch_related("answer__codings"))
+    quotes = list(rows)
+    public = {theme.code.pk: theme.published for theme in build_public_theme_table(consultation).themes}
     themes = [
-        Theme(
-            f"code-{code.pk}",
-            code.label,
-            consultation,
-            [quote for quote in quotes if any(one.code_id == code.pk for one in quote.answer.codings.all())],
-        )
+        Theme(f"code-{code.pk}", code.label, consultation, list(public.get(code.pk, ())))
         for code in coding_queries.list_codes(consultation)
     ]
     return themes + [
@@ -81,7 +78,7 @@ def load_quotes(cards: Iterable[Card]) -> dict[int, list[Quote]]:
     links = Card.quotes.through.objects.filter(
         card__in=[card.pk for card in cards if card.consultation_id], quote__answer__may_quote=True
     )
-    for link in links.select_related("quote__item__consultation__contribution").order_by("pk"):
+    for link in links.select_related("quote__answer__item__consultation__contribution").order_by("pk"):
         quotes[link.card_id].append(link.quote)
     return quotes
 

@@ -15,6 +15,10 @@ def resume_from_cookie(request: HttpRequest, workshop: Workshop) -> Participant 
     return actions.resume_participant(workshop, request.COOKIES.get(_get_cookie_name(workshop), ""))
 
 
+def has_cookie(request: HttpRequest, workshop: Workshop) -> bool:
+    return bool(request.COOKIES.get(_get_cookie_name(workshop)))
+
+
 def set_participant_cookie(response: HttpResponseBase, workshop: Workshop, secret: str) -> None:
     path = reverse("workshops:take_part", args=[workshop.code])
     tokens.set_device_cookie(response, _get_cookie_name(workshop), secret, path=path, max_age=MAX_AGE_SECONDS)

@@ -100,7 +100,7 @@ def take_part(request: HttpRequest, code: str) -> HttpResponseBase:
     return render(
         request,
         "workshops/people/join.html",
-        {"workshop": workshop, "form": form},
+        {"workshop": workshop, "form": form, "has_joined": cookies.has_cookie(request, workshop)},
         status=form_actions.get_form_status(form),
     )
 

@@ -219,7 +219,7 @@ def _format_card(card: Card) -> str:
 
 
 def _format_quote(quote: Quote) -> str:
-    return _("“%(text)s” (%(source)s)") % {"text": quote.text, "source": quote.item.consultation}
+    return _("“%(text)s” (%(source)s)") % {"text": quote.text, "source": quote.answer.item.consultation}
 
 
 def _build_vote(result: StepResult) -> Iterator[Block]:

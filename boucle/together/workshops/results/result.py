@@ -8,6 +8,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.consultations.models import Quote
 from boucle.together.workshops.cards import projects
 from boucle.together.workshops.enums import StepType
@@ -121,6 +122,24 @@ class StepResult:
         if self.step.way == StepType.SUMMARY:
             return [entry for grid in self.grids for entry in grid.entries]
         return self._build_entries(self.board.list_shown(self.step))
+
+    @property
+    def consultations(self) -> list[Contribution]:
+        """The public consultations from which the step's cards were imported."""
+        ids = {entry.card.consultation_id for entry in self.entries}
+        return [one for one in Contribution.objects.filter(pk__in=ids - {None}) if one.is_public]
+
+    @cached_property
+    def comparisons(self) -> list["StepResult"]:
+        """In a synthesis, the tables' closed placements, and their grids unless those are merged."""
+        results = [StepResult(self.board, step) for table in self.tables for step in table.steps]
+        merged = [grid.step for grid in self.grids]
+        return [
+            one
+            for one in results
+            if (one.step.way == StepType.GRID and one.step not in merged and one.entries)
+            or (one.step.way == StepType.PLANE and one.step.closed_at and one.count.voters)
+        ]
 
     @cached_property
     def grids(self) -> list["StepResult"]:

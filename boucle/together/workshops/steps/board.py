@@ -137,7 +137,7 @@ class Board:
         if step.way == StepType.GROUP:
             cards = dict.fromkeys(self._find_group(card, step) for card in self.list_inputs(step))
             return sorted(cards, key=lambda card: card.step_id != step.pk)
-        return self.list_created(step) if step.way in TYPES_WITH_OWN_CARDS else self.list_inputs(step)
+        return self.list_created(step) if step.way in (*TYPES_WITH_OWN_CARDS, StepType.TALK) else self.list_inputs(step)
 
     def list_members(self, card: Card) -> list[Card]:
         """Return the cards of a group, looking through the groups that were merged into it."""

@@ -14,7 +14,7 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.engine import merge
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Participant, Seat, Step, Table
-from boucle.together.workshops.steps.actions import base, editing, running
+from boucle.together.workshops.steps.actions import base, editing, running, topics
 from boucle.together.workshops.steps.board import load_board
 
 MAX_TABLES = 40
@@ -78,13 +78,8 @@ def delete_table(*, table: Table, user: User) -> None:
 def open_tables(breakout: Step) -> None:
     """Start the tables that have not begun, dealing out topics and seats if the step is set to."""
     waiting = list(breakout.tables.filter(step=0))
-    if waiting and breakout.settings.get("deals_topics"):
-        board = load_board(breakout.workshop)
-        taken = {table.topic_id for table in board.list_tables(breakout)}
-        free = [card for card in board.list_inputs(breakout) if card.pk not in taken]
-        for table, card in zip([table for table in waiting if table.topic_id is None], free, strict=False):
-            table.topic = card
-            table.save(update_fields=["topic"])
+    if breakout.settings.get("deals_topics"):
+        topics.deal_topics(load_board(breakout.workshop), breakout)
     for step in Step.objects.filter(table__in=waiting, position=1):
         running.start_step(step)
     if breakout.settings.get("assigns_seats"):

@@ -15,11 +15,12 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import queries
+from boucle.together.consultations.coding.actions import quotes
 from boucle.together.consultations.enums import ItemType, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
-MAX_LABEL_LENGTH, MAX_DEFINITION_LENGTH, MAX_FACET_LENGTH, MAX_QUOTE_LENGTH = 120, 1000, 60, 600
+MAX_LABEL_LENGTH, MAX_DEFINITION_LENGTH, MAX_FACET_LENGTH = 120, 1000, 60
 
 
 @dataclass(frozen=True)
@@ -134,14 +135,16 @@ def create_item_from_codes(
         raise NotAllowedError(_("Choose the codes that the item comes from."))
     if any(code.consultation_id != consultation.pk for code in origins):
         raise NotAllowedError(_("This code is not one of this codebook."))
-    return setup_consultation.add_item(
+    item = setup_consultation.add_item(
         consultation=consultation, user=user, type=type, text=text, settings=settings, origins=origins
     )
+    quotes.copy_theme_quotes(item)
+    return item
 
 
 @transaction.atomic
 def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> list[Quote]:
-    """Replace all the quotes shown with an item.
+    """Replace the quotes shown with an item, rewording or withdrawing them under its themes too.
 
     Raises if an author did not consent, or a quote is empty or too long.
     """
@@ -155,18 +158,21 @@ def set_quotes(*, item: Item, user: User, passages: Iterable[QuotedPassage]) -> 
     )
     if set(given) - allowed:
         raise NotAllowedError(_("The author of these words did not allow them to be shown."))
-    Quote.objects.filter(item=item).exclude(answer__in=list(given)).delete()
+    withdrawn = item.quotes.exclude(answer__in=list(given))
+    for answer_id in list(withdrawn.values_list("answer", flat=True)):
+        quotes.select_copies(answer_id, item.origins.all()).delete()
+    withdrawn.delete()
     row = [_save_quote(item, passage) for passage in given.values()]
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
     return row
 
 
 def _save_quote(item: Item, passages: QuotedPassage) -> Quote:
-    text = core_text.clean_line(passages.text)
+    text = quotes.clean_quote(passages.text)
     if not text:
         raise NotAllowedError(_("Write the words to be shown, or untick them."))
-    if len(text) > MAX_QUOTE_LENGTH:
-        raise NotAllowedError(_("Shorten these words: 600 characters at most are shown."))
+    if not item.quotes.filter(answer=passages.answer, text=text).exists():
+        quotes.select_copies(passages.answer, item.origins.all()).update(text=text)
     fields = {"text": text, "side": Side(passages.side), "said": max(1, passages.count)}
     row, _created = Quote.objects.update_or_create(item=item, answer_id=passages.answer, defaults=fields)
     return row

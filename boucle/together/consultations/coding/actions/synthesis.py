@@ -17,7 +17,7 @@ from boucle.foundation.messages.enums import Template
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import themes
-from boucle.together.consultations.coding.actions.codebook import MAX_QUOTE_LENGTH
+from boucle.together.consultations.coding.actions.quotes import clean_quote, set_theme_quote
 from boucle.together.consultations.models import Consultation, Synthesis
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
 
@@ -28,13 +28,11 @@ def save_synthesis(*, consultation: Consultation, user: User, text: str, quotes:
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     Synthesis.objects.update_or_create(consultation=locked, defaults={"text": core_text.clean(text)})
+    published = themes.load_quotes(locked)
     for coding in themes.select_codings(locked).filter(pk__in=quotes, answer__may_quote=True):
-        quote = core_text.clean_line(quotes[coding.pk])
-        if len(quote) > MAX_QUOTE_LENGTH:
-            raise NotAllowedError(_("Shorten these words: 600 characters at most are shown."))
-        if quote != coding.quote:
-            coding.quote = quote
-            coding.save(update_fields=["quote"])
+        wanted, current = clean_quote(quotes[coding.pk]), published.get((coding.code_id, coding.answer_id))
+        if wanted != (current.text if current else ""):
+            set_theme_quote(coding, wanted)
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
 
 

@@ -65,8 +65,8 @@ def merge_codes(*, consultation: Consultation, user: User, codes: Sequence[Code]
             code=target, answer_id=coding.answer_id, coder_id=coding.coder_id
         )
         merged.passages = passages.merge_spans([*merged.passages, *coding.passages])
-        merged.quote = merged.quote or coding.quote
-        merged.save(update_fields=["passages", "quote"])
+        merged.save(update_fields=["passages"])
+        coding.quotes.update(coding=merged)
     target.items.add(*locked.items.filter(origins__in=others))
     Code.objects.filter(pk__in=[code.pk for code in others]).delete()
     definition = "\n".join(filter(None, (code.definition for code in (target, *others))))

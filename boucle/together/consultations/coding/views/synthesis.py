@@ -78,18 +78,19 @@ def _list_quote_rows(consultation: Consultation, data: QueryDict) -> list[dict[s
     """List one quotable excerpt per code and answer, those already published first."""
     codings = themes.select_codings(consultation).filter(answer__may_quote=True).select_related("code", "answer")
     unique: dict[tuple[int, Any], Coding] = {}
-    for coding in sorted(codings, key=lambda each: (not each.quote, not each.passages)):
+    texts = {key: quote.text for key, quote in themes.load_quotes(consultation).items()}
+    for coding in sorted(codings, key=lambda each: ((each.code_id, each.answer_id) not in texts, not each.passages)):
         unique.setdefault((coding.code_id, coding.answer_id), coding)
     return [
         {
             "id": coding.pk,
             "code": coding.code.label,
             "text": data.get(f"text-{coding.pk}")
-            or coding.quote
+            or texts.get(key)
             or passages.extract(coding.answer.text, coding.passages),
-            "is_shown": f"shown-{coding.pk}" in data if f"text-{coding.pk}" in data else bool(coding.quote),
+            "is_shown": f"shown-{coding.pk}" in data if f"text-{coding.pk}" in data else key in texts,
         }
-        for coding in sorted(list(unique.values())[:MAX_CANDIDATES], key=lambda each: (each.code.label, each.pk))
+        for key, coding in sorted(list(unique.items())[:MAX_CANDIDATES], key=lambda row: (row[1].code.label, row[1].pk))
     ]
 
 

@@ -13,7 +13,7 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.enums import ConsentAnswer, StepType
 from boucle.together.workshops.models import AXIS_MAX, Card, Mark, Participant, Step
 from boucle.together.workshops.steps import tallies
-from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.steps.actions import base, topics
 from boucle.together.workshops.steps.board import Board, load_board
 
 MAX_PAPER_VOTES = 10_000
@@ -58,6 +58,7 @@ def record_paper_votes(*, step: Step, user: rules.Leader, totals: Mapping[int, i
     if step.closed_at is None:
         base.refresh_counts(step.workshop)
     else:
+        topics.redeal_topics(step.workshop)
         base.reload_step_pages(step)
 
 

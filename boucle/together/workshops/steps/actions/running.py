@@ -14,7 +14,7 @@ from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import VOTING_TYPES, StepType
 from boucle.together.workshops.models import Participant, Step, Table
-from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.steps.actions import base, topics
 from boucle.together.workshops.steps.board import load_board
 
 MAX_TIMER_SECONDS = 24 * 3600
@@ -67,6 +67,8 @@ def set_vote_closed(*, step: Step, user: rules.Leader, is_closed: bool) -> None:
         raise NotAllowedError(_("Go back to this step to reopen its vote."))
     locked.closed_at = (locked.closed_at or clock.now()) if is_closed else None
     locked.save(update_fields=["closed_at"])
+    if is_closed:
+        topics.redeal_topics(locked.workshop)
     base.reload_step_pages(locked)
 
 
@@ -80,6 +82,7 @@ def settle_tie(*, step: Step, user: rules.Leader, winners: Collection[int]) -> N
     if not winners or not set(winners) <= set(tied):
         raise NotAllowedError(_("Tick the tied cards to keep."))
     _save_progress(locked, tie=[tied, count.tied_places], tie_winners=sorted(winners))
+    topics.redeal_topics(locked.workshop)
 
 
 @transaction.atomic

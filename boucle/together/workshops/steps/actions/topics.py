@@ -1,0 +1,66 @@
+"""Deal the winners of a vote to parallel tables, and deal them again when the vote is corrected."""
+
+from django.utils.translation import gettext as _
+
+from boucle.together.workshops.models import Card, Step, Table, Workshop
+from boucle.together.workshops.steps.actions import base
+from boucle.together.workshops.steps.board import Board, load_board
+
+
+def deal_topics(board: Board, breakout: Step) -> None:
+    """Give each winner that has no table to a table that has no work yet, and no topic or an outdated one."""
+    tables = [*_list_outdated(board, breakout), *(one for one in board.list_tables(breakout) if one.topic_id is None)]
+    idle = [table for table in tables if not _has_work(board, table)]
+    for table, card in zip(idle, _list_undealt(board, breakout), strict=False):
+        table.topic = card
+        table.save(update_fields=["topic"])
+        if table.step:
+            base.reload_pages(board.workshop, f"table-{table.pk}")
+            base.reload_pages(board.workshop, f"step-{breakout.number}")
+
+
+def redeal_topics(workshop: Workshop) -> None:
+    board = load_board(workshop)
+    for breakout in _list_dealt(board):
+        deal_topics(board, breakout)
+
+
+def list_warnings(board: Board) -> list[str]:
+    """Describe where the tables' topics no longer match the result of the vote."""
+    warnings = []
+    for breakout in _list_dealt(board):
+        message = _("%(table)s is working on a question that is no longer selected. Change it in “Edit the table”.")
+        warnings += [message % {"table": table.name} for table in _list_outdated(board, breakout)]
+        leaders = board.list_inputs(breakout)[: len(board.list_tables(breakout))]
+        message = _("This question is selected but has no table: %(question)s")
+        warnings += [message % {"question": card.text} for card in _list_undealt(board, breakout) if card in leaders]
+    return warnings
+
+
+def _list_dealt(board: Board) -> list[Step]:
+    return [step for step in board.steps if step.settings.get("deals_topics") and step.began_at]
+
+
+def _list_outdated(board: Board, breakout: Step) -> list[Table]:
+    winners = board.list_inputs(breakout)
+    return [
+        table
+        for table in board.list_tables(breakout)
+        if table.topic and table.topic.step_id != breakout.pk and table.topic not in winners
+    ]
+
+
+def _list_undealt(board: Board, breakout: Step) -> list[Card]:
+    taken = {table.topic_id for table in board.list_tables(breakout)}
+    return [card for card in board.list_inputs(breakout) if card.pk not in taken]
+
+
+def _has_work(board: Board, table: Table) -> bool:
+    """Return whether the table has begun and produced something. Cards prepared beforehand are not work."""
+    steps = board.list_steps(table.pk)
+    began_at = min((step.began_at for step in steps if step.began_at), default=None)
+    return began_at is not None and (
+        bool(table.summary)
+        or any(card.written_at >= began_at for step in steps for card in board.list_created(step))
+        or any(step.marks.exists() or step.photos.exists() for step in steps)
+    )
