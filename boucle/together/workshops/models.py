@@ -170,6 +170,11 @@ class Participant(models.Model):
     def __str__(self) -> str:
         return self.nickname
 
+    @property
+    def is_on_paper(self) -> bool:
+        """A paper voter leaves as they join, so that they are given no seat or speaking turn."""
+        return self.left_at == self.joined_at
+
 
 class Table(models.Model):
     """A small group that runs its own steps during a breakout step."""

@@ -108,6 +108,14 @@ def test_cards_written_offline_are_all_sent_when_the_network_is_back(browser: Br
         heron.get_by_role("button", name="Enregistrer").click()
         expect(heron.locator(".card .text")).to_have_text(["Écrite dans le train", "Et une autre"])
         assert Card.objects.count() == 2
+        workshops.step_under_way(made, user, 3)
+        heron.get_by_role("link", name="Nouvelle fiche").click()
+        heron.get_by_label("Nom du projet").fill("Un SMS la veille")
+        heron.context.set_offline(True)
+        heron.get_by_role("button", name="Enregistrer la fiche").click()
+        expect(heron.locator("#live-status li")).to_contain_text("Un SMS la veille")
+        heron.context.set_offline(False)
+        expect(heron.get_by_role("heading", name="Un SMS la veille")).to_be_visible()
 
 
 def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browser, live_server: LiveServer) -> None:

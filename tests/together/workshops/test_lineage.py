@@ -13,6 +13,7 @@ from boucle.foundation.messages import jobs
 from boucle.together.consultations.coding.actions import synthesis
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Answer, Code, Coding
+from boucle.together.workshops.cards.actions import sheets
 from boucle.together.workshops.models import Card
 from tests.factories import consultations, plans, workshops
 from tests.together.workshops.clients import join, press, read, send
@@ -53,11 +54,16 @@ def test_a_plan_section_shows_the_consultation_and_the_workshop_behind_a_change(
     for address in (f"/w/{made.code}/", reverse("workshops:screen", args=[made.code])):
         talk = read(client if "screen" in address else heron, address)
         assert "Prévenez-nous la veille." in talk and f"/c/{delphi.contribution.reference}/results/" in talk
-    publish("")
-    assert "Prévenez-nous la veille." not in read(heron, f"/w/{made.code}/")
+    press(client, made, "steps", kind="sheets")
+    model = Card.objects.create(step=made.steps.get(number=4), text="Modèle", written_at=clock.now())
+    sheets.save_model_sheet(card=model, user=user, name="Modèle", texts=[], quotes=list(theme.quotes.all()))
     press(client, made, "go", step=2)
     send(heron, made, "write", step=2, about=theme.pk, text="Un SMS la veille")
     press(client, made, "end")
+    report = reverse("workshops:preview", args=[made.contribution.reference])
+    assert "Prévenez-nous" in read(client, report)
+    publish("")
+    assert "Prévenez-nous" not in read(client, report)
 
     url = reverse("workshops:plan", args=[made.contribution.reference, Card.objects.latest("pk").pk])
     assert section.contribution.title in read(client, url)

@@ -85,8 +85,26 @@ def test_the_plenary_shows_the_grid_and_placements_of_a_table_without_a_summary(
     assert send(heron, made, "write", step=grid.number, about=model.pk, text="Trop lent") == ""
     press(client, made, "go", step=plane.number)
     marks.place_on_plane(step=plane, participant=person, card_id=model.pk, x=20, y=70)
+    for nickname, x in (("Geai", 10), ("geai", 0), ("Héron", 90), ("Aulne", 101), ("Aulne", "")):
+        ballot = {"nickname": nickname, "cards": model.pk, f"x_{model.pk}": x, f"y_{model.pk}": 5}
+        press(client, made, "ballot", on=plane.number, **ballot)
+    assert sorted(plane.marks.values_list("x", flat=True)) == [0, 20] and Participant.objects.count() == 2
     page = press(client, made, "go", step=made.steps.get(way="summary").number)
     assert "Trop lent" in page and re.search(r'class="point-number" x="20"[^>]*>2<', page)
+
+
+def test_a_paper_objection_needs_a_reason_and_counts_after_the_close(client: Client) -> None:
+    made = lead(client, "free", 1)
+    press(client, made, "paper", on=1, text="Un SMS")
+    press(client, made, "steps", kind="consent")
+    press(client, made, "go", step=2)
+    assert "Saisir un bulletin papier" in press(client, made, "close", on=2)
+    key = Card.objects.get().pk
+    for reason, verdict in (("", ""), ("Trop cher", "objection")):
+        press(
+            client, made, "ballot", on=2, nickname="Geai", cards=key, **{f"answer_{key}": -1, f"reason_{key}": reason}
+        )
+        assert workshops.result(made, 2).count.tallies[0].verdict == verdict
 
 
 def test_somebody_who_changes_device_or_joins_twice_counts_once(client: Client) -> None:

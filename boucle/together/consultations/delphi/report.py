@@ -60,6 +60,10 @@ def _list_theme_sections(consultation: Consultation) -> Iterator[Section]:
         yield Section(_("Quotes"), (), Table("", (_("Theme"), _("Quote")), quotes))
 
 
+def _format_count(count: int | str | None) -> str:
+    return format_number(count) if isinstance(count, int) else count or _("hidden")
+
+
 def _build_turnout_table(turnout: PanelTurnout) -> Table:
     head = (
         _("Family"),
@@ -72,7 +76,7 @@ def _build_turnout_table(turnout: PanelTurnout) -> Table:
             line.name or _("Everybody"),
             format_number(line.population),
             format_number(line.invited),
-            *(format_number(count) if isinstance(count, int) else count or _("hidden") for count in line.sent),
+            *(_format_count(count) for count in line.sent),
         )
         for line in (*turnout.lines, turnout.total)
     ]
@@ -196,7 +200,7 @@ def _list_rule_lines(answers: DelphiAnswers) -> Iterator[Line]:
 
 def _list_result_lines(answers: DelphiAnswers, judged: list[JudgedItem], turnout: PanelTurnout) -> Iterator[Line]:
     sent = [
-        f"{number} : {format_number(count)}" for number, count in zip(turnout.rounds, turnout.total.sent, strict=True)
+        f"{number} : {_format_count(count)}" for number, count in zip(turnout.rounds, turnout.total.sent, strict=True)
     ]
     yield Line(_("How many answered in each round"), _("; ").join(sent))
     few = _("fewer than %(count)s") % {"count": answers.rule.minimum_cell}

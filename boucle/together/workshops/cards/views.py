@@ -16,6 +16,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.live import views as live_views
 from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.cards import forms
 from boucle.together.workshops.cards.actions import conversion, projects, sheets
@@ -135,7 +136,10 @@ def _find_project_step(request: HttpRequest, board: Board, card_id: int) -> tupl
 def _handle_project_form(
     request: HttpRequest, form: forms.ProjectForm, save: Callable[[], None], context: dict[str, Any], back_url: str
 ) -> HttpResponseBase:
-    if form_actions.run_form_action(form, save):
+    is_saved = form_actions.run_form_action(form, save)
+    if form.is_bound and live_views.is_background_write(request):
+        return live_views.acknowledge(" ".join(str(error) for errors in form.errors.values() for error in errors))
+    if is_saved:
         return redirect(back_url)
     context |= {"form": form, "back_url": back_url}
     return page_cache.mark_private(

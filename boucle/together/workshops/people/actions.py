@@ -48,7 +48,7 @@ def join_workshop(
     Raise NotAllowedError if the nickname is empty or taken, or the workshop is full or over.
     """
     rules.check_not_ended(workshop)
-    name = _clean_nickname(workshop, nickname)
+    name = clean_nickname(workshop, nickname)
     secret = ids.generate_secret()
     try:
         with transaction.atomic():
@@ -72,7 +72,7 @@ def join_workshop(
     return participant, secret
 
 
-def _clean_nickname(workshop: Workshop, nickname: str) -> str:
+def clean_nickname(workshop: Workshop, nickname: str) -> str:
     name = text.clean_line(nickname)[:MAX_NICKNAME_LENGTH]
     if not name:
         raise NotAllowedError(_("Choose a nickname: it appears on your cards."))

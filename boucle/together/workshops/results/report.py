@@ -108,7 +108,7 @@ def _format_start(starts_at: datetime | None, with_day: bool) -> str:
 
 
 def _format_attendance(result: Result) -> str:
-    people = len(result.board.people)
+    people = sum(not person.is_on_paper for person in result.board.people)
     return ngettext(
         "%(number)d participant joined with a device.", "%(number)d participants joined with a device.", people
     ) % {"number": people}

@@ -126,8 +126,8 @@ class StepResult:
     @property
     def consultations(self) -> list[Contribution]:
         """The public consultations from which the step's cards were imported."""
-        ids = {entry.card.consultation_id for entry in self.entries}
-        return [one for one in Contribution.objects.filter(pk__in=ids - {None}) if one.is_public]
+        ids = {entry.card.consultation_id for entry in self.entries if entry.card.consultation_id}
+        return [one for one in Contribution.objects.filter(pk__in=ids) if one.is_public]
 
     @cached_property
     def comparisons(self) -> list["StepResult"]:

@@ -15,8 +15,8 @@ from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import views as live_views
 from boucle.together.workshops import rules
-from boucle.together.workshops.cards.actions import cards, marks
-from boucle.together.workshops.enums import StepType
+from boucle.together.workshops.cards.actions import cards, marks, paper_ballots
+from boucle.together.workshops.enums import ConsentAnswer, StepType
 from boucle.together.workshops.models import Card, Step, Workshop
 from boucle.together.workshops.steps import access
 from boucle.together.workshops.steps.actions import running
@@ -151,6 +151,19 @@ def _record_paper_votes(command: Command) -> str:
     return _("The votes on paper and by show of hands are saved.")
 
 
+def _record_paper_ballot(command: Command) -> str:
+    answers = {}
+    for card_id in command.list_ids("cards"):
+        answer, reason, x, y = (command.get_text(f"{name}_{card_id}") for name in ("answer", "reason", "x", "y"))
+        if answer or reason or x or y:
+            value = {str(choice): choice for choice in ConsentAnswer.values}.get(answer)
+            answers[card_id] = paper_ballots.PaperAnswer(value, reason, parse_int(x, None), parse_int(y, None))
+    paper_ballots.record_paper_ballot(
+        step=command.step, user=command.user, nickname=command.get_text("nickname"), answers=answers
+    )
+    return _("The paper ballot is saved.")
+
+
 def _save_summary(command: Command) -> str:
     tables_actions.save_summary(
         step=command.step, user=command.user, summary=command.get_text("text"), seen=command.get_text("seen")
@@ -167,6 +180,7 @@ HANDLERS: dict[str, Handler] = {
     "aside": _set_aside,
     "group": _group_cards,
     "hands": _record_paper_votes,
+    "ballot": _record_paper_ballot,
     "summary": _save_summary,
     "ungroup": lambda one: cards.ungroup_card(card=one.card, user=one.user),
     "reword": lambda one: cards.update_card_text(card=one.card, user=one.user, text=one.get_text("text")),

@@ -67,6 +67,13 @@ def answer_proposal(
     *, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str = ""
 ) -> None:
     step, board = _lock_vote(step, participant, StepType.CONSENT)
+    save_answer(board, step, participant, card_id, answer, reason)
+
+
+def save_answer(
+    board: Board, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str
+) -> None:
+    """Save a consent answer without checking who may vote in the step."""
     cleaned = text.clean_line(reason)[:500]
     if answer == ConsentAnswer.OBJECTION and not cleaned:
         raise NotAllowedError(_("Give the reason for your objection."))
@@ -77,6 +84,11 @@ def answer_proposal(
 def place_on_plane(*, step: Step, participant: Participant, card_id: int, x: int, y: int) -> None:
     """Record a participant's position for a card, from 0 to 100 on each axis."""
     step, board = _lock_vote(step, participant, StepType.PLANE)
+    save_placement(board, step, participant, card_id, x, y)
+
+
+def save_placement(board: Board, step: Step, participant: Participant, card_id: int, x: int, y: int) -> None:
+    """Save a position without checking who may vote in the step."""
     if not (0 <= x <= AXIS_MAX and 0 <= y <= AXIS_MAX):
         raise NotAllowedError(_("This place is outside the plane."))
     _replace_mark(board, step, participant, card_id, x=x, y=y)

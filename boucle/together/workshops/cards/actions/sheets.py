@@ -29,7 +29,7 @@ def save_model_sheet(
         for index, (seen, edited) in enumerate(texts)
     ]
     if quotes:
-        locked.consultation_id = quotes[0].item.consultation_id
+        locked.consultation_id = quotes[0].answer.item.consultation_id
     locked.save(update_fields=["text", "sheet", "consultation"])
     locked.quotes.set(quotes)
     cards.broadcast_card(locked)

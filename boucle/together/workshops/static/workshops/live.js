@@ -1,4 +1,4 @@
-// Shared by the live pages of a workshop: timers, and drafts that survive a reload.
+// Shared by the live pages of a workshop: timers, queued project sheets, and drafts that survive a reload.
 "use strict";
 (() => {
   const page = document.querySelector("#workshop");
@@ -32,6 +32,16 @@
       return null;
     }
   };
+
+  // A project sheet waits for the network. It is locked meanwhile, because a second version would conflict with it.
+  document.querySelector("form[data-back]")?.addEventListener("submit", async event => {
+    const form = event.target;
+    event.preventDefault();
+    const sent = livePage.send(form, form.elements.title.value);
+    form.inert = true;
+    if (await sent) form.inert = false;
+    else location.assign(form.dataset.back);
+  });
 
   for (const form of document.querySelectorAll("form[data-draft]")) {
     for (const field of form.querySelectorAll("textarea, select")) {

@@ -1,0 +1,66 @@
+"""Enter one person's consent answers or two-axis placements from paper."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import clock, ids, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.together.workshops import rules
+from boucle.together.workshops.cards.actions import marks
+from boucle.together.workshops.enums import ConsentAnswer, StepType
+from boucle.together.workshops.models import Participant, Step, Workshop
+from boucle.together.workshops.people.actions import MAX_NICKNAME_LENGTH, clean_nickname
+from boucle.together.workshops.steps.actions import base, topics
+from boucle.together.workshops.steps.board import load_board
+
+
+@dataclass(frozen=True)
+class PaperAnswer:
+    """A consent answer with its reason, or a position. None stands for an empty or unreadable field."""
+
+    answer: int | None = None
+    reason: str = ""
+    x: int | None = None
+    y: int | None = None
+
+
+@transaction.atomic
+def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answers: Mapping[int, PaperAnswer]) -> None:
+    """Record answers by card id, even after the close. Entering the same nickname again corrects them."""
+    locked = base.lock_step(step, user)
+    rules.check_step_type(locked, StepType.CONSENT, StepType.PLANE)
+    rules.check_accepts_input(locked)
+    if not answers:
+        raise NotAllowedError(_("Enter at least one answer."))
+    voter, board = _get_or_create_voter(locked.workshop, nickname), load_board(locked.workshop, locked)
+    for card_id, one in answers.items():
+        if locked.way == StepType.PLANE:
+            if one.x is None or one.y is None:
+                raise NotAllowedError(_("Enter a number from 0 to 100 for both axes."))
+            marks.save_placement(board, locked, voter, card_id, one.x, one.y)
+        elif one.answer is not None and one.answer in ConsentAnswer.values:
+            marks.save_answer(board, locked, voter, card_id, ConsentAnswer(one.answer), one.reason)
+        else:
+            raise NotAllowedError(_("Choose an answer for each reason entered."))
+    if locked.closed_at is not None:
+        topics.redeal_topics(locked.workshop)
+        base.reload_step_pages(locked)
+
+
+def _get_or_create_voter(workshop: Workshop, nickname: str) -> Participant:
+    wanted, now = text.fold(text.clean_line(nickname)[:MAX_NICKNAME_LENGTH]), clock.now()
+    for person in workshop.participants.all():
+        if text.fold(person.nickname) == wanted:
+            if not person.is_on_paper:
+                raise NotAllowedError(_("This nickname belongs to somebody who takes part online."))
+            return person
+    return Participant.objects.create(
+        workshop=workshop,
+        nickname=clean_nickname(workshop, nickname),
+        secret_hash=ids.hash_secret(ids.generate_secret()),
+        joined_at=now,
+        left_at=now,
+    )
