@@ -192,7 +192,7 @@ def test_an_audience_is_never_inverted_or_widened_silently(load, cell, audiences
 
 @pytest.mark.parametrize(
     ("cell", "is_reported"),
-    [("lundi 9h-12h et 2h-5h", True), ("lundi 9h-5h", True), ("lundi 02h-05h", False), ("lundi 20h-7h", False)],
+    [("lundi 9h-12h et 2h-5h", True), ("lundi 1h30-4h", True), ("lundi 02h-05h", False), ("lundi 20h-7h", False)],
 )
 def test_hours_that_may_be_in_the_afternoon_are_reported(load, cell, is_reported):
     run = load("liste.csv", f"Nom;Thème;Commune;Horaires\nCantine;manger;Gex;{cell}\n")

@@ -85,9 +85,8 @@ def parse_opening_hours(cell: str) -> ParsedCell[str]:
 
 
 def _may_be_afternoon(span: weekly_hours.Span) -> bool:
-    """Return True for "2h-5h" or "9h-5h", which usually end at 17:00."""
-    opens, closes = span[0], span[1] % weekly_hours.MINUTES_PER_DAY
-    return ONE_AM <= opens <= weekly_hours.NOON and ONE_AM <= closes <= SEVEN_AM and opens != closes
+    """Return True for hours such as "2h-5h", which usually mean 14:00 to 17:00."""
+    return span[0] >= ONE_AM and span[1] <= SEVEN_AM
 
 
 def _is_osm_expression(value: str) -> bool:
