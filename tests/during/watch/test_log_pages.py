@@ -162,7 +162,7 @@ def test_the_export_has_the_same_entries_and_escapes_formulas(
 ) -> None:
     answer = phone.get(address, {"channel": "web", "format": "csv"})
     head, row = b"".join(answer.streaming_content).decode("utf-8-sig").strip().split("\r\n")
-    assert len(head.split(";")) == len(row.split(";")) == 24
+    assert len(head.split(";")) == len(row.split(";")) == 25
     assert row.startswith("6;") and ";'=HYPERLINK(1) dans un message;" in row
     told = phone.get(address, {"format": "json"})
     whole = b"".join(told.streaming_content)
@@ -182,7 +182,7 @@ def test_an_exercise_is_marked_on_the_page_on_paper_and_in_each_file(db: None, c
     address = reverse("watch:log", args=[crew.room.pk])
     for query in ({}, {"format": "print"}):
         assert "Exercice" in client.get(address, query).content.decode()
-    for form, mark in (("csv", b";exercice\r\n"), ("json", b'"exercise":true')):
+    for form, mark in (("csv", b";exercice;Telephone\r\n"), ("json", b'"exercise":true')):
         answer = client.get(address, {"format": form})
         assert "exercice-" in answer["Content-Disposition"]
         assert mark in b"".join(answer.streaming_content)

@@ -1,12 +1,15 @@
 """Importing log entries queued offline from a file; the server reports who is signed in."""
 
 import io
+import uuid
 from io import BytesIO
 
 import pytest
 from django.test import Client
 from django.urls import reverse
 
+from boucle.during.watch.log import exports
+from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.log.offline import importer, keys
 from boucle.during.watch.log.offline.importer import import_entries
 from boucle.foundation.core import clock
@@ -101,3 +104,28 @@ def test_a_log_kept_in_a_spreadsheet_is_imported_with_its_dates_and_times(crew: 
     brought = import_entries(room=crew.room, file=BytesIO(typed), name="main.csv", user=crew.phone, role="")
     assert [row.number for row in brought] == [1, None]
     assert crew.room.entries.get().happened_at.isoformat() == "2021-07-14T21:10:00+00:00"
+
+
+def test_an_exported_log_keeps_its_order_strikes_links_and_authors_on_another_site(crew: Crew) -> None:
+    def write(text, **fields):
+        return entries.create_entry(
+            room=crew.room, draft=entries.EntryDraft(text, **fields), user=crew.phone, role="Radio"
+        )
+
+    question, wrong = write("Le pont tient-il ?", kind="question"), write("Un enfant se noie")
+    write("Il tient", settles=question)
+    annotations.strike_entry(
+        entry=wrong, user=crew.mayor, role="", reason="Faux", correction=entries.EntryDraft("Un chien")
+    )
+    exported = b"".join(exports.stream_csv(crew.room, crew.room.entries.order_by("-number"))).decode()
+    for entry in crew.room.entries.all():
+        exported = exported.replace(str(entry.uid), str(uuid.uuid4()))
+    other = watch.crew()
+    entries.create_entry(room=other.room, draft=entries.EntryDraft("Déjà là"))
+    for _attempt in range(2):
+        assert [row.refusal for row in import_file(other, exported) if row.refusal] == []
+    found = list(other.room.entries.order_by("number"))[-4:]
+    assert [each.text for each in found] == ["Le pont tient-il ?", "Un enfant se noie", "Il tient", "Un chien"]
+    assert (found[1].strike.reason, found[1].strike.correction, found[2].settles) == ("Faux", found[3], found[0])
+    assert [each.role for each in found[2:]] == ["Radio, Telephone", "Mayor"]
+    assert not other.room.signals.exists()

@@ -35,7 +35,7 @@ def _iter_entries(entries: QuerySet[LogEntry]) -> Iterator[DisplayEntry]:
 def stream_csv(room: Room, entries: QuerySet[LogEntry]) -> Iterator[bytes]:
     """Stream entries as CSV, with the semicolons and byte-order mark that French spreadsheets need."""
     mark = _("exercise") if queries.is_exercise(room) else ""
-    rows = ([*_build_csv_row(shown), mark] for shown in _iter_entries(entries))
+    rows = ([*_build_csv_row(shown), mark, _get_author(shown.entry)] for shown in _iter_entries(entries))
     yield from csv_writer.stream_rows(chain([_list_headers()], rows), for_excel=True)
 
 
@@ -44,7 +44,11 @@ def _list_headers() -> list[str]:
         "number,when,written at,kind,direction,channel,from,to,what,priority,reason,rests on,due,to tick by,ticked,"
         "settles,settled by,signal,role,struck out because,corrected by,files,uid,exercise"
     )
-    return headers.split(",")
+    return [*headers.split(","), pgettext("log column", "author")]
+
+
+def _get_author(entry: LogEntry) -> str:
+    return entry.written_by.name if entry.written_by else "Boucle"
 
 
 def _build_csv_row(shown: DisplayEntry) -> list[Any]:

@@ -57,6 +57,21 @@ def strike_entry(
 
 
 @transaction.atomic
+def restore_strike(*, entry: LogEntry, user: User, reason: str, correction: LogEntry | None) -> None:
+    """Strike out an imported entry as it was in its file, unless it is struck out already."""
+    room = _lock_open_room(entry.room, user)
+    if Strike.objects.filter(entry=entry).exists():
+        return
+    if correction is not None and (correction == entry or Strike.objects.filter(correction=correction).exists()):
+        correction = None
+    reason = text.clean_line(reason)[:MAX_REASON_LENGTH]
+    Strike.objects.create(entry=entry, correction=correction, reason=reason, at=clock.now(), by=user)
+    live_actions.broadcast(
+        room.channel, what="strike", number=entry.number, correction=correction and correction.number
+    )
+
+
+@transaction.atomic
 def acknowledge_entry(*, entry: LogEntry, user: User, role: str) -> Tick:
     """Acknowledge an entry for a role; idempotent. Raises NotAllowedError if the role was not asked."""
     room = _lock_open_room(entry.room, user)

@@ -10,6 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.enums import Channel, Direction, EntryKind, Priority
+from boucle.during.watch.log.actions import annotations, entries
 from boucle.during.watch.log.actions.submission import submit_entry
 from boucle.during.watch.log.forms import EntryForm
 from boucle.during.watch.models import LogEntry, Room
@@ -39,7 +40,13 @@ COLUMN_ALIASES = {
     "signal": ("signal",),
     "role": ("role", "fonction"),
     "uid": ("identifiant", "uid", "id"),
+    "number": ("numero", "number"),
+    "author": ("auteur", "author"),
+    "struck": ("barre car", "struck out because"),
+    "corrected_by": ("corrige par", "corrected by"),
 }
+# Left out of a row's identity, so that a spreadsheet imported by an earlier release is still recognised.
+UNHASHED_FIELDS = ("uid", "number", "author", "struck", "corrected_by")
 CHOICES: dict[str, Any] = {"kind": EntryKind, "direction": Direction, "channel": Channel, "priority": Priority}
 
 
@@ -62,21 +69,25 @@ def import_entries(*, room: Room, file: BinaryIO, name: str, user: User, role: s
         raise NotAllowedError(_("This file has more than %(most)d lines: cut it in two.") % {"most": MAX_ROWS})
     if not any(data.get("text") for _row_number, data in rows):
         raise NotAllowedError(_("This file holds no line of a log: a column called “what” says what happened."))
+    is_numbered = all(data.get("number", "").isdecimal() for _row_number, data in rows)
+    if is_numbered:
+        rows.sort(key=lambda row: int(row[1]["number"][:18]))  # the export lists the newest first
     uids = [_compute_uid(room, data) for _row_number, data in rows]
     known = set(LogEntry.objects.filter(uid__in=uids, room=room).values_list("uid", flat=True))
     order = dates.detect_date_order(data.get("day") or data.get("happened_at", "") for _row_number, data in rows)
     results = []
+    numbers: dict[str | None, int | None] = {}  # the file's numbers → this log's
     for (row_number, data), uid in zip(rows, uids, strict=True):
-        results.append(
-            _import_row(
-                room,
-                row_number,
-                {**data, **_parse_datetimes(data, order), "uid": uid},
-                user,
-                role,
-                is_duplicate=uid in known,
-            )
-        )
+        links = {"settles": numbers.get(data.get("settles")), "signal": None} if is_numbered else {}
+        fields = {**data, **_parse_datetimes(data, order), **links, "uid": uid}
+        results.append(_import_row(room, row_number, fields, user, role, is_duplicate=uid in known))
+        if is_numbered:
+            numbers[data["number"]] = results[-1].number
+    for (_row_number, data), result in zip(rows, results, strict=True):
+        if data.get("struck") and result.number and not room.situation.is_closed:
+            correction = room.entries.filter(number=numbers.get(data.get("corrected_by")) or 0).first()
+            entry = room.entries.get(number=result.number)
+            annotations.restore_strike(entry=entry, user=user, reason=data["struck"], correction=correction)
     return results
 
 
@@ -123,19 +134,22 @@ def _compute_uid(room: Room, data: Mapping[str, Any]) -> UUID:
     try:
         return UUID(data.get("uid", ""))
     except ValueError:
-        text = repr(sorted((name, value) for name, value in data.items() if name != "uid"))
+        text = repr(sorted((name, value) for name, value in data.items() if name not in UNHASHED_FIELDS))
         return uuid5(UUID(int=room.pk), text)
 
 
 def _import_row(
     room: Room, row_number: int, data: dict[str, Any], user: User, role: str, *, is_duplicate: bool
 ) -> RowResult:
-    said, author_role = str(data.get("text", ""))[:160], text.clean_line(str(data.pop("role", "")))[:60]
+    said = str(data.get("text", ""))[:160]
+    # The entry belongs to whoever imports it, so its first author is kept beside the role.
+    author_role = text.clean_line(", ".join(filter(None, (data.pop("role", ""), data.get("author")))))[:60]
     form = EntryForm(data, room=room)
     if not form.is_valid():
         return RowResult(row_number, said, refusal=form.format_errors())
     try:
-        entry = submit_entry(room=room, draft=form.build_draft(), user=user, role=author_role or role)
+        save = entries.create_entry if data.get("struck") else submit_entry  # a struck entry raises no alarm
+        entry = save(room=room, draft=form.build_draft(), user=user, role=author_role or role)
     except NotAllowedError as error:
         return RowResult(row_number, said, refusal=str(error))
     return RowResult(row_number, said, entry.number, is_duplicate)
