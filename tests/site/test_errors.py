@@ -64,7 +64,7 @@ def visitor() -> Client:
         ("/heavy/", 413, "Le fichier envoyé est trop volumineux"),
         ("/broken/", 500, "Une erreur est survenue sur le site"),
         ("/unmade/", 500, "Une erreur est survenue sur le site"),
-        ("/locked/", 503, "Beaucoup de monde en ce moment"),
+        ("/locked/", 503, "Site momentanément indisponible"),
     ],
 )
 def test_each_error_has_its_page(db: None, visitor: Client, address: str, status: int, output: str) -> None:

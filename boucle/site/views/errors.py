@@ -1,10 +1,11 @@
 """Error handlers. The 500 and 503 pages use neither the database nor the user."""
 
+import logging
 import sys
 from http import HTTPStatus
 
 from django.conf import settings
-from django.core.exceptions import RequestDataTooBig
+from django.core.exceptions import DisallowedHost, RequestDataTooBig
 from django.db import OperationalError
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.shortcuts import render
@@ -14,6 +15,8 @@ from boucle.foundation.core import clock
 
 API_PREFIX = "/api/"
 RETRY_SECONDS = 60
+
+logger = logging.getLogger(__name__)
 
 
 def _render_error(request: HttpRequest, status: int, detail: str = "") -> HttpResponse:
@@ -31,6 +34,11 @@ def _build_problem_response(status: int, detail: str = "") -> HttpResponse:
 
 
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
+    if isinstance(exception, DisallowedHost):
+        logger.warning("Unknown host name: if it is this site's, add it to BOUCLE_HOSTS.")
+        # The usual layout needs a valid host.
+        page = loader.render_to_string("site/errors/unknown_host.html", {"origin": settings.ORIGIN, "emergency": ""})
+        return HttpResponse(page, status=400)
     return _render_error(request, 413 if isinstance(exception, RequestDataTooBig) else 400)
 
 
@@ -72,4 +80,5 @@ def _render_standalone(request: HttpRequest, status: int, **detail: object) -> H
     territory = getattr(request, "territory", None)
     country = territory.country.lower() if territory else settings.BOUCLE["EMERGENCY"]
     context = {"emergency": country, "page_date": clock.now(), "address": request.get_full_path()}
+    context["is_form"] = request.method == "POST"
     return HttpResponse(loader.render_to_string(f"site/errors/{status}.html", {**context, **detail}), status=status)

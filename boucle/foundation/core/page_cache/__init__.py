@@ -2,6 +2,7 @@
 
 A view opts in by calling `mark_public(response, territory)`. `PageCache` wraps Django and serves cached pages and 304s.
 It checks the revision at most every 50 ms. Signed-in users and visitors with a pending flash message bypass the cache.
+While the database is down, `fallback` serves the last version of a page.
 """
 
 from boucle.foundation.core.page_cache.cache_control import mark_private, mark_public, mark_public_if_anonymous

@@ -10,7 +10,7 @@ from typing import Any
 from django.conf import settings
 from django.db import DatabaseError, connection
 
-from boucle.foundation.core.page_cache import cache_control, fast_path, keys, pages
+from boucle.foundation.core.page_cache import cache_control, fallback, fast_path, keys, pages
 from boucle.foundation.core.page_cache.cache_control import Headers, StartResponse
 from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.pages import CachedPage, Environ
@@ -37,6 +37,7 @@ class PageCache:
         self.bytes = 0
         self.lock = threading.Lock()
         self.revisions: dict[int, tuple[float, int | None]] = {}
+        self.last_revisions: dict[int, int] = {}  # kept while the database is down
         self.maintenance = Path(str(settings.BOUCLE["MAINTENANCE"]))
         self.closed = (0.0, False)
 
@@ -48,7 +49,7 @@ class PageCache:
         if page is None or not self.is_fresh(page):
             page = fast_path.try_fast_path(environ, key)
             if page is None:
-                page, response = self.call_application(environ, start)
+                page, response = self.call_application(key, environ, start)
                 if page is None:
                     return response
             self.store(key, page)
@@ -78,29 +79,42 @@ class PageCache:
                 connection.close()  # Django then reconnects to render the page, or reports the error
                 known = None
             self.revisions[territory] = (now, known)
+            if known is not None:
+                self.last_revisions[territory] = known
         return known
 
-    def call_application(self, environ: Environ, start: StartResponse) -> tuple[CachedPage | None, Iterable[bytes]]:
+    def call_application(
+        self, key: CacheKey, environ: Environ, start: StartResponse
+    ) -> tuple[CachedPage | None, Iterable[bytes]]:
         """Call Django. Return `(page, ())` if its response is cacheable, and `(None, response)` otherwise."""
         captured: list[Any] = []
 
-        def look(status: str, headers: Headers, exc_info: Any = None) -> Callable[[bytes], object]:
-            captured[:] = [status, headers]
-            return (
-                start(status, cache_control.strip_cache_header(headers), exc_info)
-                if not cache_control.is_cacheable(status, headers)
-                else _ignore_write
-            )
+        def capture(status: str, headers: Headers, exc_info: Any = None) -> Callable[[bytes], object]:
+            captured[:] = [status, headers, exc_info]
+            return _ignore_write
 
-        response = self.application(environ, look)
-        status, headers = captured
-        if not cache_control.is_cacheable(status, headers):
-            return None, response
-        body = b"".join(response)
-        close = getattr(response, "close", None)
-        if close is not None:
-            close()
-        return pages.build_page(headers, body), ()
+        response = self.application(environ, capture)
+        status, headers, exc_info = captured
+        if cache_control.is_cacheable(status, headers):
+            body = b"".join(response)
+            _close(response)
+            return pages.build_page(headers, body), ()
+        if status.startswith("503") and (last := fallback.find_page(self.copy_pages(), key, self.last_revisions)):
+            _close(response)
+            return None, fallback.serve(last, key, environ, start)
+        if key in self.pages and not status.startswith(("304", "429", "5")):
+            self.discard(key)  # the page is no longer public
+        start(status, cache_control.strip_cache_header(headers), exc_info)
+        return None, response
+
+    def copy_pages(self) -> dict[CacheKey, CachedPage]:
+        with self.lock:
+            return dict(self.pages)
+
+    def discard(self, key: CacheKey) -> None:
+        with self.lock:
+            for other in [each for each in self.pages if each.path == key.path]:
+                self.bytes -= self.pages.pop(other).size
 
     def clear(self) -> None:
         with self.lock:
@@ -122,6 +136,11 @@ class PageCache:
             while self.bytes > self.max_bytes and self.pages:
                 _, oldest = self.pages.popitem(last=False)
                 self.bytes -= oldest.size
+
+
+def _close(response: Iterable[bytes]) -> None:
+    if close := getattr(response, "close", None):
+        close()
 
 
 def _ignore_write(data: bytes) -> None:

@@ -3,7 +3,8 @@
 import gzip
 import time
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import datetime
 from functools import cached_property
 from typing import Any
 
@@ -29,6 +30,7 @@ class CachedPage:
     territory: int  # 0: no territory
     revision: int
     expires: float  # Unix time
+    built_at: datetime = field(default_factory=clock.now)
 
     @property
     def size(self) -> int:

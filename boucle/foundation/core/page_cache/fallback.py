@@ -1,0 +1,49 @@
+"""While the database is down, serve a public page's last version, marked with its time."""
+
+import re
+from collections.abc import Iterable, Mapping
+from datetime import timedelta
+
+from django.utils import formats, timezone, translation
+from django.utils.html import format_html
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import clock
+from boucle.foundation.core.page_cache.cache_control import StartResponse
+from boucle.foundation.core.page_cache.keys import CacheKey
+from boucle.foundation.core.page_cache.pages import CachedPage, Environ
+
+# A page from an earlier revision may show something that has since been withdrawn.
+MAX_OUTDATED_AGE = timedelta(hours=1)
+BODY_TAG = re.compile(rb"<body[^>]*>")
+
+
+def find_page(pages: Mapping[CacheKey, CachedPage], key: CacheKey, revisions: Mapping[int, int]) -> CachedPage | None:
+    """Return the newest usable HTML page for this URL and language, whichever browser asked for it.
+
+    `revisions` holds each territory's last known revision. Data files and fragments are never served, because they
+    cannot show that they are old.
+    """
+    if key.fragment or "text/html" not in key.accepted:
+        return None
+    usable = [
+        page
+        for other, page in pages.items()
+        if other.path == key.path and other._replace(accepted=key.accepted) == key
+        if page.is_html and BODY_TAG.search(page.body)
+        if page.revision >= revisions.get(page.territory, 0) or clock.now() - page.built_at < MAX_OUTDATED_AGE
+    ]
+    return max(usable, key=lambda page: page.built_at, default=None)
+
+
+def serve(page: CachedPage, key: CacheKey, environ: Environ, start: StartResponse) -> Iterable[bytes]:
+    with translation.override(key.language):
+        message = _(
+            "The site is partly down. This is the page as it was on %(time)s, and things may have changed since. "
+            "Forms do not work: in an emergency, call 112."
+        ) % {"time": formats.date_format(timezone.localtime(page.built_at), "DATETIME_FORMAT")}
+    banner = format_html('<p class="outage" role="alert">{}</p>', message).encode()
+    body = BODY_TAG.sub(lambda tag: tag[0] + banner, page.body, count=1)
+    headers = [pair for pair in page.headers if pair[0].lower() != "cache-control"]
+    start("200 OK", [*headers, ("Cache-Control", "no-store"), ("Content-Length", str(len(body)))])
+    return () if environ["REQUEST_METHOD"] == "HEAD" else (body,)
