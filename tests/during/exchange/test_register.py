@@ -115,7 +115,9 @@ def test_comments_on_cells_are_reported_as_not_imported():
     workbook.body.clear()
     workbook.body.append(table)
     workbook.save(saved)
-    assert ["commentaires" in each for each in parser.parse_register(saved, "a.ods").warnings] == [True]
+    assert ["Ida Roux" in each and "Dialyse" in each for each in parser.parse_register(saved, "a.ods").warnings] == [
+        True
+    ]
 
 
 def test_every_worksheet_is_imported_or_reported(staff):

@@ -4,9 +4,10 @@ import io
 from typing import Any
 
 import pytest
+from odfdo import Document, Element, Table
 
 from boucle.foundation import files
-from tests.foundation.files.workbooks import write_xlsx
+from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 
 COLUMNS = ["nom", "activité", "commune"]
 ROWS = [["Épicerie d’été", "Légumes, œufs", "Bâgé-le-Châtel"], ["Prêt d’outils", "Le samedi", "Bron"]]
@@ -125,6 +126,51 @@ def test_a_first_line_without_names_is_a_row() -> None:
 def test_a_quote_that_never_closes_costs_one_row() -> None:
     _, rows = read('nom,activité\nSoupe,"Une soupe\nPain,Du pain\n')
     assert [(row.line, row.problem) for row in rows] == [(2, "quote"), (3, "")]
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected", "notes"),
+    [
+        ('A;"chez nous;1\nB;froid;2\nC;la "soupe";3', [(2, "chez nous"), (3, "froid"), (4, 'la "soupe"')], ["quote"]),
+        ('A;"roues;1\nB;de 26";2', [(2, "roues"), (3, 'de 26"')], ["quote"]),
+        ('A;"chez; nous;1\nB;la "soupe";2', [(2, "quote"), (3, 'la "soupe"')], []),
+        ('A;"midi\net "soir" aussi";1\nB;froid;2', [(2, "quote"), (4, "froid")], []),
+        ('A;"chez nous;la "soupe"\nB;froid;2', [(2, "quote"), (3, "froid")], []),
+        ('A;"midi; soir\n\nla ""soupe""";1\nB;froid;2', [(2, 'midi; soir\n\nla "soupe"'), (5, "froid")], []),
+        ('A;chaud;"1\nB;froid;2"', [(2, "chaud")], ["long cell"]),
+    ],
+)
+def test_a_stray_quote_swallows_no_row_silently(lines: str, expected: list[tuple[int, str]], notes: list[str]) -> None:
+    table, rows = read(f"nom;texte;tel\n{lines}\n")
+    assert [(row.line, row.problem or row.cells["texte"]) for row in rows] == expected
+    assert codes(table) == notes
+
+
+def test_hidden_rows_struck_rows_and_comments_are_reported_by_line() -> None:
+    lines = [["nom", "commune"], *([f"Lieu {number}", "Bron"] for number in range(2, 24))]
+    table, rows = read(mark_xlsx(write_xlsx({"Fiches": lines}), hidden=range(5, 23), struck=3, commented=4))
+    assert [row.line for row in rows if not row.is_withdrawn] == [2, 4, 23]
+    notes = [str(note) for note in table.notes]
+    assert notes[0].startswith("Line 5 (“Lieu 5”) is hidden")
+    assert notes[15:] == [
+        "Other hidden lines (3): 20–22.",
+        "Line 3 (“Lieu 3”) has text that is struck through. Check that it belongs in the list.",
+        "Line 4 (“Lieu 4”) has a comment, which is not imported: “Fermé”.",
+    ]
+
+
+def test_hidden_and_struck_rows_of_an_ods_file_are_reported() -> None:
+    workbook, saved, sheet = Document("spreadsheet"), io.BytesIO(), Table("Fiches")
+    style = '<style:style style:name="s" style:family="table-cell"><style:text-properties {}/></style:style>'
+    workbook.insert_style(Element.from_tag(style.format('style:text-line-through-style="solid"')), automatic=True)
+    sheet.set_values([COLUMNS, *ROWS])
+    sheet.set_value("A2", "Soupe", style="s")
+    sheet.get_elements("table:table-row")[2].set_attribute("table:visibility", "collapse")
+    workbook.body.clear()
+    workbook.body.append(sheet)
+    workbook.save(saved)
+    table, _ = read(saved.getvalue())
+    assert [(note.code, note.values["line"]) for note in table.notes] == [("hidden", 3), ("struck", 2)]
 
 
 def test_a_workbook_gives_the_values_of_its_cells() -> None:

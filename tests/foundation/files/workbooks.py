@@ -43,6 +43,29 @@ def write_xlsx(sheets: Mapping[str, Sequence[Sequence[object]]], merged: Sequenc
     return output.getvalue()
 
 
+def mark_xlsx(workbook: bytes, *, hidden: Sequence[int], struck: int, commented: int) -> bytes:
+    """Hide rows of the first worksheet, strike one through, and comment on another with “Fermé”."""
+    source, output = zipfile.ZipFile(io.BytesIO(workbook)), io.BytesIO()
+    parts = {name: source.read(name).decode() for name in source.namelist()}
+    sheet = parts["xl/worksheets/sheet1.xml"].replace(f'<row r="{struck}"><c', f'<row r="{struck}"><c s="1"')
+    for line in hidden:
+        sheet = sheet.replace(f'<row r="{line}"', f'<row r="{line}" hidden="1"')
+    comment = f'<comment ref="B{commented}"><text><r><t>Fermé</t></r></text></comment>'
+    parts |= {
+        "xl/worksheets/sheet1.xml": sheet,
+        "xl/styles.xml": f'<styleSheet {MAIN}><fonts><font><strike val="false"/></font><font><strike/></font></fonts>'
+        '<cellXfs><xf fontId="0"/><xf fontId="1"/></cellXfs></styleSheet>',
+        "xl/comments1.xml": f"<comments {MAIN}><commentList>{comment}</commentList></comments>",
+        "xl/worksheets/_rels/sheet1.xml.rels": RELATIONS.format(
+            f'<Relationship Id="rId1" Type="{OFFICE}/comments" Target="../comments1.xml"/>'
+        ),
+    }
+    with zipfile.ZipFile(output, "w") as archive:
+        for name, content in parts.items():
+            archive.writestr(name, content)
+    return output.getvalue()
+
+
 def write_cell(value: object) -> str:
     if value in ("", None):
         return "<c/>"

@@ -1,7 +1,6 @@
 """Parse a social service's spreadsheet of vulnerable people. Unrecognised columns go into each person's remarks."""
 
 import re
-import zipfile
 from dataclasses import dataclass, field
 from typing import BinaryIO
 
@@ -14,7 +13,6 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_PEOPLE = 5000
 MAX_WORKSHEETS = 50
-MAX_SCANNED_BYTES = 32 * 1024 * 1024
 # Finds numbers in free text, including those that lack a digit, so that staff are warned about them.
 _GAP = r"[ ./()\-\u00a0\u202f]{0,2}"
 PHONE = re.compile(
@@ -111,10 +109,6 @@ def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegi
             )
         except files.UnreadableFileError:
             parsed.warnings.append(_format_skipped_worksheet(sheet))
-    if _has_cell_comments(file):
-        parsed.warnings.append(
-            _("Comments attached to cells were not imported: copy them into a column and import again.")
-        )
     if not parsed.people:
         raise NotAllowedError(
             _("No person was found. The first row should name the columns: Name, Address, Telephone.")
@@ -131,18 +125,6 @@ def parse_phones(cell: str, country: str) -> list[str]:
 def _classify_header(header: str) -> str:
     folded = " ".join(text.tokenize(header))
     return next((role for role, pattern in COLUMN_ROLES.items() if re.search(pattern, folded)), "other")
-
-
-def _has_cell_comments(file: BinaryIO) -> bool:
-    """Return whether the workbook has cell comments. They may hold important details, but are not imported."""
-    file.seek(0)
-    if not zipfile.is_zipfile(file):
-        return False
-    with zipfile.ZipFile(file) as archive:
-        if "content.xml" in archive.namelist():
-            with archive.open("content.xml") as content:
-                return b"<office:annotation" in content.read(MAX_SCANNED_BYTES)
-        return any(re.match(r"xl/.*comment", name, re.IGNORECASE) for name in archive.namelist())
 
 
 def _classify_columns(columns: list[str]) -> dict[str, str]:
@@ -202,6 +184,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
     warning = _("The column “%(column)s” is not needed for calls, and was not imported.")
     parsed.warnings += [warning % {"column": each} for each in table.columns if PRIVATE_COLUMN.search(text.fold(each))]
     notes = [_(note.message) % note.values for note in table.notes if note.code not in ("sheet", "unnamed")]
+    notes = [PRIVATE_NUMBER.sub("[…]", note) for note in notes]  # they quote cells and comments
     parsed.warnings += [f"{sheet} · {note}" if sheet else note for note in notes]
 
 

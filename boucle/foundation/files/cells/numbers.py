@@ -23,6 +23,9 @@ DURATION_PART = re.compile(
     r"(\d+(?:[.,]\d+)?)\s*(jours?|days?|j|d|heures?|hours?|hrs?|h|minutes?|mins?|mn|m)\b\.?(?:\s*et)?\s*",
     re.ASCII,
 )
+PACKS = re.compile(
+    r"(\d{1,6}) ?(?:[x×*]|(?:carton|lot|paquet|boite|caisse|palette|pack|sac)s? de) ?(\d{1,6})", re.ASCII
+)
 HOURS_PER_UNIT = {"j": 24.0, "d": 24.0, "h": 1.0, "m": 1 / 60}
 
 THOUSANDS_NOTE = _("“%(cell)s” is read as %(value)s: the sign between its digits marks thousands.")
@@ -78,6 +81,14 @@ def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = Fal
     if number != normalized:
         return ParsedCell(value, APPROXIMATION_NOTE, {"cell": cell, "value": _format_number(value)})
     return ParsedCell(value)
+
+
+def parse_quantity(cell: str, decimal_separator: str = "") -> ParsedCell[float]:
+    """Parse a count of things, which may come in packs: `2 x 25`, `3 cartons de 50`."""
+    if packs := PACKS.fullmatch(_normalize_cell(cell)):
+        total = int(packs[1]) * int(packs[2])
+        return ParsedCell(total, APPROXIMATION_NOTE, {"cell": cell, "value": total})
+    return parse_number(cell, decimal_separator, is_whole=True)
 
 
 def _normalize_cell(cell: str) -> str:

@@ -5,13 +5,20 @@ from typing import BinaryIO
 from boucle.foundation.core import csv_writer
 from boucle.foundation.files.engine import encodings
 from boucle.foundation.files.engine.readers import OLE_MAGIC, ZIP_MAGIC, read_table
+from boucle.foundation.files.engine.table import Note
 
 
-def read_as_csv(file: BinaryIO) -> str:
-    """Return a text file decoded, or a workbook's table as CSV. Raise UnreadableFileError."""
+def read_as_csv(file: BinaryIO, notes: list[Note] | None = None) -> str:
+    """Return a text file decoded, or a workbook's table as CSV. Raise UnreadableFileError.
+
+    What CSV cannot hold, such as a workbook's comments, is added to `notes`.
+    """
     file.seek(0)
     if not file.read(8).startswith((ZIP_MAGIC, OLE_MAGIC)):
         return "".join(encodings.decode_lines(file, encodings.detect(file).name))
     table = read_table(file)
     rows = ([row.cells.get(name, "") for name in table.columns] for row in table.rows)
-    return csv_writer.format_rows([table.columns, *rows], escape=False)
+    text = csv_writer.format_rows([table.columns, *rows], escape=False)
+    if notes is not None:
+        notes += table.notes
+    return text

@@ -1,18 +1,20 @@
 """Streaming CSV parser that tolerates any usual delimiter, quoted line breaks and broken rows.
 
-An unclosed quote loses one row, not the rest of the file (compare frictionless-py #1048).
+An unclosed quote loses one row, not the rest of the file (compare frictionless-py #1048). If a later row's quote
+seems to close it, the lines between are still read as rows when they have the table's width.
 """
 
 import csv
 import re
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Iterable, Iterator
 from itertools import islice
 from math import log
 from typing import BinaryIO
 
+from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.engine import encodings
-from boucle.foundation.files.engine.table import Line
+from boucle.foundation.files.engine.table import Line, Note
 
 DELIMITERS = (";", ",", "\t", "|")
 MAX_QUOTED_LINES = 300  # a longer field is treated as unclosed
@@ -20,17 +22,19 @@ SAMPLE_SIZE = 60  # records used to detect the delimiter
 SEP_DIRECTIVE = re.compile(r"\"?sep=(.)\"?\s*$", re.IGNORECASE)  # Excel's `sep=` first line
 CODE_FENCE = "```"  # around a list pasted from a chat or documentation
 ESCAPED_FORMULA = re.compile(r"'[=@+\-\t\r]")  # apostrophe added by exports against formula injection (OWASP)
+STRAY_QUOTE_NOTE = _("Line %(line)s: a quotation mark is never closed. It is ignored, and each line is read as a row.")
+LONG_CELL_NOTE = _(
+    "Lines %(line)s to %(last)s are read as one row, because quotation marks join them. Remove these if it is wrong."
+)
 
 
 def detect_delimiter(file: BinaryIO, encoding: str) -> str:
     """Return the declared delimiter, else the one that gives the most consistent and widest records."""
-    sample = list(islice(_iter_records(encodings.decode_lines(file, encoding)), SAMPLE_SIZE))
-    declared = SEP_DIRECTIVE.match(sample[0][1]) if sample else None
+    sample = list(islice(_iter_balanced_records(encodings.decode_lines(file, encoding)), SAMPLE_SIZE))
+    declared = SEP_DIRECTIVE.match(sample[0]) if sample else None
     if declared:
         return declared.group(1)
-    texts = [
-        text for _, text, is_complete in sample if is_complete and text.strip() and not text.startswith(CODE_FENCE)
-    ]
+    texts = [text for text in sample if text.strip() and not text.startswith(CODE_FENCE)]
 
     def score(delimiter: str) -> float:
         counts = [len(_split_record(text, delimiter)) for text in texts]
@@ -40,43 +44,84 @@ def detect_delimiter(file: BinaryIO, encoding: str) -> str:
     return max(DELIMITERS, key=score)
 
 
-def read_lines(file: BinaryIO, encoding: str, delimiter: str) -> Iterator[Line]:
-    for number, text, is_complete in _iter_records(encodings.decode_lines(file, encoding), delimiter):
-        if not is_complete:
-            yield Line(number, [], "quote")
-        elif text.strip() and not text.startswith(CODE_FENCE) and not (number == 1 and SEP_DIRECTIVE.match(text)):
-            yield Line(number, [_unescape_formula(cell.strip()) for cell in _split_record(text, delimiter)])
+def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note]) -> Iterator[Line]:
+    source = _LineSource(encodings.decode_lines(file, encoding))
+    widths: Counter[int] = Counter()
+    while lines := source.take_record(delimiter):
+        number, text = source.number, "".join(lines)
+        if '"' in text:
+            width = max(widths, key=lambda count: (count > 1, widths[count], count), default=0)
+            text, used = _check_quotes(lines, delimiter, width, number, notes)
+            source.put_back(lines[used:])
+            if not text:
+                yield Line(number, [], "quote")
+        if text.strip() and not text.startswith(CODE_FENCE) and not (number == 1 and SEP_DIRECTIVE.match(text)):
+            cells = _split_record(text, delimiter)
+            widths[len(cells)] += 1
+            yield Line(number, [_unescape_formula(cell.strip()) for cell in cells])
+
+
+def _check_quotes(lines: list[str], delimiter: str, width: int, number: int, notes: list[Note]) -> tuple[str, int]:
+    """Return a record's text ("" to reject it), and how many of `lines` belong to it. `width` is the table's."""
+    text = "".join(lines)
+    spans = list(_iter_quoted_spans(text, delimiter))
+    if spans and spans[-1][1] < 0:
+        return "", 1
+    broken = [text[start:end] for start, end in spans if text[end:].split(delimiter, 1)[0].strip()]
+    if len(lines) == 1:
+        has_lost_cells = any(delimiter in cell for cell in broken) and len(_split_record(text, delimiter)) < width
+        return "" if has_lost_cells else text, 1
+    opening = next(start for start, end in spans if end > len(lines[0]))
+    alone = lines[0][:opening] + lines[0][opening + 1 :]
+    first, *others = [len(_split_record(line, delimiter)) for line in [alone, *lines[1:]] if line.strip()] or [0]
+    is_broken = any("\n" in cell or "\r" in cell for cell in broken)
+    if is_broken and not (first == width > 1 and others[0] >= width and not _has_open_quote(alone, delimiter)):
+        return "", 1 if max(others) >= width else len(lines)
+    if not is_broken and not (width > 2 and {first, *others} == {width}):
+        return text, len(lines)
+    if not is_broken and delimiter not in lines[0][opening:]:
+        # Valid CSV, and nothing on the first line speaks against it.
+        notes.append(Note("long cell", LONG_CELL_NOTE, {"line": number, "last": number + len(lines) - 1}))
+        return text, len(lines)
+    notes.append(Note("quote", STRAY_QUOTE_NOTE, {"line": number}))
+    return alone, 1
 
 
 def _unescape_formula(cell: str) -> str:
     return cell[1:] if cell[:1] == "'" and ESCAPED_FORMULA.match(cell) else cell
 
 
-def _iter_records(physical: Iterable[str], delimiter: str = "") -> Iterator[tuple[int, str, bool]]:
-    """Yield `(line number, text, is_complete)` for each record, joining lines across quoted line breaks."""
-    rest = iter(physical)
-    pushed_back: deque[str] = deque()
-    number = 1
-    while True:
-        first_line = _next_line(rest, pushed_back)
-        if first_line is None:
-            return
-        record_lines = [first_line]
-        while _has_open_quote("".join(record_lines), delimiter) and len(record_lines) < MAX_QUOTED_LINES:
-            more = _next_line(rest, pushed_back)
-            if more is None:
+class _LineSource:
+    """Physical lines, taken one record at a time. `number` is the line on which the last record starts."""
+
+    def __init__(self, lines: Iterable[str]) -> None:
+        self.rest = iter(lines)
+        self.pushed_back: deque[str] = deque()
+        self.number = self.taken = 0
+
+    def take_record(self, delimiter: str) -> list[str]:
+        """Return the next line, with those that its quotes join to it; [] at the end of the file."""
+        lines: list[str] = []
+        while not lines or (len(lines) < MAX_QUOTED_LINES and _has_open_quote("".join(lines), delimiter)):
+            line = self.pushed_back.popleft() if self.pushed_back else next(self.rest, None)
+            if line is None:
                 break
-            record_lines.append(more)
-        is_complete = not _has_open_quote("".join(record_lines), delimiter)
-        if not is_complete:
-            pushed_back.extendleft(reversed(record_lines[1:]))
-            record_lines = record_lines[:1]
-        yield number, "".join(record_lines), is_complete
-        number += len(record_lines)
+            lines.append(line)
+        self.number, self.taken = self.taken + 1, self.taken + len(lines)
+        return lines
+
+    def put_back(self, lines: list[str]) -> None:
+        self.pushed_back.extendleft(reversed(lines))
+        self.taken -= len(lines)
 
 
-def _next_line(rest: Iterator[str], pushed_back: deque[str]) -> str | None:
-    return pushed_back.popleft() if pushed_back else next(rest, None)
+def _iter_balanced_records(physical: Iterable[str]) -> Iterator[str]:
+    """Yield the records while the delimiter is unknown. One with an odd number of quotes is given as ""."""
+    source = _LineSource(physical)
+    while lines := source.take_record(""):
+        is_open = _has_open_quote("".join(lines), "")
+        source.put_back(lines[1:] if is_open else [])
+        yield "" if is_open else "".join(lines)
 
 
 def _has_open_quote(text: str, delimiter: str) -> bool:
@@ -84,16 +129,18 @@ def _has_open_quote(text: str, delimiter: str) -> bool:
         return False
     if not delimiter:
         return text.count('"') % 2 == 1
+    return any(end < 0 for _start, end in _iter_quoted_spans(text, delimiter))
+
+
+def _iter_quoted_spans(text: str, delimiter: str) -> Iterator[tuple[int, int]]:
+    """Yield the start and end of each quoted cell; the end is -1 if the quote never closes."""
     index = 0
-    while 0 <= index <= len(text):
+    while True:
         if text.startswith('"', index):
-            index = _find_closing_quote(text, index + 1)
-            if index < 0:
-                return True
-        index = text.find(delimiter, index) + 1
-        if index == 0:
-            return False
-    return False
+            start, index = index, _find_closing_quote(text, index + 1)
+            yield start, index
+        if index < 0 or not (index := text.find(delimiter, index) + 1):
+            return
 
 
 def _find_closing_quote(text: str, index: int) -> int:

@@ -18,6 +18,7 @@ from boucle.foundation.files.engine import (
     headings,
     json_records,
     layout,
+    marks,
     markup,
     workbooks,
 )
@@ -85,6 +86,7 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
     notes = [Note("sheet", WORKSHEET_NOTE, {"sheet": sheet.name, "others": other_names})] if others else []
     notes += [Note("formulas", FORMULAS_NOTE)] if workbooks.has_uncomputed_formulas(file) else []
     columns, rows = layout.extract_table(sheet.lines, known, notes)
+    rows = marks.report_marks(rows, workbooks.read_marks(file, sheet.name), notes)
     return Table(columns, rows, notes, worksheet=sheet.name, worksheets=sheet.others)
 
 
@@ -111,7 +113,7 @@ def _read_csv(file: BinaryIO, known: Container[str]) -> Table:
         values = {"count": encoding.strays, "line": encoding.line, "word": encoding.word}
         notes.append(Note("letters", STRAY_BYTE_NOTE if encoding.strays == 1 else STRAY_BYTES_NOTE, values))
     delimiter = delimited.detect_delimiter(file, encoding.name)
-    lines = delimited.read_lines(file, encoding.name, delimiter)
+    lines = delimited.read_lines(file, encoding.name, delimiter, notes)
     columns, rows = layout.extract_table(lines, known, notes)
     return Table(columns, rows, notes, encoding.name, delimiter)
 

@@ -57,12 +57,14 @@ class Row:
 
     `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "empty" or "".
     `heading` is the last heading that stands between the rows above it.
+    `is_withdrawn` is true if the row is hidden or struck through in its workbook.
     """
 
     line: int
     cells: dict[str, str]
     problem: str = ""
     heading: str = ""
+    is_withdrawn: bool = False
 
 
 @dataclass(frozen=True)

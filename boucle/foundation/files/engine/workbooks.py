@@ -15,10 +15,12 @@ import orjson
 from boucle.foundation.files.engine.table import Line, UnreadableFileError
 
 READER = Path(__file__).with_name("workbook_process.py")
+MARKS_READER = Path(__file__).with_name("marks_process.py")
 TIMEOUT_SECONDS = 120
 ENCRYPTION_MARKER = "EncryptedPackage".encode("utf-16-le")  # MS-OFFCRYPTO, 2.3.4
 UNCOMPUTED_FORMULA = re.compile(rb"</f>(?:<v\s*/>|<v></v>)?</c>")
 FORMULA_SCAN_BYTES = 1 << 20  # per worksheet
+MAX_COMMENT_LENGTH = 600  # all those of a row
 
 
 @dataclass(frozen=True)
@@ -44,6 +46,24 @@ def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
         is_encrypted = code == "damaged" and _is_encrypted(file)
         raise UnreadableFileError("password" if is_encrypted else code, **header.get("values", {}))
     return Worksheet(header["name"], tuple(header["others"]), (Line(number, cells) for number, cells in records))
+
+
+def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
+    """Return the "hidden", "struck" and "comment" marks of an xlsx or ods worksheet by line; None if that fails."""
+    file.seek(0)
+    if not zipfile.is_zipfile(file):
+        return {}
+    file.seek(0)
+    command = [sys.executable, "-I", "-S", str(MARKS_READER), orjson.dumps(sheet).decode()]
+    try:
+        output = subprocess.run(command, input=file.read(), capture_output=True, timeout=TIMEOUT_SECONDS, check=True)
+    except subprocess.SubprocessError:
+        return None
+    marks: dict[int, dict[str, str]] = {}
+    for line, kind, said in map(orjson.loads, io.BytesIO(output.stdout)):
+        row = marks.setdefault(line, {})
+        row[kind] = f"{row[kind]} / {said}"[:MAX_COMMENT_LENGTH] if row.get(kind) else said
+    return marks
 
 
 def _is_encrypted(file: BinaryIO) -> bool:

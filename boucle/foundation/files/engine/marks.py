@@ -1,0 +1,56 @@
+"""Report the hidden rows, struck-through rows and cell comments of a worksheet."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import groupby
+
+from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.engine.table import Note, Row
+
+MAX_ROW_NOTES = 15  # of each kind; the other rows share one note
+MAX_RANGES = 200
+ROW_NOTES = {
+    "hidden": _("Line %(line)s (“%(row)s”) is hidden in the workbook. Check that it belongs in the list."),
+    "struck": _("Line %(line)s (“%(row)s”) has text that is struck through. Check that it belongs in the list."),
+    "comment": _("Line %(line)s (“%(row)s”) has a comment, which is not imported: “%(said)s”."),
+}
+OTHER_ROWS_NOTES = {
+    "hidden": _("Other hidden lines (%(count)s): %(lines)s."),
+    "struck": _("Other lines with text that is struck through (%(count)s): %(lines)s."),
+    "comment": _("Other lines with a comment, which is not imported (%(count)s): %(lines)s."),
+}
+UNCHECKED_NOTE = _("Hidden rows, struck-through rows and comments could not be looked for: check the workbook.")
+
+
+def report_marks(
+    rows: Iterable[Row], marks: Mapping[int, Mapping[str, str]] | None, notes: list[Note]
+) -> Iterator[Row]:
+    """Yield every row, then put the notes on marked rows first, where a shortened report still shows them.
+
+    Marked rows are kept, because a forgotten filter must not take anybody off a register.
+    """
+    if marks is None:
+        notes.insert(0, Note("unchecked", UNCHECKED_NOTE))
+        marks = {}
+    labels = {}
+    for row in rows:
+        if row.line not in marks:
+            yield row
+            continue
+        labels[row.line] = next((cell[:60] for cell in row.cells.values() if any(map(str.isalpha, cell))), "…")
+        yield replace(row, is_withdrawn=bool(marks[row.line].keys() - {"comment"}))
+    found = []
+    for kind, message in ROW_NOTES.items():
+        # A comment on a title or a header may concern the whole list.
+        lines = sorted(line for line in marks if kind in marks[line] and (line in labels or kind == "comment"))
+        for line in lines[:MAX_ROW_NOTES]:
+            found.append(Note(kind, message, {"line": line, "row": labels.get(line, "…"), "said": marks[line][kind]}))
+        if others := lines[MAX_ROW_NOTES:]:
+            found.append(Note(kind, OTHER_ROWS_NOTES[kind], {"count": len(others), "lines": _format_ranges(others)}))
+    notes[:0] = found
+
+
+def _format_ranges(lines: Sequence[int]) -> str:
+    runs = [[line for _at, line in run] for _gap, run in groupby(enumerate(lines), lambda pair: pair[1] - pair[0])]
+    ranges = [f"{run[0]}–{run[-1]}" if len(run) > 1 else str(run[0]) for run in runs[:MAX_RANGES]]
+    return ", ".join(ranges) + ("…" if len(runs) > MAX_RANGES else "")

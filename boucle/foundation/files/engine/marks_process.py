@@ -1,0 +1,124 @@
+"""A script that reads an xlsx or ods file on standard input, and prints what a worksheet says besides its values.
+
+Each JSON line is `[line number, "hidden" | "struck" | "comment", text]`. Like `workbook_process`, it runs in its own
+process under a memory limit, and imports nothing from Boucle.
+"""
+
+import contextlib
+import io
+import json
+import posixpath
+import resource
+import sys
+from collections.abc import Iterator
+from xml.etree.ElementTree import Element, iterparse
+from zipfile import ZipFile
+
+MAX_MEMORY_BYTES, MAX_MARKS, MAX_COMMENT_LENGTH = 768 << 20, 250_000, 200
+FALSE = ("0", "false")
+Mark = tuple[int, str, str]
+
+
+def main() -> None:
+    with contextlib.suppress(ValueError, OSError):  # a lower limit is already in force, or the system has none
+        resource.setrlimit(resource.RLIMIT_AS, (MAX_MEMORY_BYTES, MAX_MEMORY_BYTES))
+    archive = ZipFile(io.BytesIO(sys.stdin.buffer.read()))
+    scan = _scan_ods if "content.xml" in archive.namelist() else _scan_xlsx
+    for count, (line, kind, said) in enumerate(scan(archive, json.loads(sys.argv[1]))):
+        if count > MAX_MARKS:
+            raise MemoryError
+        sys.stdout.write(json.dumps([line, kind, " ".join(said.split())[:MAX_COMMENT_LENGTH]]) + "\n")
+
+
+def _iter_elements(archive: ZipFile, path: str, *names: str) -> Iterator[Element]:
+    """Yield the elements with these local names, and empty each one afterwards. A missing part has none."""
+    if path not in archive.namelist():
+        return
+    endings = tuple("}" + name for name in names)
+    with archive.open(path) as part:
+        for _event, element in iterparse(part):  # this process has memory and time limits
+            if element.tag.endswith(endings):
+                yield element
+                element.clear()
+
+
+def _get_attribute(element: Element, name: str) -> str:
+    return next((value for key, value in element.items() if key.endswith("}" + name)), "")
+
+
+def _list_relations(archive: ZipFile, path: str) -> Iterator[tuple[str, str, str]]:
+    """Yield the id, type and path of each part that an xlsx part refers to."""
+    folder, name = posixpath.split(path)
+    for each in _iter_elements(archive, f"{folder}/_rels/{name}.rels", "Relationship"):
+        target = posixpath.normpath(posixpath.join(folder, each.get("Target", ""))).lstrip("/")
+        yield each.get("Id", ""), each.get("Type", "").rpartition("/")[2], target
+
+
+def _has_strike(element: Element) -> bool:
+    return any(each.get("val") not in FALSE for each in element.iterfind(".//{*}strike"))
+
+
+def _find_struck_styles(archive: ZipFile) -> set[str]:
+    fonts: set[str] = set()
+    for group in _iter_elements(archive, "xl/styles.xml", "fonts", "cellXfs"):
+        if group.tag.endswith("cellXfs"):
+            return {str(index) for index, style in enumerate(group) if style.get("fontId") in fonts}
+        fonts = {str(index) for index, font in enumerate(group) if _has_strike(font)}
+    return set()
+
+
+def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
+    sheets = _iter_elements(archive, "xl/workbook.xml", "sheet")
+    ids = {each.get("name"): _get_attribute(each, "id") for each in sheets}
+    path = {key: target for key, _type, target in _list_relations(archive, "xl/workbook.xml")}[ids[sheet]]
+    styles = _find_struck_styles(archive)
+    strings = _iter_elements(archive, "xl/sharedStrings.xml", "si")
+    texts = {str(index) for index, each in enumerate(strings) if _has_strike(each)}
+    line = 0
+    for row in _iter_elements(archive, path, "row"):
+        line = int(row.get("r") or line + 1)
+        filled = [cell for cell in row if len(cell)]
+        if filled and row.get("hidden", "0") not in FALSE:
+            yield line, "hidden", ""
+        if _has_strike(row) or any(
+            cell.get("s", "0") in styles or (texts and cell.get("t") == "s" and cell.findtext("{*}v") in texts)
+            for cell in filled
+        ):
+            yield line, "struck", ""
+    for _key, type_, target in _list_relations(archive, path):
+        for comment in _iter_elements(archive, target, "comment") if type_ == "comments" else ():
+            said = "".join(each.text or "" for each in comment.iterfind(".//{*}t"))
+            yield int("".join(filter(str.isdigit, comment.get("ref", "")))), "comment", said
+
+
+def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
+    styles: set[str] = set()
+    marks: list[Mark] = []
+    line = 1
+    for element in _iter_elements(archive, "content.xml", "style", "table-row", "table"):
+        if element.tag.endswith("}style"):
+            if any(_get_attribute(each, "text-line-through-style") not in ("", "none") for each in element):
+                styles.add(_get_attribute(element, "name"))
+        elif element.tag.endswith("}table-row"):
+            marks += [(line, kind, said) for kind, said in _scan_ods_row(element, styles)]
+            line += int(_get_attribute(element, "number-rows-repeated") or 1)
+        elif _get_attribute(element, "name") == sheet:
+            yield from marks
+            return
+        else:
+            marks, line = [], 1
+
+
+def _scan_ods_row(row: Element, struck_styles: set[str]) -> Iterator[tuple[str, str]]:
+    filled = [cell for cell in row if cell.find("{*}p") is not None]
+    if filled and _get_attribute(row, "visibility") in ("collapse", "filter"):
+        yield "hidden", ""
+    parts = (part for cell in filled for part in cell.iter())
+    if struck_styles and any(_get_attribute(part, "style-name") in struck_styles for part in parts):
+        yield "struck", ""
+    for comment in row.iterfind("*/{*}annotation"):
+        yield "comment", " ".join("".join(each.itertext()) for each in comment.iterfind("{*}p"))
+
+
+if __name__ == "__main__":
+    main()
