@@ -24,6 +24,7 @@ from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.rounds.actions import rounds
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
+from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
@@ -100,6 +101,20 @@ def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> Non
     page = client.post(consultation_url(row, "panel_list"), {"text": text})
     assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (0, 2, 2)
     assert row.panel.count() == 2
+
+
+def test_people_who_share_an_address_each_get_an_invitation_and_withdrawn_rows_none() -> None:
+    row = consultations_factories.consultation(access=Access.PANEL)
+    client = client_for(consultations_factories.facilitator(row))
+    client.post(consultation_url(row, "panel"), {"email": "bodin@exemple.fr"})
+    lines = [["Nom", "Courriel"], *([name, "bodin@exemple.fr"] for name in ("Jean Bodin", "Marie Bodin", "BODIN Jean"))]
+    workbook = mark_xlsx(write_xlsx({"Panel": [*lines, ["Paul"], ["Inès"]]}), hidden=[5], struck=6, commented=2)
+    page = client.post(consultation_url(row, "panel_list"), {"file": SimpleUploadedFile("panel.xlsx", workbook)})
+    assert (page.context["fresh"], page.context["doubles"], page.context["wrong"]) == (1, 2, 2)
+    assert page.text.count("Each gets their own link") == 1 and "Fermé" in page.text
+    assert list(row.panel.values_list("contact__name", flat=True)) == ["Jean Bodin", "Marie Bodin"]
+    consultations_factories.open_round(row)
+    assert len({code_in(email) for email in OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION)}) == 2
 
 
 def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:

@@ -64,6 +64,8 @@ def read_rows(file: BinaryIO, limit: int, known: Sequence[str] = ()) -> tuple[li
     raise_errors(
         [format_error(row.line, _("A quotation mark or a separator is misplaced.")) for row in rows if row.problem]
     )
+    withdrawn = _("This row is hidden or struck through in the workbook.")
+    raise_errors([format_error(row.line, withdrawn) for row in rows if row.is_withdrawn])
     return table.columns, rows
 
 

@@ -1,12 +1,12 @@
 """Invite, remind and remove panellists."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
@@ -29,6 +29,7 @@ class Invitation:
     panellist: Panellist
     code: str
     is_new: bool
+    shares_email: bool = False  # somebody else on the panel has the same address
 
 
 @transaction.atomic
@@ -37,18 +38,30 @@ def invite_person(
 ) -> Invitation:
     """Invite a person, unless they are already on the panel.
 
-    A person is recognised by email address or, without an address, by name and group. The invitation is sent at once if
-    a round is open, and otherwise when the next round opens. Raise NotAllowedError if both name and email are missing,
-    or if the consultation is closed.
+    A person is recognised by email address and name, because a household may share an address, or, without an address,
+    by name and group. The invitation is sent at once if a round is open, and otherwise when the next round opens. Raise
+    NotAllowedError if both name and email are missing, or if the consultation is closed.
     """
     rules.check_facilitate(consultation, user)
     rules.check_not_closed(consultation)
     if not details:
         raise NotAllowedError(_("Give a name, or an email address."))
-    panellist = _find_panellist(consultation, details, group)
-    if panellist is not None:
-        return Invitation(panellist, "", False)
-    return _create_panellist(consultation, details, group)
+    candidates = _list_candidates(consultation, details, group)
+    for panellist in candidates:
+        if _claim_panellist(panellist, details.name):
+            return Invitation(panellist, "", False)
+    return replace(_create_panellist(consultation, details, group), shares_email=bool(candidates))
+
+
+def _claim_panellist(panellist: Panellist, name: str) -> bool:
+    """Return whether `name` may be this panellist's. A nameless one takes it, so that a second name is someone else."""
+    contact = panellist.contact
+    if contact is None or not name:
+        return True
+    if not contact.name:
+        contact.name = name
+        contact.save(update_fields=["name"])
+    return sorted(text.tokenize(contact.name)) == sorted(text.tokenize(name))
 
 
 def _create_panellist(consultation: Consultation, details: ContactDetails, group: Group | None) -> Invitation:
@@ -78,19 +91,21 @@ def sign_up(*, consultation: Consultation, email: str, group: Group | None = Non
         raise NotAllowedError(_("This consultation is for the people who were invited: type your code."))
     validators.require_open_round(lookups.find_open_round(locked))
     details = ContactDetails(email=email)
-    panellist = _find_panellist(locked, details, group)
-    if panellist is None:
+    panellists = _list_candidates(locked, details, group)
+    if not panellists:
         _create_panellist(locked, details, group)
-    elif panellist.left_on is None:
-        emails.send_new_link(panellist)
+    for panellist in panellists:
+        if panellist.left_on is None:
+            emails.send_new_link(panellist)
 
 
-def _find_panellist(consultation: Consultation, details: ContactDetails, group: Group | None) -> Panellist | None:
+def _list_candidates(consultation: Consultation, details: ContactDetails, group: Group | None) -> list[Panellist]:
+    panel = consultation.panel.select_related("contact")
     if details.email:
-        return consultation.panel.filter(contact__email__iexact=details.email).first()
+        return list(panel.filter(contact__email__iexact=details.email))
     if not details.name:
-        return None
-    return consultation.panel.filter(contact__email="", contact__name__iexact=details.name, group=group).first()
+        return []
+    return list(panel.filter(contact__email="", contact__name__iexact=details.name, group=group))
 
 
 @transaction.atomic

@@ -40,8 +40,11 @@ class ListedPerson:
     problem: str = ""
 
 
-def parse_people(file: BinaryIO) -> list[ListedPerson]:
-    """Parse the rows in order. Raise InvalidListError if the file is unreadable, empty, too long or has no header."""
+def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedPerson]:
+    """Parse the rows in order, and add the reader's notes to `notes`.
+
+    Raise InvalidListError if the file is unreadable, empty, too long or has no header.
+    """
     try:
         table = files.read_table(file, known=[alias for aliases in COLUMN_ALIASES.values() for alias in aliases])
         columns = _find_person_columns(table.columns)
@@ -54,6 +57,8 @@ def parse_people(file: BinaryIO) -> list[ListedPerson]:
         raise InvalidListError(_("This list has more than %(most)s rows: cut it in two.") % {"most": MAX_ROWS})
     if not people:
         raise InvalidListError(_("The list has a first line and nobody under it."))
+    if notes is not None:
+        notes += [_(note.message) % note.values for note in table.notes]
     return people
 
 
@@ -87,6 +92,8 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
         yield _("A quotation mark is opened and never closed.")
     if row.problem == "cells":
         yield _("This row has more cells than the first line has columns.")
+    if row.is_withdrawn:  # there is no preview, and an invitation cannot be taken back
+        yield _("This row is hidden or struck through in the workbook.")
     if not (person.name or person.email):
         yield _("Neither a name nor an email address.")
     if len(person.name) > MAX_NAME_LENGTH or len(person.group) > MAX_GROUP_LENGTH:
@@ -108,6 +115,7 @@ class InvitedRow:
     person: ListedPerson
     panellist: Panellist | None = None
     is_new: bool = False
+    shares_email: bool = False
 
 
 @transaction.atomic
@@ -128,7 +136,7 @@ def _invite_row(consultation: Consultation, user: User, person: ListedPerson, gr
         details=details,
         group=_get_or_create_group(consultation, user, person.group, groups),
     )
-    return InvitedRow(person, invitation.panellist, invitation.is_new)
+    return InvitedRow(person, invitation.panellist, invitation.is_new, invitation.shares_email)
 
 
 def _get_or_create_group(consultation: Consultation, user: User, name: str, groups: dict[str, Group]) -> Group | None:

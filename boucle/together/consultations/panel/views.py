@@ -126,6 +126,9 @@ class DrawForm(forms.Form):
 
 
 MAX_LISTED = 500
+SHARED_EMAIL_WARNING = gettext_lazy(
+    "Somebody else on the panel has this email address. Each gets their own link; if they are one person, remove one."
+)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -153,6 +156,8 @@ def _redirect_after_invite(
 ) -> HttpResponse:
     contact = invitation.panellist.contact
     name = (contact.name or contact.email) if contact else ""
+    if invitation.shares_email:
+        messages.warning(request, SHARED_EMAIL_WARNING)
     if not invitation.is_new:
         messages.warning(request, _("%(name)s is invited already: nothing was sent.") % {"name": name})
     elif contact and contact.email:
@@ -223,12 +228,15 @@ def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = ImportPeopleForm(request.POST, request.FILES)
     results: list[imports.InvitedRow] = []
-    if not form_actions.run_form_action(form, lambda: results.extend(_import_from_form(consultation, user, form))):
+    notes: list[str] = []
+    if not form_actions.run_form_action(form, lambda: results.extend(_invite_list(consultation, user, form, notes))):
         return _render_panel(request, consultation, user, list_form=form)
     invited = [row.panellist for row in results if row.is_new and row.panellist]
     paper = [panellist for panellist in invited if not (panellist.contact and panellist.contact.email)]
     context = {
         "taken": results,
+        "notes": notes,
+        "shared_email_warning": SHARED_EMAIL_WARNING,
         "fresh": len(invited),
         "doubles": sum(1 for row in results if row.panellist and not row.is_new),
         "wrong": sum(1 for row in results if row.person.problem),
@@ -238,12 +246,14 @@ def import_people(request: HttpRequest, reference: str) -> HttpResponseBase:
     return layout.render_page(request, consultation, "facilitate/import_result", context)
 
 
-def _import_from_form(consultation: Consultation, user: Any, form: ImportPeopleForm) -> list[imports.InvitedRow]:
+def _invite_list(
+    consultation: Consultation, user: Any, form: ImportPeopleForm, notes: list[str]
+) -> list[imports.InvitedRow]:
     """Invite the people in the form's list. Raise NotAllowedError if the list cannot be parsed."""
     file = form.cleaned_data["file"]
     source = io.BytesIO(file.read()) if file else io.BytesIO(form.cleaned_data["text"].encode())
     try:
-        people = imports.parse_people(source)
+        people = imports.parse_people(source, notes)
     except imports.InvalidListError as error:
         raise NotAllowedError(str(error)) from error
     return imports.invite_many(consultation=consultation, user=user, people=people)
