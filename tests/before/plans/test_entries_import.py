@@ -14,7 +14,7 @@ from boucle.before.plans.models import EntryChange, Means, Person, Refuge, Secti
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from tests.factories import accounts, addresses, plan_entries, plans
-from tests.foundation.files.workbooks import write_xlsx
+from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 
 DIRECTORY = (
     "Ordre;Fonction;Service;Nom;Portable;Courriel;Remarque\n"
@@ -292,3 +292,28 @@ def test_a_deputy_column_adds_entries_and_numbers_beside_a_name_are_private(db: 
         (None, "", ("Paul Gay", "06 39 98 00 09"), "Maire"),
         (None, "", ("Anne Roy", "06 39 98 00 01"), "Logistique"),
     ]
+
+
+def test_an_inventory_keeps_its_packs_and_remarks(db: None) -> None:
+    section = plan_entries.section(Content.MEANS)
+    text = "Matériel;Quantité;Observations\nBarrières;2 x 25;\nSacs de sable;3 lots de 50;\nGénérateur;1;en panne\n"
+    run_import(section, text)
+    assert list(Means.objects.order_by("position").values_list("name", "variety", "quantity")) == [
+        ("Barrières", "sign", 50),
+        ("Sacs de sable", "water", 150),
+        ("Générateur · en panne", "energy", 1),
+    ]
+    again = run_import(section, text.replace("en panne", "réparé"))
+    assert outcomes(again) == ["known"] * 3 and "réparé" in again.rows[2].sentence
+
+
+def test_the_preview_reports_the_marks_of_a_workbook(client: Client, db: None) -> None:
+    section = plan_entries.section(Content.MEANS)
+    client.force_login(plans.manager(section.plan))
+    lines = [["Matériel", "Quantité"], ["Pompe", 1], ["Camion", 1], ["Tente", 1]]
+    workbook = mark_xlsx(write_xlsx({"Moyens": lines}), hidden=[2], struck=3, commented=4)
+    page = client.post(
+        reverse("plans:entries_import", args=[section.contribution.reference]),
+        {"file": SimpleUploadedFile("moyens.xlsx", workbook)},
+    )
+    assert len(page.context["report"].notes) == 3 and "Fermé" in page.text

@@ -53,6 +53,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "place": f"{ADDRESS_HEADERS}|site|depot|place|lieu de stockage|stockage|localisation|lieu de remisage",
         "point": POINT_HEADERS,
         "minutes": "minutes|delai|delai en minutes|delai (min)",
+        "remark": "observations|observation|remarques|remarque|etat|commentaires|commentaire|notes|remarks|condition",
         **CONTACT_HEADERS,
     },
     "refuges": {

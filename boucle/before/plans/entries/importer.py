@@ -12,10 +12,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import override
 
 from boucle.before.plans.entries import actions, directory_import, engine, types
-from boucle.before.plans.entries.row_parser import PHONE_FIELDS, RowParser
+from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, RowParser
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
-from boucle.before.plans.models import Entry, Person, Section
+from boucle.before.plans.models import Entry, Means, Person, Section
 from boucle.commons.opendata.actions import rows as opendata_rows
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
@@ -150,9 +150,14 @@ class RowImporter:
 
     def get_key(self, entry: Entry) -> tuple[str, ...]:
         contact = getattr(entry, "contact", None)
-        return _fold_values(
+        return self.build_key(
             (getattr(contact, "name", "") if name == "contact_name" else getattr(entry, name)) for name in self.type.key
         )
+
+    def build_key(self, values: Iterable[Any]) -> tuple[str, ...]:
+        """Return what identifies an entry. A means stays the same when the remark after its name changes."""
+        first, *others = values
+        return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
 
     def build_draft(self, row: files.Row, report: ImportReport) -> actions.EntryDraft | None:
         if row.problem:
@@ -167,12 +172,12 @@ class RowImporter:
         if form.errors:
             report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, _format_form_errors(form)))
             return None
-        key = _fold_values(form.cleaned_data[name] for name in self.type.key)
+        key = self.build_key(form.cleaned_data[name] for name in self.type.key)
         is_duplicate = key in self.seen
         self.seen.add(key)
         outcome = Outcome.KNOWN if is_duplicate else Outcome.IMPORTED
         sentence, is_altered = (
-            "" if is_duplicate else " ".join(parsed.notes),
+            _format_ignored_remark(parsed.remark) if is_duplicate else " ".join(parsed.notes),
             len(parsed.notes) > parsed.has_inferred_type,
         )
         report.rows.append(ImportedRow(row.line, title, outcome, sentence, has_altered_cell=is_altered))
@@ -200,6 +205,11 @@ class RowImporter:
         """Make the entry public by default, unless its type or the law forbids it."""
         is_public = self.type.is_public_by_default and data.get("variety") not in NEVER_OPEN_STAKES
         return {**data, "is_open": "on"} if is_public else data
+
+
+def _format_ignored_remark(remark: str) -> str:
+    message = _("The entry is left as it is. Check that it reflects the remark “%(remark)s”.")
+    return message % {"remark": remark[:300]} if remark else ""
 
 
 def _fold_values(values: Iterable[Any]) -> tuple[str, ...]:

@@ -30,7 +30,8 @@ STAKES: Mapping[str, str] = {
 MEANS: Mapping[str, str] = {
     "energy": "groupe electrogene|generateur|batterie|onduleur|chauffage|poele|radiateur|projecteur|eclairage|lampe"
     "|electricite|electrique|carburant|jerrican|generator|heater",
-    "water": "pompe|motopompe|tonne a eau|citerne|eau|vide cave|water|pump",
+    "water": "pompe|motopompe|tonne a eau|citerne|eau|vide cave|water|pump|sac de sable|sac a sable|batardeau"
+    "|barriere anti inondation|boudin anti inondation|sandbag",
     "machine": "tracteur|pelle|pelleteuse|tractopelle|tronconneuse|chargeur|engin|outil|outillage|elevateur|nacelle"
     "|saleuse|lame|machine|tractor|chainsaw",
     "transport": "camion|camionnette|vehicule|minibus|bus|autocar|car|remorque|voiture|fourgon|bateau|barque|4x4"

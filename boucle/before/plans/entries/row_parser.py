@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 
 from django.utils.translation import gettext as _
@@ -18,6 +19,7 @@ from boucle.foundation.files.cells.result import ParsedCell
 COUNT_FIELDS = frozenset({"quantity", "people", "minutes", "seats", "beds", "rank"})
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
 ALWAYS_ON_CALL = frozenset({"oui", "x", "yes", "toujours", "permanente", "24h/24", "24/7", "h24"})
+REMARK_SEPARATOR, MAX_NAME_LENGTH = " · ", 160
 TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKES, Content.MEANS: keywords.MEANS}
 
 
@@ -30,6 +32,7 @@ class ParsedRow:
     has_inferred_type: bool = False  # the row gives no type, and one of the notes says which was chosen
     deputy_of: str = ""
     deputy: str = ""  # the name and phone number of the person who replaces this row
+    remark: str = ""
 
 
 class RowParser:
@@ -80,11 +83,13 @@ class RowParser:
             self.fill_type(parsed)
         if "ownership" in self.choices and not parsed.data.get("ownership"):
             parsed.data["ownership"] = kinds.guess_kind(parsed.data.get("holder", ""), keywords.OWNERSHIP) or "own"
+        _append_remark(parsed)
         return parsed
 
     def parse_cell(self, column: str, name: str, cell: str, notes: list[str]) -> str:
         if name in COUNT_FIELDS:
-            parsed = numbers.parse_number(cell, self.decimal_separators[column], is_whole=True)
+            parse = numbers.parse_quantity if name == "quantity" else partial(numbers.parse_number, is_whole=True)
+            parsed = parse(cell, self.decimal_separators[column])
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
         if name == "hours_without_power":
             return _format_parsed_number(cell, numbers.parse_hours(cell), notes, lambda value: f"{value:g}")
@@ -113,6 +118,15 @@ def _format_parsed_number(
     if parsed.note:
         notes.append(files_queries.format_cell_note(parsed))
     return cell if parsed.is_unclear else "" if parsed.value is None else formatter(parsed.value)
+
+
+def _append_remark(parsed: ParsedRow) -> None:
+    """Put a remark such as “en panne” after the name, so that it shows wherever the means is offered."""
+    parsed.remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
+    if parsed.remark and name:
+        if len(name) + len(REMARK_SEPARATOR) < MAX_NAME_LENGTH:
+            parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{parsed.remark}"[:MAX_NAME_LENGTH]
+        parsed.notes.append(_("Remark: “%(remark)s”.") % {"remark": parsed.remark[:300]})
 
 
 def _normalize_contact(data: dict[str, Any]) -> None:

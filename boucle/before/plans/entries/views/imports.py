@@ -2,7 +2,7 @@
 
 import io
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from django import forms
@@ -36,6 +36,10 @@ CONTACT_LABELS = {
     "contact_email": gettext_lazy("Their email address"),
 }
 DEPUTY_LABELS = {"deputy_name": gettext_lazy("Name of the deputy"), "deputy_phone": gettext_lazy("Phone of the deputy")}
+EXTRA_LABELS: dict[str, dict[str, Any]] = {
+    Content.DIRECTORY: DEPUTY_LABELS,
+    Content.MEANS: {"remark": gettext_lazy("Remark, added to the name")},
+}
 
 
 def _build_file_field(max_bytes: int) -> forms.FileField:
@@ -59,12 +63,12 @@ class UploadForm(forms.Form):
             self.add_error("file", _("Choose a file, or paste a list."))
         return data
 
-    def read_text(self) -> str:
+    def read_text(self, notes: list[files.Note]) -> str:
         file = self.cleaned_data["file"]
         if not file:
             return str(self.cleaned_data["pasted"])
         try:
-            return csv_text.read_as_csv(file.file)
+            return csv_text.read_as_csv(file.file, notes)
         except files.UnreadableFileError as error:
             raise NotAllowedError(_(error.message) % error.values) from error
 
@@ -84,6 +88,7 @@ class EntryImport(ImportWizard[str]):
     section: Section
     user: User
     type: EntryType
+    workbook_notes: list[files.Note] = field(default_factory=list)  # known only at the first preview
     upload_template = "import"
     preview_template = "import_preview"
 
@@ -93,19 +98,19 @@ class EntryImport(ImportWizard[str]):
 
     @property
     def varieties(self) -> list[tuple[str, Any]]:
-        fields: dict[str, Any] = {field.name: field for field in self.type.model._meta.get_fields()}
+        fields: dict[str, Any] = {each.name: each for each in self.type.model._meta.get_fields()}
         return list(fields["variety"].flatchoices) if "variety" in self.type.labels else []
 
     @property
     def targets(self) -> dict[str, Any]:
-        deputy = DEPUTY_LABELS if self.section.content == Content.DIRECTORY else {}
-        return {"": _("left out"), **self.type.labels, **(CONTACT_LABELS if self.type.has_contact else {}), **deputy}
+        extra = EXTRA_LABELS.get(self.section.content, {})
+        return {"": _("left out"), **self.type.labels, **(CONTACT_LABELS if self.type.has_contact else {}), **extra}
 
     def build_upload_form(self, data: QueryDict | None, uploads: Any) -> UploadForm:
         return (NationalUploadForm if self.is_national else UploadForm)(data, uploads)
 
     def accept_upload(self, form: UploadForm) -> HttpResponse:
-        return self.handle_review(form.read_text(), QueryDict())
+        return self.handle_review(form.read_text(self.workbook_notes), QueryDict())
 
     def build_mapping_form(self, upload: str, data: QueryDict | None) -> ColumnMappingForm:
         header: list[str] = []
@@ -116,6 +121,7 @@ class EntryImport(ImportWizard[str]):
 
     def build_preview_context(self, upload: str, form: ColumnMappingForm) -> dict[str, Any]:
         report = self.run_import(upload, form, is_trial=True)
+        report.notes[:0] = [_(note.message) % note.values for note in self.workbook_notes]
         rows = [row for row in report.rows if row.sentence and not row.is_outside_plan]
         form = ColumnMappingForm(mapping=report.columns, targets=self.targets)
         return {
