@@ -137,6 +137,7 @@ def test_a_quote_that_never_closes_costs_one_row() -> None:
         ('A;"midi\net "soir" aussi";1\nB;froid;2', [(2, "quote"), (4, "froid")], []),
         ('A;"chez nous;la "soupe"\nB;froid;2', [(2, "quote"), (3, "froid")], []),
         ('A;"midi; soir\n\nla ""soupe""";1\nB;froid;2', [(2, 'midi; soir\n\nla "soupe"'), (5, "froid")], []),
+        ('"\nB;la "soupe";2', [(2, "quote"), (3, 'la "soupe"')], []),
         ('A;chaud;"1\nB;froid;2"', [(2, "chaud")], ["long cell"]),
     ],
 )

@@ -73,14 +73,15 @@ def _check_quotes(lines: list[str], delimiter: str, width: int, number: int, not
         return "" if has_lost_cells else text, 1
     opening = next(start for start, end in spans if end > len(lines[0]))
     alone = lines[0][:opening] + lines[0][opening + 1 :]
-    first, *others = [len(_split_record(line, delimiter)) for line in [alone, *lines[1:]] if line.strip()] or [0]
+    first = len(_split_record(alone, delimiter))
+    others = [len(_split_record(line, delimiter)) for line in lines[1:] if line.strip()]
     is_broken = any("\n" in cell or "\r" in cell for cell in broken)
     if is_broken and not (first == width > 1 and others[0] >= width and not _has_open_quote(alone, delimiter)):
         return "", 1 if max(others) >= width else len(lines)
     if not is_broken and not (width > 2 and {first, *others} == {width}):
         return text, len(lines)
-    if not is_broken and delimiter not in lines[0][opening:]:
-        # Valid CSV, and nothing on the first line speaks against it.
+    if not is_broken and (text.count('"') > 2 or delimiter not in lines[0][opening:]):
+        # Valid CSV whose other quotes are sound, or whose first line loses no cell, is probably meant.
         notes.append(Note("long cell", LONG_CELL_NOTE, {"line": number, "last": number + len(lines) - 1}))
         return text, len(lines)
     notes.append(Note("quote", STRAY_QUOTE_NOTE, {"line": number}))
