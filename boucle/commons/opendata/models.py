@@ -85,6 +85,9 @@ class ImportRun(models.Model):
 
 
 class ImportRow(models.Model):
+    WITHDRAWN = "withdrawn"  # a `problem`: the row is hidden or struck through. It is imported but never published.
+    READABLE = ("", WITHDRAWN)
+
     run = models.ForeignKey(ImportRun, models.CASCADE, related_name="rows")
     number = models.PositiveIntegerField()  # line in the file, or position in a list of features
     cells = models.JSONField(default=dict)  # cleared when the run ends: may hold personal data

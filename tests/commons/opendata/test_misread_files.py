@@ -18,6 +18,7 @@ from tests import scenes
 from tests.commons.opendata.conftest import SHARED
 from tests.commons.opendata.test_import import list_row_messages, read, run_import
 from tests.factories import accounts
+from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 
 CASES = SHARED / "cases" / "files"
 needs_cases = pytest.mark.skipif(not CASES.exists(), reason="the shared data is absent")
@@ -205,3 +206,9 @@ def test_a_place_whose_status_is_closed_is_not_published(load):
     )
     assert stored("title") == ["Soupe"]
     assert "fermé définitivement" in run.report
+
+
+def test_hidden_and_struck_rows_wait_for_a_referent(load):
+    lines = [["Nom", "Thème", "Commune"], *([name, "manger", "Gex"] for name in ("Soupe", "Pain", "Thé", "Riz"))]
+    load("liste.xlsx", mark_xlsx(write_xlsx({"Fiches": lines}), hidden=[3], struck=4, commented=5))
+    assert stored("state") == ["published", "proposed", "proposed", "published"]

@@ -39,7 +39,8 @@ class RowImporter:
         self.choices = imports.get_choice_labels(run.kind)
         self.theme_words = imports.list_theme_names(run.situation)
         shared, columns = frozenset(run.namesakes), run.ordered_mapping
-        self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in rows if not row.problem}
+        readable = (row for row in rows if row.problem in ImportRow.READABLE)
+        self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in readable}
         self.status_columns = cells.list_status_columns(run.columns)
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
@@ -49,7 +50,7 @@ class RowImporter:
             self.first[row.key] = row
 
     def import_row(self, row: ImportRow) -> RowResult:
-        if row.problem:
+        if row.pk not in self.drafts:
             return RowResult(Outcome.SKIPPED, format_parse_error(row.problem))
         draft = self.drafts[row.pk]
         row.key = draft.key
@@ -74,11 +75,17 @@ class RowImporter:
             notes += self.drop_invalid_optional(data)
         if self.form.errors:
             return RowResult(Outcome.SKIPPED, self.format_errors(self.form, draft), draft.data["title"])
+        return self._save_row(row, draft, notes)
+
+    def _save_row(self, row: ImportRow, draft: drafts.Draft, notes: list[str]) -> RowResult:
         details = privacy.find_personal_details(
             draft.data, is_person=self.run.lists_people, country=self.run.territory.country
         )
         row.has_personal_data = bool(details)
         publishes = self.run.publishes and (self.run.publishes_personal_data or not details)
+        if row.problem == ImportRow.WITHDRAWN:
+            publishes = False
+            notes.insert(0, _("This row is hidden or struck through in the file, so the import does not publish it."))
         content, place = self.form.content(), self.form.place
         if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
             notes.append(_("No commune was found: the fiche is listed for all of %(name)s.") % {"name": place})

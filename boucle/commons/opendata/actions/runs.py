@@ -111,7 +111,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
                 run=run,
                 number=row.line,
                 cells={name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in row.cells.items()},
-                problem=row.problem,
+                problem=row.problem or (ImportRow.WITHDRAWN if row.is_withdrawn else ""),
             )
             for row in batch
         )
@@ -165,7 +165,7 @@ def _guess_columns(run: ImportRun, sample: list[dict[str, str]], targets: frozen
 
 
 def _guess_source(run: ImportRun) -> str:
-    rows = run.rows.filter(problem="").values_list("cells", flat=True)[: sources.SAMPLE_ROWS]
+    rows = run.rows.filter(problem__in=ImportRow.READABLE).values_list("cells", flat=True)[: sources.SAMPLE_ROWS]
     sample = [drafts.build_draft(cells, run.ordered_mapping, run.namesakes) for cells in rows]
     return sources.guess_source(run, text.clean_line(PurePath(run.file_name).stem), sample)
 

@@ -83,11 +83,11 @@ def list_theme_names(situation: Situation | None) -> list[mapping.ThemeNames]:
 
 
 def list_sample_rows(run: ImportRun) -> list[ImportRow]:
-    return list(run.rows.filter(problem="")[:SAMPLE_SIZE])
+    return list(run.rows.filter(problem__in=ImportRow.READABLE)[:SAMPLE_SIZE])
 
 
 def list_privacy_sample_rows(run: ImportRun) -> list[dict[str, str]]:
-    return list(run.rows.filter(problem="").values_list("cells", flat=True)[:PRIVACY_SAMPLE_SIZE])
+    return list(run.rows.filter(problem__in=ImportRow.READABLE).values_list("cells", flat=True)[:PRIVACY_SAMPLE_SIZE])
 
 
 def format_run_notes(run: ImportRun) -> list[str]:
@@ -132,7 +132,9 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
         target: [column for column, each in run.ordered_mapping.items() if each == target]
         for target in ("theme", "title", synonyms.ID)
     }
-    for cells in run.rows.filter(problem="").values_list("cells", flat=True).iterator(chunk_size=500):
+    for cells in (
+        run.rows.filter(problem__in=ImportRow.READABLE).values_list("cells", flat=True).iterator(chunk_size=500)
+    ):
         content = ", ".join(cells[column] for column in columns["theme"] if cells.get(column))
         if content and len(categories) < MAX_CATEGORIES:
             categories.setdefault(content)
@@ -147,7 +149,7 @@ def find_categories_and_duplicates(run: ImportRun) -> tuple[list[str], list[str]
 def guess_default_theme(run: ImportRun, themes: Sequence[mapping.ThemeNames]) -> str:
     """Guess one theme for a file without a theme column, from its first rows or else from its source name."""
     text_columns = [column for column, target in run.mapping.items() if target in ("title", "text", synonyms.KEYWORDS)]
-    rows = run.rows.filter(problem="").values_list("cells", flat=True)[:MAX_CATEGORIES]
+    rows = run.rows.filter(problem__in=ImportRow.READABLE).values_list("cells", flat=True)[:MAX_CATEGORIES]
     content = [" ".join(cells[column] for column in text_columns if cells.get(column)) for cells in rows]
     guessed = Counter(mapping.guess_theme(each, themes) for each in content)
     del guessed[""]
