@@ -2,15 +2,18 @@
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from boucle.during.watch import actions as watch_actions
 from boucle.during.watch.alerts.actions import publication
+from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.during.watch import test_alerts
 from tests.factories import accounts, contributions, situations
+from tests.factories.lesson_pages import client_for
 from tests.site import places
 
 pytestmark = pytest.mark.django_db
@@ -38,7 +41,7 @@ def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basi
     places.crisis(find("oullins"), "Nuit noire", Nature.EXERCISE)
     for url in ("/t/vallee/", "/t/bron/"):
         page = client.get(url).text
-        assert all(text in page for text in ("Crue du Thier", "Coupez le gaz.", test_alerts.LOUD))
+        assert "Crue du Thier" in page and test_alerts.LOUD in page and "Coupez le gaz." not in page
         assert "Nuit noire" not in page
     assert "Crue du Thier" not in client.get("/t/oullins/").text
     assert client.get("/t/oullins/alerts/").status_code == 200
@@ -66,3 +69,21 @@ def test_pages_outside_a_territory_show_the_numbers_of_the_open_ones(basin: Terr
         assert client.get(url).context["emergency"] == "be"
     Territory.objects.filter(slug="bron").update(country="FR")
     assert client.get("/account/login/").context["emergency"] == ""
+
+
+def test_an_alert_hides_the_standing_instructions_until_they_are_reviewed(basin: Territory, client: Client) -> None:
+    mayor, order = accounts.coordinator(find("bron")), "Restez dedans."
+    places.opened(find("bron"))
+    crisis = situations.situation(find("bron"), by=mayor, instructions=[order], banner=order, introduction=order)
+    urls = ("/t/vallee/", "/t/bron/", reverse("moderation:situation_public", args=["bron", crisis.slug]))
+    page = client.get("/t/bron/").text
+    assert order in page and "Consignes générales" in page and "Consignes revues" not in page
+    room = watch_actions.get_or_create_room(crisis)
+    alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
+    preview = client_for(mayor).get(reverse("watch:alert", args=[room.pk, alert.pk])).text
+    assert f"<li>{order}</li>" in preview and "Revoir les consignes" in preview
+    publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
+    assert [url for url in urls if order in client.get(url, follow=True).text] == []
+    situations_actions.update_texts(situation=crisis)
+    assert all(order in client.get(url, follow=True).text for url in urls)
+    assert "Consignes revues" in client.get("/t/bron/").text

@@ -1,5 +1,6 @@
 """Themes, situations, their templates and their closing archives."""
 
+from datetime import datetime
 from typing import Self
 
 from django.conf import settings
@@ -71,7 +72,7 @@ class Situation(models.Model):
     instructions = models.JSONField(default=list)  # "what to do now", short sentences of Markdown
     # Language code → {"lines": the translation, "of": the instructions that it translates}
     translations = models.JSONField(default=dict, blank=True)
-    revised_at = models.DateTimeField(null=True, blank=True)  # when these texts were last reviewed
+    revised_at = models.DateTimeField(null=True, blank=True)  # when these texts were last saved
     common_searches = models.JSONField(default=list)
     asked_fields = models.JSONField(default=list)  # optional fields that the form asks for
     themes = models.ManyToManyField(Theme, related_name="situations")
@@ -140,6 +141,11 @@ class Situation(models.Model):
     @property
     def is_closed(self) -> bool:
         return self.closed_at is not None
+
+    @property
+    def reviewed_at(self) -> datetime | None:
+        """When staff last saved the public texts; None while they are those given at activation."""
+        return None if self.revised_at == self.activated_at else self.revised_at
 
     def list_translations(self) -> list[tuple[str, str, list[str]]]:
         """Return each translation's code, language name and lines.

@@ -71,8 +71,8 @@ def test_a_situation_report_mentions_the_requests_of_an_overlapping_crisis(crew)
     other = situations.situation(place, by=crew.mayor, name="Fuite de chlore")
     need, _secret = exchange.need(place)
     Contribution.objects.filter(pk=need.pk).update(situation=other)
-    counted = {figure.name: figure.value for figure in figures.build_open_item_figures(crew.room)}
-    assert (counted["open.need"], counted["open.other_need"]) == (1, 1)
+    counted = {figure.name: (figure.value, figure.other) for figure in figures.build_open_item_figures(crew.room)}
+    assert counted["open.need"] == (0, 1)
 
 
 def test_a_handover_lists_and_marks_what_residents_sent_to_an_overlapping_crisis(crew, client):

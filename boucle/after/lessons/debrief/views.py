@@ -88,11 +88,12 @@ def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
         )
         return redirect(request.path)
     answers = queries.join_answers(debrief)
+    details = [*privacy.find_listed_names(ctx.room, answers), *privacy.find_private_details(answers)]
     context = {
         **build_debrief_context(debrief.activation, is_staff=False),
         "seen": activations.get_debrief_version(debrief),
         "copied": privacy.list_copied_lines(ctx.room, answers),
-        "private_details": privacy.find_private_details(answers),
+        "private_details": list(dict.fromkeys(details)),
     }
     return render_room(request, ctx, "lessons/debrief/publish.html", context)
 

@@ -31,6 +31,7 @@ class KeyFigure:
     total: int | None  # None: unknown
     label: Any
     url: str
+    suffix: str = ""  # what other crises add
 
 
 @dataclass(frozen=True)
@@ -62,12 +63,12 @@ def list_key_figures(room: Room) -> list[KeyFigure]:
 
 def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     shelters = list(shelters_queries.select_shelters(room).filter(Q(closed_at=None) | Q(occupancy__gt=0)))
-    capacities = [each.capacity or 0 for each in shelters if each.closed_at is None]
-    present, url = sum(each.occupancy for each in shelters), reverse("watch:shelters", args=[room.pk])
+    capacities = [each.capacity or 0 for each in shelters if each.closed_at is None and each.room_id == room.pk]
+    present, url = people.count_sheltered(room, shelters), reverse("watch:shelters", args=[room.pk])
     if len(shelters) == 1:
         url = reverse("watch:shelter", args=[shelters[0].room_id, shelters[0].pk])
     total = sum(capacities) if capacities and all(capacities) else None
-    return [KeyFigure(present, total, _("people checked in at shelters"), url)] if shelters else []
+    return [KeyFigure(present.own, total, _("people checked in at shelters"), url, present.suffix)] if shelters else []
 
 
 def get_first_steps(room: Room) -> FirstSteps:

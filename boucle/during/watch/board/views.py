@@ -11,7 +11,8 @@ from django.views.decorators.http import require_safe
 from boucle.during.watch import queries
 from boucle.during.watch.board import key_figures, overview, places
 from boucle.during.watch.log.handover import queries as handover_queries
-from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.open_items.queries import count_emergencies, list_open_items
+from boucle.during.watch.open_items.scope import ScopedCount
 from boucle.during.watch.open_items.views import build_real_crisis_warning
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.signals.forms import CallForm
@@ -59,6 +60,9 @@ def _build_context(ctx: RoomContext) -> dict[str, Any]:
     territory = room.situation.territory
     shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
     groups = list_open_items(situation=room.situation)
+    emergencies = [item for group in groups if group.kind != "task" for item in group.items if item.is_urgent]
+    # What an earlier crisis left open must not push tonight's calls out of the box.
+    emergencies.sort(key=lambda item: item.situation_id not in (room.pk, None))
     return {
         "room": room,
         "warnings": sources_queries.list_alerts_in_force(territory),
@@ -68,9 +72,9 @@ def _build_context(ctx: RoomContext) -> dict[str, Any]:
         "figures": key_figures.list_key_figures(room),
         "changes": overview.list_changes(room),
         "groups": groups,
-        "open_count": sum(group.count for group in groups),
-        "urgent_count": sum(group.urgent_count for group in groups),
-        "emergencies": [item for group in groups for item in group.items if item.is_urgent][:MAX_EMERGENCIES_ON_TOP],
+        "open_count": sum((group.scoped for group in groups), ScopedCount()),
+        "urgent_count": count_emergencies(groups),
+        "emergencies": emergencies[:MAX_EMERGENCIES_ON_TOP],
         "alerts": overview.list_alerts_in_force(room),
         "is_exercise": queries.is_exercise(room),
         "lines": list(overview.list_latest_entries(room)),

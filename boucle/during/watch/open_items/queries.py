@@ -1,6 +1,6 @@
 """Query the open items for the dashboard, the handover, the staff home and the closing page."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import compress
 from typing import Any
@@ -15,6 +15,7 @@ from boucle.during.initiatives.queries import open_items as initiatives_open_ite
 from boucle.during.watch.alerts import open_items as alerts_open_items
 from boucle.during.watch.models import Escalation
 from boucle.during.watch.open_items import sources
+from boucle.during.watch.open_items.scope import ScopedCount, match_other
 from boucle.during.watch.resources import queries as resources_queries
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.sources.proposals import queries as proposals_queries
@@ -44,6 +45,14 @@ class ItemGroup:
     situation_id: int | None  # that the list was made for
     other_count: int  # of `count`, those attached to another situation
     other_urgent_count: int
+
+    @property
+    def scoped(self) -> ScopedCount:
+        return ScopedCount(self.count - self.other_count, self.other_count)
+
+    @property
+    def scoped_urgent(self) -> ScopedCount:
+        return ScopedCount(self.urgent_count - self.other_urgent_count, self.other_urgent_count)
 
     @property
     def url(self) -> str:
@@ -127,6 +136,23 @@ def list_open_items(
     return sorted(groups, key=lambda group: not group.urgent_count)
 
 
+def select_open(situation: Situation, kind: str) -> QuerySet[Any]:
+    """Select the rows behind the situation's open items of one kind."""
+    return _select_rows(_list_nonempty_sources(kind)[0], situation, None)
+
+
+def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
+    """Count the situation's open items of one kind that meet the conditions."""
+    [source] = _list_nonempty_sources(kind)
+    counts = _count_rows(_select_rows(source, situation, None).filter(*conditions), source, situation)
+    return ScopedCount(counts["all"] - counts["other"], counts["other"])
+
+
+def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
+    """Count each emergency once: a task is urgent only because its signal is."""
+    return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
+
+
 def _list_nonempty_sources(kind: str) -> list[ItemSource]:
     """Skip the kinds that have no item on the whole site: most have none, and counting one takes milliseconds."""
     candidates = _list_sources()
@@ -136,8 +162,8 @@ def _list_nonempty_sources(kind: str) -> list[ItemSource]:
 
 
 def _count_rows(rows: QuerySet[Any], source: ItemSource, situation: Situation | None) -> dict[str, int]:
-    path, is_urgent = source.situation_field, source.urgent or NO_ROWS
-    is_other = Q(**{f"{path}__isnull": False}) & ~Q(**{path: situation.pk}) if situation else NO_ROWS
+    is_urgent = source.urgent or NO_ROWS
+    is_other = match_other(source.situation_field, situation) if situation else NO_ROWS
     return rows.aggregate(
         all=Count("pk"),
         urgent=Count("pk", filter=is_urgent),

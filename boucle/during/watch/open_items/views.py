@@ -68,5 +68,5 @@ def build_real_crisis_warning(user: accounts_queries.AnyUser) -> dict[str, Any]:
     summary = load_summary(user)
     return {
         "situations": [each for each in summary["situations"] if each.nature == Nature.REAL],
-        "urgent_count": sum(group.urgent_count for group in summary["groups"]),
+        "urgent_count": queries.count_emergencies(summary["groups"]).own,
     }

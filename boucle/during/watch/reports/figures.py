@@ -18,7 +18,8 @@ from boucle.during.watch import queries
 from boucle.during.watch.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
 from boucle.during.watch.log.handover import queries as handover_queries
 from boucle.during.watch.models import Room, SituationReport
-from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.open_items.queries import count_emergencies, count_open, list_open_items
+from boucle.during.watch.open_items.scope import ScopedCount, format_other
 from boucle.during.watch.reports import engine, people
 from boucle.during.watch.shelters.queries import count_received
 from boucle.during.watch.signals import queue
@@ -59,6 +60,7 @@ class Figure:
     value: float | None  # None: not known
     address: str  # path of the page that lists its rows
     unit: Translations = field(default_factory=dict)
+    other: int = 0  # of other crises; not part of `value`
 
 
 @dataclass(frozen=True)
@@ -80,10 +82,11 @@ class ComparedFigure:
 
     @property
     def value(self) -> str:
+        other = format_other(self.figure.other)
         if self.figure.value is None:
-            return pgettext("figure", "not known")
+            return pgettext("figure", "not known") + other
         unit = pick_translation(self.figure.unit)
-        return f"{format_number(self.figure.value)} {unit}".strip()
+        return f"{format_number(self.figure.value)} {unit}".strip() + other
 
     @property
     def change(self) -> str:
@@ -126,7 +129,9 @@ def compute_figures(
     return [figure for count in counts for figure in count()]
 
 
-def _build_figure(name: str, label: Any, value: float | None, address: str, unit: Any = "") -> Figure:
+def _build_figure(
+    name: str, label: Any, value: float | None, address: str, unit: Any = "", *, other: int = 0
+) -> Figure:
     """Build a figure. The part of `name` before the dot is the figure's group, as in `people.evacuated`."""
     return Figure(
         name=name,
@@ -135,6 +140,7 @@ def _build_figure(name: str, label: Any, value: float | None, address: str, unit
         value=value,
         address=address,
         unit=_translate_all(unit) if unit else {},
+        other=other,
     )
 
 
@@ -154,42 +160,39 @@ def _build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]
     items = f"{reverse('watch:open_items')}?situation={room.pk}"
     calls = items if queries.is_exercise(room) else reverse("exchange:campaigns", args=[room.situation.territory.slug])
     yield build_evacuated_figure(room, evacuated)
-    yield _build_figure("people.sheltered", _("People in shelters"), counts.sheltered, shelters)
-    yield _build_figure("people.reached", _("Vulnerable people reached and safe"), counts.reached, calls)
     yield _build_figure(
-        "people.not_reached", _("Vulnerable people not reached or not yet safe"), counts.not_reached, calls
+        "people.sheltered", _("People in shelters"), counts.sheltered, shelters, other=counts.other_sheltered
     )
+    yield _build_figure("people.reached", _("Vulnerable people reached and safe"), counts.reached, calls)
+    label = _("Vulnerable people not reached or not yet safe")
+    yield _build_figure("people.not_reached", label, counts.not_reached, calls, other=counts.other_not_reached)
     if counts.maybe_sheltered:
         label = _("Of these, perhaps in a shelter (same name or phone number)")
         yield _build_figure("people.maybe_sheltered", label, counts.maybe_sheltered, calls)
-    yield _build_figure("people.unmet", _("Unmet needs (open requests)"), counts.unmet_needs, items)
-    if counts.unsorted_requests:
+    label = _("Unmet needs (open requests)")
+    yield _build_figure("people.unmet", label, counts.unmet_needs, items, other=counts.other_unmet_needs)
+    if counts.unsorted_requests or counts.other_unsorted_requests:
         label = _("Unsorted messages that may also be requests")
-        yield _build_figure("people.unsorted", label, counts.unsorted_requests, items)
+        yield _build_figure(
+            "people.unsorted", label, counts.unsorted_requests, items, other=counts.other_unsorted_requests
+        )
 
 
 def build_open_item_figures(room: Room) -> Iterator[Figure]:
     """Yield the figures on people still waiting, counted as on the dashboard."""
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
     page = f"{reverse('watch:open_items')}?situation={room.pk}"
-    # Tasks, log entries and alerts are responses to an emergency, so counting them would count that emergency twice.
-    asking = [group for kind, group in groups.items() if kind not in ("task", "log_entry", "alert")]
-    yield _build_figure(
-        "open.urgent",
-        _("Urgent reports and requests (one person may have several)"),
-        sum(group.urgent_count for group in asking),
-        page,
-    )
-    if count := sum(group.other_urgent_count for group in asking):
-        yield _build_figure("open.other_urgent", _("Of these emergencies, attached to another crisis"), count, page)
-    requests = room.signals.filter(queue.OPEN, reading=MessageCategory.REQUEST).count()
+    # Log entries and alerts are responses to an emergency, so counting them would count that emergency twice.
+    urgent = count_emergencies(group for kind, group in groups.items() if kind not in ("log_entry", "alert"))
+    label = _("Urgent reports and requests (one person may have several)")
+    yield _build_figure("open.urgent", label, urgent.own, page, other=urgent.other)
+    requests = count_open(room.situation, "signal", Q(reading=MessageCategory.REQUEST))
     signals = f"{reverse('watch:signals', args=[room.pk])}?reading={MessageCategory.REQUEST.value}"
-    yield _build_figure("open.request", _("Open signals that may ask for help (sorted or not)"), requests, signals)
+    label = _("Open signals that may ask for help (sorted or not)")
+    yield _build_figure("open.request", label, requests.own, signals, other=requests.other)
     for kind, label in (("welfare_call", _("Vulnerable people to reach")), ("need", _("Open mutual aid requests"))):
-        yield _build_figure(f"open.{kind}", label, groups[kind].count if kind in groups else 0, f"{page}&kind={kind}")
-    if "need" in groups and (count := groups["need"].other_count):
-        label = _("Of these requests, attached to another crisis")
-        yield _build_figure("open.other_need", label, count, f"{page}&kind=need")
+        count = groups[kind].scoped if kind in groups else ScopedCount()
+        yield _build_figure(f"open.{kind}", label, count.own, f"{page}&kind={kind}", other=count.other)
 
 
 def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
@@ -227,7 +230,8 @@ def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[
     )
     page = reverse("watch:report_tasks", args=[room.pk])
     done = urlencode({"show": "done", "since": since.isoformat()})
-    yield _build_figure("tasks.open", _("Tasks to do, or under way"), counts["open"], f"{page}?show=open")
+    other = count_open(room.situation, "task").other
+    yield _build_figure("tasks.open", _("Tasks to do, or under way"), counts["open"], f"{page}?show=open", other=other)
     yield _build_figure("tasks.late", _("Late tasks"), counts["late"], f"{page}?show=late")
     yield _build_figure(
         "tasks.unowned", _("Tasks not started, given only to a role"), counts["unowned"], f"{page}?show=unowned"

@@ -1,16 +1,17 @@
 """Count the people affected, for the top of a situation report. A count is None if nothing was recorded."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
-from uuid import uuid5
 
-from django.db.models import Count, Exists, OuterRef, Q, QuerySet, Sum
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.during.exchange.models import Callee, Need
 from boucle.during.watch.enums import MessageCategory
-from boucle.during.watch.models import Household, Room
-from boucle.during.watch.open_items.queries import list_open_items
+from boucle.during.watch.models import Household, Message, Room, Shelter
+from boucle.during.watch.open_items.queries import count_open, select_open
+from boucle.during.watch.open_items.scope import ScopedCount
 from boucle.during.watch.shelters import vulnerable
-from boucle.during.watch.shelters.queries import HAS_UNMET_NEEDS, build_message_id, select_shelters
+from boucle.during.watch.shelters.queries import build_note_id, select_shelters
 from boucle.during.watch.signals import queue
 
 IS_RUMOUR = Q(reading=MessageCategory.RUMOUR)
@@ -20,34 +21,54 @@ MAY_BE_REQUEST = Q(reading=MessageCategory.REQUEST) | (queue.URGENT & IS_RUMOUR 
 
 @dataclass(frozen=True)
 class PeopleCounts:
+    """The crisis's own counts, each followed by that of other crises where they can have one."""
+
     sheltered: int | None
+    other_sheltered: int
     reached: int | None
     not_reached: int | None
+    other_not_reached: int
     maybe_sheltered: int  # among those not reached
     unmet_needs: int | None  # requests, not people
+    other_unmet_needs: int
     unsorted_requests: int  # guessed by the classifier, so left out of `unmet_needs`
+    other_unsorted_requests: int
 
 
 def count_people(room: Room) -> PeopleCounts:
-    stays = Household.objects.filter(shelter__in=select_shelters(room))
-    totals = stays.aggregate(total=Count("pk"), present=Sum("size", filter=Q(left_at=None), default=0))
+    has_stays = Household.objects.filter(shelter__room=room).exists()
+    sheltered = count_sheltered(room, select_shelters(room))
     latest = list(select_latest_callees(room).select_related("contact"))
     waiting = [each for each in latest if not each.is_safe]
-    unmet, unsorted = _count_requests(room, stays)
+    called_here = Q(contact__in=Callee.objects.filter(campaign__situation=room.pk).values("contact"))
+    unmet, unsorted = _count_requests(room)
     is_known = (
-        unmet
-        or totals["total"]
+        unmet.own
+        or unmet.other
+        or has_stays
         or room.signals.filter(IS_REQUEST).exists()
         or Need.objects.filter(contribution__situation=room.pk).exists()
     )
     return PeopleCounts(
-        sheltered=totals["present"] if totals["total"] else None,
+        sheltered=sheltered.own if has_stays else None,
+        other_sheltered=sheltered.other,
         reached=len(latest) - len(waiting) if latest else None,
         not_reached=len(waiting) if latest else None,
+        other_not_reached=count_open(room.situation, "welfare_call", ~called_here).other,
         maybe_sheltered=len(vulnerable.find_current_stays(waiting, room.situation.territory)) if waiting else 0,
-        unmet_needs=unmet if is_known else None,
-        unsorted_requests=unsorted,
+        unmet_needs=unmet.own if is_known else None,
+        other_unmet_needs=unmet.other,
+        unsorted_requests=unsorted.own,
+        other_unsorted_requests=unsorted.other,
     )
+
+
+def count_sheltered(room: Room, shelters: Iterable[Shelter]) -> ScopedCount:
+    counts = (
+        ScopedCount(own=each.occupancy) if each.room_id == room.pk else ScopedCount(other=each.occupancy)
+        for each in shelters
+    )
+    return sum(counts, ScopedCount())
 
 
 def select_latest_callees(room: Room) -> QuerySet[Callee]:
@@ -56,12 +77,14 @@ def select_latest_callees(room: Room) -> QuerySet[Callee]:
     return callees.exclude(Exists(callees.filter(contact=OuterRef("contact"), campaign__gt=OuterRef("campaign"))))
 
 
-def _count_requests(room: Room, stays: QuerySet[Household]) -> tuple[int, int]:
-    """Return the number of unmet needs, and of signals that may be requests but that nobody has sorted."""
-    needs = sum(group.count for group in list_open_items(situation=room.situation, kind="need", limit=0))
-    notes = list(stays.filter(HAS_UNMET_NEEDS).values_list("form_key", "needs"))
+def _count_requests(room: Room) -> tuple[ScopedCount, ScopedCount]:
+    """Count the unmet needs, and the signals that may be requests but that nobody has sorted."""
+    situation = room.situation
     # An alarming note is also a signal, which must not count a second time.
-    repeated = room.messages.filter(external_id__in=[build_message_id(uuid5(key, note)) for key, note in notes])
-    signals = room.signals.filter(queue.OPEN).exclude(pk__in=repeated.values("signal"))
-    unsorted = signals.filter(MAY_BE_REQUEST).exclude(IS_REQUEST)
-    return needs + len(notes) + signals.filter(IS_REQUEST).count(), unsorted.count()
+    notes = [build_note_id(household) for household in select_open(situation, "shelter_need")]
+    is_new = ~Q(pk__in=Message.objects.filter(external_id__in=notes).values("signal"))
+    unmet = count_open(situation, "need") + count_open(situation, "shelter_need")
+    return (
+        unmet + count_open(situation, "signal", is_new, IS_REQUEST),
+        count_open(situation, "signal", is_new, MAY_BE_REQUEST, ~IS_REQUEST),
+    )

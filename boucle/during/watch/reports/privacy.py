@@ -5,13 +5,15 @@ from collections.abc import Iterable, Iterator
 
 from django.db.models import Q
 
-from boucle.during.exchange.models import Callee, Need
+from boucle.during.exchange.models import Callee, Need, RegisteredPerson
 from boucle.during.watch.enums import Channel, Direction, MessageCategory, Origin, Urgency
 from boucle.during.watch.models import Household, LogEntry, Room, Signal
 from boucle.during.watch.reports.sections import CITATION
+from boucle.during.watch.shelters.queries import build_name_key, select_real_shelters
 from boucle.during.watch.verification.notices import personal_data
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.territories.queries import match_within
 
 RUN_LENGTH = 7  # words; shorter runs, such as "de la cellule de crise", are shared by chance
 MIN_TEXT_LENGTH = 4  # words; a shorter text that is repeated whole proves nothing
@@ -30,6 +32,20 @@ Words = tuple[str, ...]
 def find_private_details(text: str) -> list[str]:
     """Return the names, addresses, contact details, door codes and illnesses that the text seems to hold."""
     return [*personal_data.find_personal_data(text), *dict.fromkeys(PRIVATE_DETAILS.findall(fold(text)))]
+
+
+def find_listed_names(room: Room, text: str) -> list[str]:
+    """Return the words of the text that are a name in the register of vulnerable people or in a shelter's register."""
+    territory = room.situation.territory
+    registered = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
+    stays = Household.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
+    names = [*registered.values_list("contact__name", flat=True), *stays.values_list("name", flat=True)]
+    keys = {build_name_key(name) for name in names if name}
+    words = re.findall(r"\w+", text)
+    lengths = sorted({len(key.split()) for key in keys})
+    runs = (" ".join(words[start : start + length]) for length in lengths for start in range(len(words) - length + 1))
+    # A one-word name, such as Petit, is often a common word too.
+    return list(dict.fromkeys(run for run in runs if build_name_key(run) in keys and (" " in run or run[0].isupper())))
 
 
 def is_publication(entry: LogEntry) -> bool:

@@ -19,6 +19,7 @@ from boucle.during.watch.verification.notices import contradictions
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.during.watch.zones import follow_up
 from boucle.during.watch.zones.impact import Impact
+from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
@@ -101,6 +102,7 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         "country": ctx.room.situation.territory.country,
         "denials": {} if alert.sent_at else contradictions.list_denials(alert),
         "seen": alert.written_at.isoformat(),
+        "can_edit_instructions": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
     }
     if alert.sent_at is None:
         context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)

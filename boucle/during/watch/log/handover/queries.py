@@ -63,7 +63,7 @@ class Handover:
             (ticks, ngettext("%(count)s line to tick", "%(count)s lines to tick", ticks)),
         ]
         entries = [(count, label % {"count": count}) for count, label in counts if count]
-        return entries + [(group.count, f"{group.label.lower()} ({group.count})") for group in self.groups]
+        return entries + [(group.count, f"{group.label.lower()} ({group.scoped})") for group in self.groups]
 
     @property
     def summary(self) -> str:

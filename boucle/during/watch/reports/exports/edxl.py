@@ -19,6 +19,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import queries
 from boucle.during.watch.enums import CapCertainty, CapStatus
 from boucle.during.watch.models import SituationReport
+from boucle.during.watch.open_items.scope import format_other
 from boucle.during.watch.reports import figures, sections
 from boucle.during.watch.reports import queries as reports_queries
 from boucle.during.watch.reports.actions import emails
@@ -133,6 +134,7 @@ def _serialize_figures(report: SituationReport) -> list[dict[str, Any]]:
             "name": row.figure.name,
             "label": row.full_label,
             "value": row.figure.value,
+            "other_crises": row.figure.other,
             "unit": figures.pick_translation(row.figure.unit),
             "difference": row.difference,
             "address": f"{settings.ORIGIN}{row.figure.address}",
@@ -222,6 +224,7 @@ def _format_plain_text(data: SitRep) -> str:
 
 
 def _format_figure(figure: dict[str, Any]) -> str:
+    other = format_other(figure["other_crises"])
     if figure["value"] is None:
-        return f"{figure['label']} : {pgettext('figure', 'not known')}"
-    return f"{figure['label']} : {figures.format_number(figure['value'])} {figure['unit']}"
+        return f"{figure['label']} : {pgettext('figure', 'not known')}" + other
+    return f"{figure['label']} : {figures.format_number(figure['value'])} {figure['unit']}".rstrip() + other
