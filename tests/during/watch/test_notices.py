@@ -155,3 +155,8 @@ def test_an_address_loses_its_house_number() -> None:
         "École, place du Marché",
         "rue du 8 Mai 1945",
     ]
+
+
+def test_a_water_level_after_a_street_is_not_a_house_number():
+    assert personal_data.find_personal_data("La Laïta déborde quai Brizeux, 4,10 m.") == []
+    assert personal_data.find_personal_data("Il habite quai Brizeux, 4, au fond.") == ["quai Brizeux, 4"]

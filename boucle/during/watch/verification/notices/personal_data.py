@@ -13,6 +13,7 @@ NUMBER_BEFORE_STREET = re.compile(
 # `rue des Lilas 12`, as Belgium writes it; not `rue du 11 Novembre`, nor `rue des Lilas, 18 h`.
 NUMBER_AFTER_STREET = re.compile(
     rf"(?<=\s)(?P<street>{STREET}\s+[^\d\n.;:]{{3,60}}?)\s?,?\s(?P<house>(?!(?:19|20)\d\d\b){HOUSE_NUMBER})"
+    r"(?![,.]\d+\s?(?:m|cm|km|mètres?)\b)"  # a measure: `quai Brizeux, 4,10 m`
     r"(?=\s*(?:$|[,.;)\n]|\d{4}\s|à\s+[A-ZÉ]))",
     re.IGNORECASE,
 )
