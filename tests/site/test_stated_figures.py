@@ -48,7 +48,10 @@ STATED: dict[str, tuple[Any, Any]] = {
     ),
     "They do not know your address. If you accept, each of you gets the other’s by mail; otherwise nobody is told"
     " anything. To answer, open this page within a month:": (30 * DAY, requests.REQUEST_LIFETIME),
-    "They receive a link by mail. It works once, for seven days.": (7, accounts_actions.INVITATION_DAYS),
+    "They get a link that works once, for seven days. If the site cannot email it, you pass it on yourself.": (
+        7,
+        accounts_actions.INVITATION_DAYS,
+    ),
     "To accept, follow this link. It works once, for seven days:": (7, accounts_actions.INVITATION_DAYS),
     "Words that five people or more looked for in a fortnight, without any fiche to show. Nobody is followed: rare"
     " words are not kept, and no search is tied to anybody.": (

@@ -75,10 +75,9 @@ def debrief(page: Page, row: Activation) -> None:
     page.get_by_label("Que devait-il se passer ?").fill("La citerne part avant 17 h.")
     page.get_by_label("Que s’est-il passé ?").fill("Elle est partie à 16 h 50.")
     page.get_by_label("Et maintenant ?").fill("Essayer le groupe chaque mois.")
-    page.get_by_label("Visible du public").check()
     page.get_by_role("button", name="Enregistrer le débriefing").click()
     expect(page.get_by_role("button", name="En faire un enseignement")).to_be_visible()
-    expect(page.locator(".counts")).to_contain_text("2 / 4")
+    expect(page.locator(".counts dd").first).to_have_text("2")
 
 
 def phone(browser: Browser, live_server: LiveServer, user: User, *, scripts: bool) -> Iterator[Page]:

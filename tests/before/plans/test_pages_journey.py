@@ -52,8 +52,8 @@ def annotate_and_follow(page: Page, section: Section) -> None:
     notes_actions.answer_note(note=note, user=keeper, fate=NoteFate.ANSWERED, words="Une citerne y va.")
     page.goto(followed)
     expect(page.get_by_text("Une citerne y va.")).to_be_visible()
-    page.get_by_role("link", name="La retirer").click()
-    page.get_by_role("button", name="La retirer").click()
+    page.get_by_role("link", name="Retirer", exact=True).click()
+    page.get_by_role("button", name="Retirer", exact=True).click()
     expect(page.get_by_text("plus personne ne voit votre note")).to_be_visible()
 
 

@@ -107,9 +107,7 @@ def test_a_source_is_paused_resumed_and_removed(crew: Crew) -> None:
 def test_source_errors_are_displayed_as_messages(crew: Crew) -> None:
     source = sources.watch(crew.room.situation.territory, "https://example.org/flux")
     Source.objects.filter(pk=source.pk).update(trouble="503", failures=1)
-    assert (
-        "Le serveur signale une erreur interne (503)." in enter(crew).get(watch_url(crew, "sources")).content.decode()
-    )
+    assert "Le serveur a répondu par l’erreur 503." in enter(crew).get(watch_url(crew, "sources")).content.decode()
 
 
 def test_who_sees_the_territory_reads_the_page_and_who_decides_there_changes_it(crew: Crew) -> None:
