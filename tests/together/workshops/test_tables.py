@@ -177,6 +177,9 @@ def test_two_people_who_start_one_project_sheet_lose_nothing(client: Client) -> 
     (sheet,) = workshops.result(made, 3).projects
     assert (sheet.card.text, sheet.carrier, str(sheet.due_on)) == ("Des bidons", "Syndics", "2027-03-31")
     assert sheet.lines == [("Spécifique", "Vingt litres\nPar palier")] and not Task.objects.exists()
+    join(made, "C").post(f"/w/{made.code}/project/{origin}/?step=3", {"title": "L’eau", **seen, "due_on": "2027-06-06"})
+    (sheet,) = workshops.result(made, 3).projects
+    assert str(sheet.due_on) == "2027-06-06" and "31 mars 2027" in sheet.lines[-1][1]
 
 
 @pytest.mark.parametrize(

@@ -224,7 +224,10 @@ def _format_quote(quote: Quote) -> str:
 
 def _build_vote(result: StepResult) -> Iterator[Block]:
     count, step = result.count, result.step
-    facts = [ngettext("%(number)d online voter", "%(number)d online voters", count.voters) % {"number": count.voters}]
+    voters = ngettext("%(number)d online voter", "%(number)d online voters", count.voters)
+    if step.way in (StepType.CONSENT, StepType.PLANE):  # their paper ballots are entered one by one
+        voters = ngettext("%(number)d voter, online or on paper", "%(number)d voters, online or on paper", count.voters)
+    facts = [voters % {"number": count.voters}]
     if step.way == StepType.DOTS:
         facts.append(ngettext("%(number)d dot each", "%(number)d dots each", step.dots) % {"number": step.dots})
     if count.paper:

@@ -55,7 +55,12 @@ def _get_or_create_voter(workshop: Workshop, nickname: str) -> Participant:
     for person in workshop.participants.all():
         if text.fold(person.nickname) == wanted:
             if not person.is_on_paper:
-                raise NotAllowedError(_("This nickname belongs to somebody who takes part online."))
+                raise NotAllowedError(
+                    _(
+                        "This nickname belongs to somebody who takes part online. If they did not vote, use your "
+                        "browser’s Back button to get your entries back, and add “paper” to the nickname."
+                    )
+                )
             return person
     return Participant.objects.create(
         workshop=workshop,

@@ -7,6 +7,8 @@ from uuid import UUID
 
 from django.db import transaction
 from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -76,14 +78,18 @@ def _save_sheet(step: Step, edit: SheetEdit, author: Participant | None) -> Card
     if card is None:
         about = edit.card or (step.table.topic if step.table else None)
         card = cards.insert_card(step, edit.fields["title"], cards.Place(about=about), author, edit.form_key)
-    fields = projects.get_fields(card)
+    fields, replaced = projects.get_fields(card), ""
     for name, value in edit.fields.items():
         current, edited = fields.get(name, ""), text.clean(value)
         seen = text.clean(edit.seen.get(name, current))
         if name == "due_on":
             fields[name] = current if edited == seen else edited
+            replaced = current if current not in (seen, fields[name]) else ""
         else:
             fields[name] = merge.merge_text(seen, current, edited, " / " if name in ("title", "carrier") else "\n")
+    if replaced:  # somebody else's date, saved meanwhile: the field holds one, so the other is kept as text
+        note = _("Other deadline proposed: %(day)s.") % {"day": date_format(datetime.fromisoformat(replaced), "j F Y")}
+        fields["timed"] = f"{fields.get('timed', '')}\n{note}".strip()
     card.text = cards.clean_card_text(fields.pop("title"))
     card.project = {name: value for name, value in fields.items() if value}
     card.save(update_fields=["text", "project"])
