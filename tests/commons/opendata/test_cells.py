@@ -4,6 +4,7 @@ from datetime import date
 
 from boucle.during.initiatives.models import Initiative
 from boucle.during.initiatives.queries import hours
+from boucle.foundation.files.cells import numbers
 from boucle.foundation.territories.models import Territory
 from tests.commons.opendata.test_import import list_row_messages, read, run_import
 
@@ -58,3 +59,8 @@ def test_a_row_whose_phone_is_not_a_number_is_imported_with_a_note(bron: Territo
 def test_two_telephones_stay_two_and_get_their_zero_back(bron: Territory) -> None:
     fiches, _text = import_cells(bron, ";;04 74 00 00 01 / 06 00 00 00 01", ";;474000001")
     assert [fiche.public_phone for fiche in fiches] == ["04 74 00 00 01, 06 00 00 00 01", "04 74 00 00 01"]
+
+
+def test_a_fractional_quantity_is_not_rounded() -> None:
+    assert numbers.parse_quantity("2,5 t").is_unclear
+    assert numbers.parse_quantity("2,0").value == 2

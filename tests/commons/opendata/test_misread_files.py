@@ -212,3 +212,16 @@ def test_hidden_and_struck_rows_wait_for_a_referent(load):
     lines = [["Nom", "Thème", "Commune"], *([name, "manger", "Gex"] for name in ("Soupe", "Pain", "Thé", "Riz"))]
     load("liste.xlsx", mark_xlsx(write_xlsx({"Fiches": lines}), hidden=[3], struck=4, commented=5))
     assert stored("state") == ["published", "proposed", "proposed", "published"]
+
+
+def test_columns_called_personal_are_never_public(load):
+    header = "Structure;Thème;Commune;Tél perso;E-mail personnel;Adresse personnelle"
+    load("liste.csv", f"{header}\nRelais;manger;Gex;05 65 99 23 01;anne@zamit.example;3 impasse Intime\n")
+    assert stored("address", "initiative__public_phone", "initiative__public_email") == [("", "", "")]
+
+
+def test_one_shared_title_at_another_address_does_not_make_the_same_list(load):
+    header = "Nom;Activité;Commune;Adresse\n"
+    load("Classeur1.csv", f"{header}Point d’eau;eau;Gex;1 rue du Nord\nDouches;eau;Gex;2 rue Haute\n")
+    again = load("Classeur1.csv", f"{header}Point d’eau;eau;Gex;90 route du Sud\nGymnase;eau;Gex;3 rue Basse\n")
+    assert again.counts == {"taken": 2}

@@ -106,6 +106,7 @@ GENERIC_NOUNS = frozenset(
 PERSON_WORDS = frozenset(
     "adherent animateur animatrice benevole contact contacter coordinateur coordinatrice directeur directrice gerant"
     " gerante interlocuteur interlocutrice personne president presidente prive privee referent referente representant"
+    " perso personnel personnelle personnels personnelles personal private"
     " responsable secretaire tresorier tresoriere".split()
 )
 PHONE_WORDS = frozenset("gsm mobile num numero phone portable tel telephone".split())
@@ -148,7 +149,8 @@ NEGATION = re.compile(
 )
 STATUS_HEADER = re.compile(r"\b(statut|status|etat|situation|actif)\b")
 CLOSED_STATUS = re.compile(
-    r"\b(fermee?|annulee?|supprimee?|terminee?|suspendue?|inactif|closed|cancelled|n existe plus)\b"
+    r"\b(fermee?|annulee?|supprimee?|terminee?|suspendue?|inactif|closed|cancelled|n existe plus"
+    r"|hors service|pas encore ouverte?|en panne)\b"
 )
 
 # Theme slug → words that files use for it.

@@ -14,6 +14,7 @@ from boucle.foundation.territories.engine import names
 
 SAMPLE_ROWS = 500  # rows compared to recognise a list
 MAX_EARLIER_RUNS = 50
+MIN_DESCRIPTION_WORDS = 5
 
 
 def guess_source(run: ImportRun, name: str, drafts: Collection[Draft]) -> str:
@@ -58,5 +59,8 @@ def _may_be_same(draft: Draft, commune: str, address: str, description: str) -> 
         or draft.commune.isdecimal()
         or set(names.fold(commune).split()) <= set(names.fold(draft.commune).split())
     )
+    # A short or generated description, such as “Eau potable”, fits many places.
+    is_specific = len(description.split()) >= MIN_DESCRIPTION_WORDS and "text_made" not in draft.fixes
+    is_same_text = is_specific and description == draft.data["text"]
     own_address = text.fold(draft.data.get("address", ""))
-    return is_same_commune and (own_address in text.fold(address) or not address or description == draft.data["text"])
+    return is_same_commune and (own_address in text.fold(address) or not address or is_same_text)

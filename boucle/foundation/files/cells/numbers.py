@@ -73,7 +73,7 @@ def parse_number(cell: str, decimal_separator: str = "", *, is_whole: bool = Fal
     )
     plain = "".join("." if each == sign else "" if each in ".," else each for each in number)
     value = float(plain)
-    if not math.isfinite(value):
+    if not math.isfinite(value) or (is_whole and not value.is_integer()):  # rounding "2,5 t" would misstate it
         return ParsedCell(is_unclear=True)
     if not is_certain:
         note = THOUSANDS_NOTE if is_whole else DECIMALS_NOTE
