@@ -18,3 +18,7 @@ class Outcome(models.TextChoices):
     REVISED = "revised", _("changed since: corrected")
     KNOWN = "known", _("already there")
     SKIPPED = "aside", _("set aside")
+
+
+OPEN_LICENCE = "etalab-2.0"  # SPDX
+LICENCE_URL = "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"

@@ -7,11 +7,10 @@ from typing import Any, NamedTuple
 
 import shapely
 
+from boucle.commons.opendata.enums import OPEN_LICENCE
 from boucle.foundation.core.tiles import Box
 from boucle.foundation.territories.models import Territory
 
-OPEN_LICENCE = "etalab-2.0"  # SPDX
-LICENCE_URL = "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"
 BATCH_SIZE = 500
 
 Period = tuple[datetime | None, datetime | None]  # None: no limit on that side

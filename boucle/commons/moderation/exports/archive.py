@@ -7,6 +7,7 @@ from typing import Any
 import orjson
 from django.db.models import QuerySet
 
+from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.commons.opendata.exports import columns, geojson
 from boucle.foundation.core import csv_writer
 from boucle.foundation.situations.models import ArchiveRow
@@ -33,7 +34,7 @@ def _stream_csv(contents: Iterable[dict[str, Any]]) -> Iterator[bytes]:
 
 def _stream_json(head: dict[str, str], key: str, items: Iterable[dict[str, Any]]) -> Iterator[bytes]:
     """Stream one JSON object: `head`, the licence, then `items` as a list under `key`."""
-    head = {**head, "licence": geojson.LICENCE_URL, "attribution": geojson.get_attribution()}
+    head = {**head, "licence": LICENCE_URL, "attribution": geojson.get_attribution()}
     yield orjson.dumps({**head, key: []}).removesuffix(b"]}")
     for index, item in enumerate(items):
         yield (b"," if index else b"") + orjson.dumps(item)

@@ -14,7 +14,7 @@ from django.utils.translation import gettext_noop
 from boucle.commons.opendata import rules
 from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.engine import column_content, drafts, mapping, privacy, synonyms
-from boucle.commons.opendata.enums import Stage
+from boucle.commons.opendata.enums import OPEN_LICENCE, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports, sources
 from boucle.foundation import files
@@ -26,7 +26,6 @@ from boucle.foundation.territories.models import Territory
 BATCH_SIZE = 500
 MAX_ROWS = 200_000
 STALE_RUN_AGE = timedelta(days=7)  # an abandoned run's cells may hold personal data
-OPEN_LICENCE = "etalab-2.0"
 LICENCES = {"odbl": "ODbL-1.0", "cc0": "CC0-1.0", "cc by": "CC-BY-4.0", "cc-by": "CC-BY-4.0"}
 MAX_CELL_LENGTH = 10_000
 MAX_NOTES = 60

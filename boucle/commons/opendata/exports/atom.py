@@ -8,11 +8,12 @@ from xml.etree import ElementTree as Xml
 
 from django.utils.translation import gettext as _
 
+from boucle.commons.opendata.enums import OPEN_LICENCE
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries.records import Record
 
 MAX_ENTRIES = 50
-OPEN_LICENCE, UNKNOWN_LICENCE = "etalab-2.0", "NOASSERTION"  # SPDX
+UNKNOWN_LICENCE = "NOASSERTION"  # SPDX
 ATOM_NS = "http://www.w3.org/2005/Atom"
 GEORSS_NS = "http://www.georss.org/georss"
 XML_LANG = "{http://www.w3.org/XML/1998/namespace}lang"

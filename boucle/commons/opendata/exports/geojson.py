@@ -6,11 +6,11 @@ from typing import Any
 import orjson
 from django.utils.translation import gettext as _
 
+from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries.records import Record
 
 FEATURES_PER_CHUNK = 100  # about 64 kB
-LICENCE_URL = "https://www.etalab.gouv.fr/licence-ouverte-open-licence/"
 ORJSON_OPTIONS = orjson.OPT_UTC_Z | orjson.OPT_OMIT_MICROSECONDS
 
 

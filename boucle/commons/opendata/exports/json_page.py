@@ -6,6 +6,7 @@ from urllib.parse import urlencode
 import orjson
 from django.http import HttpRequest
 
+from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.commons.opendata.exports import columns, geojson
 from boucle.commons.opendata.queries import records
 from boucle.commons.search.global_search import results
@@ -30,7 +31,7 @@ def serialize_page(request: HttpRequest, search_filter: BaseFilter) -> dict[str,
         "items": [columns.serialize_record(record) for record in records.list_page_records(page)],
         "next": _build_page_url(request, page.next),
         "previous": _build_page_url(request, page.previous),
-        "licence": geojson.LICENCE_URL,
+        "licence": LICENCE_URL,
         "attribution": geojson.get_attribution(),
     }
 

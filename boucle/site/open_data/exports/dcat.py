@@ -13,8 +13,9 @@ from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 from rdflib import DCAT, DCTERMS, FOAF, RDF, SKOS, BNode, Graph, Literal, Namespace, URIRef
 
+from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.foundation.territories.models import Territory
-from boucle.site.open_data.engine import LICENCE_URL, Dataset, Summary
+from boucle.site.open_data.engine import Dataset, Summary
 from boucle.site.open_data.exports import files
 from boucle.site.open_data.queries import datasets
 from boucle.site.open_data.queries.shared import build_url

@@ -6,10 +6,11 @@ from typing import Any
 
 from django.utils import timezone
 
+from boucle.commons.opendata.enums import OPEN_LICENCE
 from boucle.during.initiatives.enums import Side
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
-from boucle.site.open_data.engine import OPEN_LICENCE, Selection
+from boucle.site.open_data.engine import Selection
 from boucle.site.open_data.queries import contributions
 
 MIN_NAME_LENGTH, MAX_NAME_LENGTH, MIN_DESCRIPTION_LENGTH = 3, 150, 5

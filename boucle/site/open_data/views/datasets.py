@@ -16,10 +16,11 @@ from django.shortcuts import render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from boucle.commons.opendata.enums import LICENCE_URL
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations.views import layout
-from boucle.site.open_data.engine import LICENCE_URL, Selection
+from boucle.site.open_data.engine import Selection
 from boucle.site.open_data.exports import files, inclusion
 from boucle.site.open_data.queries import datasets
 from boucle.site.open_data.queries.shared import build_url
