@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from boucle.commons.moderation.actions import decide
 from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.queries import imports
 from boucle.during.initiatives.enums import decode_audiences
@@ -226,3 +227,38 @@ def test_one_shared_title_at_another_address_does_not_make_the_same_list(load):
     load("Classeur1.csv", f"{header}Point d’eau;eau;Gex;1 rue du Nord\nDouches;eau;Gex;2 rue Haute\n")
     again = load("Classeur1.csv", f"{header}Point d’eau;eau;Gex;90 route du Sud\nGymnase;eau;Gex;3 rue Basse\n")
     assert again.counts == {"taken": 2}
+
+
+def test_what_the_file_keeps_back_is_not_published(load):
+    rows = """Nom;Thème;Commune;Commentaire;Ne pas publier;Actif ?;Ouvert le dimanche
+Épicerie du pont;Manger;Oyonnax;clé sous le pot;;oui;non
+Repas du jeudi;Manger;Oyonnax;;x;oui;
+Soupe du soir;Manger;Oyonnax;;non;non;
+Pain du matin;Manger;Oyonnax;ne souhaite pas être publié;;;
+"""
+    run = load("liste.csv", rows.encode())
+    fiche = Contribution.objects.get()
+    assert fiche.title == "Épicerie du pont" and "pot" not in fiche.text
+    assert run.report.count("Ligne non importée") == 3
+
+
+def test_a_second_header_may_swap_the_columns(load):
+    rows = "Nom;Thème;Commune\nÉpicerie du pont;Manger;Oyonnax\nCOMMUNE;THÈME;NOM\nNantua;Manger;Repas du jeudi\n"
+    load("liste.csv", rows.encode())
+    found = Contribution.objects.order_by("pk").values_list("title", "territory__name")
+    assert list(found) == [("Épicerie du pont", "Oyonnax"), ("Repas du jeudi", "Nantua")]
+
+
+def test_a_corrected_list_says_what_changes_and_what_is_missing(load):
+    head = "Nom;Thème;Commune;Téléphone\nSoupe du soir;Manger;Nantua;\nÉpicerie du pont;Manger;Oyonnax;04 74 00 00 0"
+    load("liste.csv", f"{head}1\nRepas du jeudi;Manger;Nantua;\n".encode())
+    report = load("liste.csv", f"{head}2\n".encode()).report
+    assert "Modifié\u00a0: Téléphone" in report
+    assert "laissées en ligne\u00a0: Repas du jeudi." in report
+
+
+def test_personal_details_are_not_published_in_bulk(load):
+    run = load("liste.csv", "Nom;Thème;Commune;Description\nSoupe;Manger;Nantua;Appeler 06 12 34 56 78\n".encode())
+    [outcome] = decide.decide_many(contributions=Contribution.objects.all(), seen=[None], verb="publish", user=run.user)
+    assert "données personnelles" in outcome.error
+    assert Contribution.objects.get().state == "proposed"

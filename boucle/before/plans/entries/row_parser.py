@@ -1,5 +1,6 @@
 """Convert imported cells into entry form data, with notes on how they were interpreted."""
 
+import re
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -19,6 +20,7 @@ from boucle.foundation.files.cells.result import ParsedCell
 COUNT_FIELDS = frozenset({"quantity", "people", "minutes", "seats", "beds", "rank"})
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
 ALWAYS_ON_CALL = frozenset({"oui", "x", "yes", "toujours", "permanente", "24h/24", "24/7", "h24"})
+AMOUNT_WITH_UNIT = re.compile(r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}")
 REMARK_SEPARATOR, MAX_NAME_LENGTH = " · ", 160
 TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKES, Content.MEANS: keywords.MEANS}
 
@@ -73,6 +75,7 @@ class RowParser:
             cell = text.clean_line("; ".join(raw.splitlines()) if name == "on_call" else raw)
             if name and cell:
                 parsed.data[name] = self.parse_cell(column, name, cell, parsed.notes)
+        _move_quantity_to_remark(parsed.data)
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
         parsed.deputy = " ".join(parsed.data.pop(name, "") for name in ("deputy_name", "deputy_phone")).strip()
         _normalize_contact(parsed.data)
@@ -118,6 +121,12 @@ def _format_parsed_number(
     if parsed.note:
         notes.append(files_queries.format_cell_note(parsed))
     return cell if parsed.is_unclear else "" if parsed.value is None else formatter(parsed.value)
+
+
+def _move_quantity_to_remark(data: dict[str, Any]) -> None:
+    """Keep an amount that is not a count, such as “2,5 t”, as written after the name."""
+    if AMOUNT_WITH_UNIT.fullmatch(data.get("quantity", "")):
+        data["remark"] = ", ".join(filter(None, [data.pop("quantity"), data.get("remark")]))
 
 
 def _append_remark(parsed: ParsedRow) -> None:

@@ -4,6 +4,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from django.utils.translation import gettext as _
+
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
@@ -61,6 +64,8 @@ def _try_decide(contribution: Contribution, *, verb: str, user: User, seen: int 
     try:
         if verb == HOLD:
             return Outcome(lifecycle_actions.claim(contribution=contribution, user=user))
+        if verb == Verb.PUBLISH and imports.awaits_privacy_review(contribution):
+            return Outcome(contribution, _("It may show personal details: open it and read it before publishing."))
         return Outcome(decide_item(contribution=contribution, verb=verb, user=user, seen=seen, reason=reason))
     except (rules.ForbiddenError, rules.NotAllowedError) as error:
         return Outcome(contribution, str(error))

@@ -7,6 +7,7 @@ from typing import Any
 from django.db.models import Q
 
 from boucle.commons.moderation.queries import changes as moderation_changes
+from boucle.commons.opendata.queries import imports
 from boucle.commons.search.fulltext import similarity
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
@@ -47,6 +48,10 @@ class Item:
     may: frozenset[Verb]
     contacts: tuple[str, ...]  # which of "name", "email", "phone" exist; never their values
     panels: tuple[registry.Panel, ...]
+
+    @property
+    def awaits_privacy_review(self) -> bool:
+        return imports.awaits_privacy_review(self.row)
 
     @property
     def seen(self) -> int:

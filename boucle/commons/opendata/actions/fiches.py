@@ -15,6 +15,7 @@ from boucle.commons.opendata.actions.matching import FicheMatcher
 from boucle.commons.opendata.engine.drafts import Draft
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -23,6 +24,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 
 Content = dict[str, Any]
+FORM_NAMES = {"phone": "public_phone", "email": "public_email", "website": "public_url", "territory": "commune"}
 
 
 @dataclass(frozen=True)
@@ -53,7 +55,8 @@ class FicheWriter:
             created = None if self.is_dry_run else self._create(draft, content, place, publishes=publishes)
             result = RowResult(Outcome.IMPORTED, "", content["title"], created)
         row.digest = "" if self.is_dry_run or result.outcome == Outcome.SKIPPED else digest
-        return replace(result, message=notes) if result.outcome in (Outcome.IMPORTED, Outcome.REVISED) else result
+        is_saved = result.outcome in (Outcome.IMPORTED, Outcome.REVISED)
+        return replace(result, message=f"{result.message} {notes}".strip()) if is_saved else result
 
     def flush(self) -> None:
         lifecycle_actions.propose_many(proposals=self.pending, publisher=self.by)
@@ -95,6 +98,7 @@ class FicheWriter:
         if self.run.user is None:
             message = _("Changed since the last import: only a coordinator corrects it.")
             return RowResult(Outcome.SKIPPED, message, title, fiche)
+        message = self._describe_changes(fiche, content)
         if not self.is_dry_run:
             by = lifecycle_rules.Principal(user=self.run.user)
             fiche = lifecycle_actions.revise(contribution=fiche, content=content, by=by)
@@ -102,7 +106,14 @@ class FicheWriter:
                 Contribution.objects.filter(pk=fiche.pk).update(source_key=self.matcher.choose_key(draft))
             if publishes:
                 fiche = lifecycle_actions.publish(contribution=fiche, by=by)
-        return RowResult(Outcome.REVISED, "", title, fiche)
+        return RowResult(Outcome.REVISED, message, title, fiche)
+
+    def _describe_changes(self, fiche: Contribution, content: Content) -> str:
+        latest = max(fiche.revisions.all(), key=lambda revision: revision.number).content
+        labels = imports.get_column_targets(self.run.kind)
+        changed = [name for name, value in content.items() if (latest.get(name) or None) != (value or None)]
+        names = [str(labels[each]) for name in changed if (each := FORM_NAMES.get(name, name)) in labels]
+        return _("Changed: %(fields)s.") % {"fields": ", ".join(names)} if names else ""
 
 
 def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:

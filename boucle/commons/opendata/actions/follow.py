@@ -18,11 +18,10 @@ from boucle.commons.opendata.actions import runs
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import FollowedFile, ImportRun
 from boucle.commons.opendata.queries import followed as followed_queries
+from boucle.commons.opendata.queries import imports
 from boucle.foundation.core import background, clock, http_client, http_errors
-from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import actions as territories_actions
-from boucle.foundation.territories import queries as territories_queries
 
 MAX_BYTES, TIMEOUT_SECONDS = 50 * 1024 * 1024, 60
 THREAD_NAME = "followed files"
@@ -124,10 +123,8 @@ def record_import(*, run: ImportRun) -> None:
     """After a followed file's import, flag the fiches whose row has left it, and make their review due."""
     if run.followed is None:
         return
-    followed, matched = run.followed, run.rows.exclude(contribution=None).values("contribution")
-    fiches = Contribution.objects.filter(source=run.source, origin=Origin.IMPORT, state=State.PUBLISHED)
-    fiches = fiches.filter(territories_queries.match_within([run.territory_id], "territory"))
-    gone = fiches.exclude(pk__in=matched) if followed.last_run_id else fiches.none()
+    followed = run.followed
+    gone = imports.select_missing_fiches(run) if followed.last_run_id else Contribution.objects.none()
     gone.exclude(pk__in=followed.vanished.values("pk")).update(review_on=clock.today())
     followed.vanished.set(gone.values_list("pk", flat=True))
     followed.last_run = run

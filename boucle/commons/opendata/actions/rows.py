@@ -42,6 +42,7 @@ class RowImporter:
         readable = (row for row in rows if row.problem in ImportRow.READABLE)
         self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in readable}
         self.status_columns = cells.list_status_columns(run.columns)
+        self.flag_columns = cells.list_flag_columns(run.columns)
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
         self.first: dict[str, ImportRow] = {}
@@ -62,10 +63,7 @@ class RowImporter:
                 draft.data["title"],
                 first.contribution,
             )
-        if status := cells.find_closed_status(row.cells, self.status_columns):
-            message = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
-            return RowResult(Outcome.SKIPPED, message % {"status": status[:60]}, draft.data["title"])
-        if error := self.communes.resolve(draft.postal_code, draft.commune).error:
+        if error := self._find_exclusion(row) or self.communes.resolve(draft.postal_code, draft.commune).error:
             return RowResult(Outcome.SKIPPED, error, draft.data["title"])
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.readings)]
         data = self.build_form_data(draft, notes)
@@ -76,6 +74,17 @@ class RowImporter:
         if self.form.errors:
             return RowResult(Outcome.SKIPPED, self.format_errors(self.form, draft), draft.data["title"])
         return self._save_row(row, draft, notes)
+
+    def _find_exclusion(self, row: ImportRow) -> str:
+        """Return why the file itself says that this row should not be published, or ""."""
+        if status := cells.find_closed_status(row.cells, self.status_columns):
+            message = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
+            return message % {"status": status[:60]}
+        if column := cells.find_excluding_column(row.cells, self.flag_columns):
+            # The cell is not quoted: it may be personal, and the report is stored.
+            message = _("Not imported, because of its column “%(column)s”. If it was published earlier, archive it.")
+            return message % {"column": column[:60]}
+        return ""
 
     def _save_row(self, row: ImportRow, draft: drafts.Draft, notes: list[str]) -> RowResult:
         details = privacy.find_personal_details(

@@ -69,6 +69,21 @@ def find_closed_status(cells: Mapping[str, str], columns: Iterable[str]) -> str:
     return next((value for value in values if synonyms.CLOSED_STATUS.match(files.normalize_header(value))), "")
 
 
+def list_flag_columns(columns: Iterable[str]) -> dict[str, bool]:
+    """Map each yes/no column that can keep a row out, such as "Ne pas publier", to the answer that does."""
+    headers = {column: re.sub(" (oui non|o n)$", "", files.normalize_header(column)) for column in columns}
+    patterns = ((synonyms.EXCLUDING_HEADER, True), (synonyms.INCLUDING_HEADER, False))
+    return {column: answer for column, name in headers.items() for each, answer in patterns if each.fullmatch(name)}
+
+
+def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, bool]) -> str:
+    """Return the column whose cell says that the row must not be published, or ""."""
+    for column, value in cells.items():
+        if (column in flags and scalars.parse_boolean(value) is flags[column]) or synonyms.DO_NOT_PUBLISH.search(value):
+            return column
+    return ""
+
+
 def truncate_title(title: str) -> tuple[str, str]:
     """Return (title, full title). A title that is too long is cut between words.
 

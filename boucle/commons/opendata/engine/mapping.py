@@ -22,7 +22,7 @@ def _strip_filler_words(name: str) -> str:
 
 
 HEADERS = {target: headers.split("|") for target, headers in synonyms.HEADERS.items()}
-FULL_HEADERS = frozenset(header for headers in HEADERS.values() for header in headers)
+FULL_HEADERS = frozenset(header for headers in HEADERS.values() for header in headers) | synonyms.REMARK_HEADERS
 SHORT_HEADERS = frozenset(map(_strip_filler_words, FULL_HEADERS))
 TITLE_HEADERS = frozenset(HEADERS["title"]) - {"materiel", "equipement"}
 
@@ -97,6 +97,8 @@ def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
     for theme in themes:
         if folded in (theme.slug, *(text.fold(name) for name in theme.names)):
             return theme.slug
+    if CONTRARY.search(folded):
+        return ""
     return _match_by_stems(set(_list_stems([value])), themes) or _match_by_synonym(folded, themes)
 
 
@@ -161,6 +163,7 @@ def _list_stems(names: Iterable[str]) -> list[str]:
     return [stem for name in names for stem in text.list_stems(name)]
 
 
+CONTRARY = re.compile(r"\b(non potable|hors service|interdite?s?)\b")  # “eau non potable” is not drinking water
 # Too vague to identify a theme: an information meeting is not a warning.
 IGNORED_STEMS = frozenset(text.list_stems("aide accueil information reseau soutien urgence lieu activite aid support"))
 WEAK_STEMS = frozenset(text.list_stems("prêt don collecte domicile téléphone téléphonique atelier permanence matériel"))

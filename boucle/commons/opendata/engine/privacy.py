@@ -14,7 +14,6 @@ PRIVATE_TARGETS = {
     "address": "contact_street",
     **dict.fromkeys(("lat", "lon", "point", "access", "public_url"), ""),
 }
-REMARK_HEADERS = frozenset({"commentaire", "commentaires", "notes", "besoins"})  # "vit seule, code 1234"
 ACTIVITY_HEADERS = frozenset({"activite", "activites", "objet", "materiel"})  # may replace a name as the title
 PERSON_HEADER = re.compile(
     r"\b(prenoms?|(first|last|full|given|family) ?name|surname|voornaam|achternaam|vorname|nachname|civilite|naissance"
@@ -68,7 +67,7 @@ def make_private(
             # Keep only one email column, since two addresses joined in one field would be invalid.
             is_taken = target == "public_email" and "contact_email" in private.values()
             private[column] = "" if is_taken else PRIVATE_TARGETS[target]
-        elif files.normalize_header(column) in REMARK_HEADERS:
+        elif files.normalize_header(column) == "besoins":
             private[column] = ""
     private |= dict.fromkeys(_find_name_columns(mapping, rows), "contact_name")
     for column in columns:

@@ -15,7 +15,7 @@ HEADERS: dict[str, str] = {
     "|nom association|label|raison sociale|initiative|action|structure|association|organisme|etablissement|objet"
     "|designation|materiel|equipement|activite|service",
     "text": "description|descriptif|texte|text|presentation|presentation resume|presentation detail|resume|detail"
-    "|descriptionmore|commitment|details|contenu|objet|abstract|activite|activites|commentaire|commentaires|notes"
+    "|descriptionmore|commitment|details|contenu|objet|abstract|activite|activites"
     "|summary|quoi|materiel|besoins",
     "theme": "theme|themes|thematique|thematiques|taxonomie|categorie|categories|category|categoriesfull|rubrique"
     "|domaine|type|secteur|taxonomy|services|typologie|famille|domaine d activite",
@@ -58,6 +58,8 @@ HEADERS: dict[str, str] = {
     "details": "amenity|shop|building|healthcare|emergency|dispensing|cuisine|wheelchair|capacity|capacite"
     "|quantite|quantity|nombre",
 }
+# Published only if the user maps them: such a column may say "vit seule, code 1234".
+REMARK_HEADERS = frozenset({"commentaire", "commentaires", "notes"})
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
 
 # For the headers that are not listed above: a folded header that matches goes to the first such target that is free.
@@ -65,6 +67,7 @@ HEADER_PATTERNS = {
     target: re.compile(pattern)
     for target, pattern in {
         "": r"horodat|timestamp|\bmaj\b|mise a jour|modifi|creation|saisi|interne|confidenti|observation|remarque|fax"
+        r"|commentaire|comments?$|^notes?\b"
         r"|siret|rgpd|consent|code (d acces|porte|alarme)|digicode|\bcles?\b"
         r"|naissance|\bnee? le\b|birth|geboorte|anniversaire|\bdeces\b|adhesion|inscription|embauche",
         "postal_code": r"\bcode post|\bcp\b|\bzip\b",
@@ -148,6 +151,19 @@ NEGATION = re.compile(
     r"\b(sauf|pas|non|hors|ni|excepte|exclu\w*|interdit\w*|except|not|no)\b|\bsans\b(?! (abri|domicile))"
 )
 STATUS_HEADER = re.compile(r"\b(statut|status|etat|situation|actif)\b")
+# A yes in the first kind of column, or a no in the second, keeps the row out.
+EXCLUDING_HEADER = re.compile(
+    r"(a )?ne pas (publier|diffuser|afficher)|do not publish|non publi\w+|confidentiel(le)?|masquer?"
+    r"|a (supprimer|retirer)|(fermee?|annulee?|supprimee?|closed|cancelled)( definitivement)?"
+)
+INCLUDING_HEADER = re.compile(
+    r"(a )?(publier|diffuser|afficher)|publiable|diffusable|publish|visible|actif|active|en activite|en service"
+    r"|(encore |toujours )?ouverte?|((accord|autorisation|consentement|ok) (\w+ ){0,2})?(publication|diffusion)\b.*"
+)
+DO_NOT_PUBLISH = re.compile(
+    r"\b(ne|souhaite|veut) (pas|plus) (\w+ ){0,3}?(publi[eé]|diffus|figurer|appara[iî]tre)|do not publish",
+    re.IGNORECASE,
+)
 CLOSED_STATUS = re.compile(
     r"\b(fermee?|annulee?|supprimee?|terminee?|suspendue?|inactif|closed|cancelled|n existe plus"
     r"|hors service|pas encore ouverte?|en panne)\b"

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from django import forms
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
 from django.utils.module_loading import import_string
 from django.utils.translation import get_language, gettext, override
 from django.utils.translation import gettext_lazy as _
@@ -16,9 +16,11 @@ from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.enums import Origin, State
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
 
 IMPORT_ONLY_TARGETS = {
     synonyms.ID: _("identifier in the file"),
@@ -39,6 +41,7 @@ EXCLUDED_FIELDS = {
 SAMPLE_SIZE = 5
 PRIVACY_SAMPLE_SIZE = 50
 MAX_CATEGORIES = 200
+MAX_MISSING = 10  # titles quoted
 
 
 def get_form_class(kind: str) -> type[forms.Form]:
@@ -105,7 +108,29 @@ def format_run_notes(run: ImportRun) -> list[str]:
         and (held := run.rows.filter(has_personal_data=True, contribution__state=State.PROPOSED).count())
     ):
         notes.append(gettext("Rows left to the referents because of personal details: %(count)s.") % {"count": held})
+    if run.stage in (Stage.DRY_RUN_DONE, Stage.DONE) and run.finished_at:
+        missing = select_missing_fiches(run).filter(created_at__lt=run.created_at)
+        if titles := list(missing.values_list("title", flat=True)[: MAX_MISSING + 1]):
+            message = gettext("Published earlier from this list, not imported now, and still online: %(names)s.")
+            notes.append(message % {"names": " ; ".join(titles[:MAX_MISSING] + ["…"] * (len(titles) > MAX_MISSING))})
     return notes
+
+
+def awaits_privacy_review(fiche: Contribution) -> bool:
+    """Return whether an import found personal details in what this fiche would publish."""
+    is_waiting = fiche.state == State.PROPOSED or fiche.has_waiting_revision
+    if fiche.origin != Origin.IMPORT or not is_waiting:
+        return False
+    return bool(
+        ImportRow.objects.filter(contribution=fiche).order_by("pk").values_list("has_personal_data", flat=True).last()
+    )
+
+
+def select_missing_fiches(run: ImportRun) -> QuerySet[Contribution]:
+    """Select the published fiches of the run's source that none of its rows matched."""
+    fiches = Contribution.objects.filter(source=run.source, origin=Origin.IMPORT, state=State.PUBLISHED)
+    fiches = fiches.filter(territories_queries.match_within([run.territory_id], "territory"))
+    return fiches.exclude(pk__in=run.rows.exclude(contribution=None).values("contribution")).order_by("pk")
 
 
 def list_guessed_themes(run: ImportRun) -> dict[str, str]:

@@ -64,6 +64,7 @@ def parse_row(person: parser.ListedPerson, country: str) -> Row:
             row.numbers = [number for number in row.numbers if number not in landlines]
         elif is_refusal and landlines and SMS_ONLY.fullmatch(_normalize(line)):
             row.numbers = landlines
+            row.problems.append(_("refuses SMS, so only the landline is kept"))
         elif is_refusal:
             row.refusal = line
         elif not parser.THIRD_PARTY.search(column):

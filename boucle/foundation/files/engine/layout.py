@@ -107,9 +107,12 @@ def _name_columns(cells: Sequence[str], groups: Sequence[str] = ()) -> list[str]
 def _iter_rows(lines: Iterable[Line], names: Sequence[str], header: Sequence[str], notes: list[Note]) -> Iterator[Row]:
     """Yield the rows, skipping repeated headers, totals and trailing remarks."""
     pending: list[Row] = []  # single-cell lines: remarks if no row follows
-    last = 0
+    last, by_header = 0, [cell.lower() for cell in header]
+    name_of = dict(zip(by_header, names, strict=False))
     for line in lines:
-        if line.cells == header:
+        if len(line.cells) == len(header) and sorted(map(str.lower, line.cells)) == sorted(by_header):
+            if len(set(by_header)) == len(header):  # a pasted second list may have its columns in another order
+                names = [name_of[cell.lower()] for cell in line.cells]
             continue
         row = _build_row(line, names)
         if not row.problem and _is_non_data_row(row):
