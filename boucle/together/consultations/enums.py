@@ -65,6 +65,7 @@ class ObjectionOutcome(models.TextChoices):
 
 
 class Side(models.TextChoices):
+    NONE = "none", _("neither for nor against")
     FOR = "for", _("for")
     AGAINST = "against", _("against, or otherwise")
 

@@ -87,7 +87,9 @@ def test_the_plenary_shows_the_grid_and_placements_of_a_table_without_a_summary(
     marks.place_on_plane(step=plane, participant=person, card_id=model.pk, x=20, y=70)
     for nickname, x in (("Geai", 10), ("geai", 0), ("Héron", 90), ("Aulne", 101), ("Aulne", "")):
         ballot = {"nickname": nickname, "cards": model.pk, f"x_{model.pk}": x, f"y_{model.pk}": 5}
-        press(client, made, "ballot", on=plane.number, **ballot)
+        page = client.post(f"/workshops/{made.contribution.reference}/lead/ballot/", {"on": plane.number, **ballot})
+        if nickname.lower() != "geai":  # refused, with what was typed
+            assert f'name="x_{model.pk}" value="{x}"' in page.content.decode()
     assert sorted(plane.marks.values_list("x", flat=True)) == [0, 20] and Participant.objects.count() == 2
     page = press(client, made, "go", step=made.steps.get(way="summary").number)
     assert "Trop lent" in page and re.search(r'class="point-number" x="20"[^>]*>2<', page)
@@ -101,9 +103,8 @@ def test_a_paper_objection_needs_a_reason_and_counts_after_the_close(client: Cli
     assert "Saisir un bulletin papier" in press(client, made, "close", on=2)
     key = Card.objects.get().pk
     for reason, verdict in (("", ""), ("Trop cher", "objection")):
-        press(
-            client, made, "ballot", on=2, nickname="Geai", cards=key, **{f"answer_{key}": -1, f"reason_{key}": reason}
-        )
+        ballot = {"on": 2, "nickname": "Geai", "cards": key, f"answer_{key}": -1, f"reason_{key}": reason}
+        client.post(f"/workshops/{made.contribution.reference}/lead/ballot/", ballot)
         assert workshops.result(made, 2).count.tallies[0].verdict == verdict
 
 

@@ -70,7 +70,7 @@ def _build_derived_item_feedback(round_: Round, item: Item) -> Feedback | None:
     empty = item_stats.compute_feedback(source, item, [], None)
     base = replace(empty, is_born=True, is_hidden=False, options=(), axes=(), unit="")
     feedback = _with_quotes(base, item, list_nameable_groups(source.consultation, base.minimum_cell))
-    return feedback if feedback.origin_count or feedback.quotes_for or feedback.quotes_against else None
+    return feedback if feedback.origin_count or feedback.has_quotes else None
 
 
 def _with_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
@@ -79,7 +79,7 @@ def _with_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
     `named` lists the groups that are large enough to be named.
     """
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "id")
-    by_side: dict[str, list[PublicQuote]] = {Side.FOR: [], Side.AGAINST: []}
+    by_side: dict[str, list[PublicQuote]] = {side: [] for side in Side}
     for side, text, count, group in quotes.values_list("side", "text", "said", "answer__sheet__voice__group__name"):
         by_side[side].append(PublicQuote(text, count, group if group in named else ""))
     origins = Coding.objects.filter(code__items=item).values("answer").distinct().count()
@@ -87,6 +87,7 @@ def _with_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
         base,
         quotes_for=tuple(by_side[Side.FOR]),
         quotes_against=tuple(by_side[Side.AGAINST]),
+        quotes_other=tuple(by_side[Side.NONE]),
         origin_count=origins,
     )
 

@@ -66,12 +66,17 @@ class Feedback:
     concordance: float | None = None  # Kendall's W of a ranking
     quotes_for: tuple[PublicQuote, ...] = ()
     quotes_against: tuple[PublicQuote, ...] = ()
+    quotes_other: tuple[PublicQuote, ...] = ()
     origin_count: int = 0  # open answers that the item derives from
     number: int = 0  # item number
     options: tuple[str, ...] = ()
     axes: tuple[tuple[str, str], ...] = ()
     unit: str = ""  # used by estimates only
     is_born: bool = False  # derived from open answers, so it has quotes but no statistics yet
+
+    @property
+    def has_quotes(self) -> bool:
+        return bool(self.quotes_for or self.quotes_against or self.quotes_other)
 
     def as_json(self) -> dict[str, Any]:
         return {name: value for name, value in asdict(self).items() if value not in (None, ()) or name == "own"}

@@ -58,7 +58,7 @@ class Quote(models.Model):
     # One of the two is set. `coding.actions.quotes` keeps a theme and the items derived from it in step.
     item = models.ForeignKey(Item, models.CASCADE, null=True, blank=True, related_name="quotes")
     coding = models.ForeignKey(Coding, models.CASCADE, null=True, blank=True, related_name="quotes")
-    side = models.CharField(max_length=7, choices=Side.choices, default=Side.FOR)
+    side = models.CharField(max_length=7, choices=Side.choices, default=Side.NONE)
     text = models.CharField(max_length=600)
     said = models.PositiveIntegerField(default=1)  # people who expressed the same idea
 

@@ -15,8 +15,9 @@ from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import views as live_views
 from boucle.together.workshops import rules
+from boucle.together.workshops.cards import paper_form
 from boucle.together.workshops.cards.actions import cards, marks, paper_ballots
-from boucle.together.workshops.enums import ConsentAnswer, StepType
+from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Step, Workshop
 from boucle.together.workshops.steps import access
 from boucle.together.workshops.steps.actions import running
@@ -75,6 +76,8 @@ def run(
         error = str(refusal)
     if live_views.is_background_write(request):
         return live_views.acknowledge(error)
+    if error and handler is _record_paper_ballot:
+        return paper_form.render_refused(request, command.step, error, get_url(command.shown))
     if error and command.get_text("text").strip():
         return access.render_refusal(request, error, get_url(command.shown))
     if error or message:
@@ -152,12 +155,7 @@ def _record_paper_votes(command: Command) -> str:
 
 
 def _record_paper_ballot(command: Command) -> str:
-    answers = {}
-    for card_id in command.list_ids("cards"):
-        answer, reason, x, y = (command.get_text(f"{name}_{card_id}") for name in ("answer", "reason", "x", "y"))
-        if answer or reason or x or y:
-            value = {str(choice): choice for choice in ConsentAnswer.values}.get(answer)
-            answers[card_id] = paper_ballots.PaperAnswer(value, reason, parse_int(x, None), parse_int(y, None))
+    answers = paper_form.parse_answers(command.request.POST, command.list_ids("cards"))
     paper_ballots.record_paper_ballot(
         step=command.step, user=command.user, nickname=command.get_text("nickname"), answers=answers
     )

@@ -29,7 +29,7 @@ class QuotedPassage:
 
     answer: UUID
     text: str
-    side: Side = Side.FOR
+    side: Side = Side.NONE
     count: int = 1
 
 

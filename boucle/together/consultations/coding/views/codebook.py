@@ -81,12 +81,12 @@ def _parse_quotes(
 
 def _parse_quote(data: Mapping[str, str], candidate: QuoteCandidate) -> codebook_actions.QuotedPassage:
     key = candidate.answer.pk.hex
-    side = data.get(f"side-{key}", Side.FOR)
+    side = data.get(f"side-{key}", Side.NONE)
     count = data.get(f"said-{key}", "")
     return codebook_actions.QuotedPassage(
         answer=candidate.answer.pk,
         text=data.get(f"text-{key}", ""),
-        side=Side(side) if side in Side.values else Side.FOR,
+        side=Side(side) if side in Side.values else Side.NONE,
         count=min(parse_int(count, 1), 10_000),
     )
 
@@ -235,7 +235,7 @@ def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[s
         "key": key,
         "candidate": candidate,
         "text": data.get(f"text-{key}") or (quote.text if quote else candidate.text),
-        "side": data.get(f"side-{key}") or (quote.side if quote else Side.FOR),
+        "side": data.get(f"side-{key}") or (quote.side if quote else Side.NONE),
         "said": data.get(f"said-{key}") or (quote.said if quote else 1),
         "is_shown": bool(data.get(f"shown-{key}")) if data else quote is not None,
     }

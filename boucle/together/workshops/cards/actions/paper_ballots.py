@@ -57,8 +57,8 @@ def _get_or_create_voter(workshop: Workshop, nickname: str) -> Participant:
             if not person.is_on_paper:
                 raise NotAllowedError(
                     _(
-                        "This nickname belongs to somebody who takes part online. If they did not vote, use your "
-                        "browser’s Back button to get your entries back, and add “paper” to the nickname."
+                        "This nickname belongs to somebody who takes part online. If they did not vote, "
+                        "add “paper” to the nickname."
                     )
                 )
             return person

@@ -2,6 +2,7 @@
 
 from django.utils.translation import gettext as _
 
+from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Step, Table, Workshop
 from boucle.together.workshops.steps.actions import base
 from boucle.together.workshops.steps.board import Board, load_board
@@ -31,6 +32,8 @@ def list_warnings(board: Board) -> list[str]:
     for breakout in _list_dealt(board):
         message = _("%(table)s is working on a question that is no longer selected. Change it in “Edit the table”.")
         warnings += [message % {"table": table.name} for table in _list_outdated(board, breakout)]
+        if any(one.way == StepType.DOTS and board.count(one).has_open_tie for one in board.list_sources(breakout)):
+            continue  # a tied question is not selected yet
         leaders = board.list_inputs(breakout)[: len(board.list_tables(breakout))]
         message = _("This question is selected but has no table: %(question)s")
         warnings += [message % {"question": card.text} for card in _list_undealt(board, breakout) if card in leaders]

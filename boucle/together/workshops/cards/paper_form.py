@@ -1,0 +1,41 @@
+"""Read the paper ballot form, and show it again with its entries when it is refused."""
+
+from collections.abc import Iterable
+
+from django.http import HttpRequest, HttpResponse, QueryDict
+from django.shortcuts import render
+
+from boucle.foundation.core import page_cache
+from boucle.foundation.core.params import parse_int
+from boucle.together.workshops.cards.actions.paper_ballots import PaperAnswer
+from boucle.together.workshops.enums import ConsentAnswer
+from boucle.together.workshops.models import Step
+from boucle.together.workshops.steps.board import load_board
+
+FIELDS = ("answer", "reason", "x", "y")
+
+
+def parse_answers(data: QueryDict, card_ids: Iterable[int]) -> dict[int, PaperAnswer]:
+    answers = {}
+    for card_id in card_ids:
+        answer, reason, x, y = _get_entries(data, card_id).values()
+        if answer or reason or x or y:
+            value = {str(choice): choice for choice in ConsentAnswer.values}.get(answer)
+            answers[card_id] = PaperAnswer(value, reason, parse_int(x, None), parse_int(y, None))
+    return answers
+
+
+def render_refused(request: HttpRequest, step: Step, error: str, back_url: str) -> HttpResponse:
+    cards = load_board(step.workshop, step).list_inputs(step)
+    context = {
+        "step": step,
+        "cards": [{"pk": card.pk, "text": card.text, "entered": _get_entries(request.POST, card.pk)} for card in cards],
+        "nickname": request.POST.get("nickname", ""),
+        "error_message": error,
+        "back_url": back_url,
+    }
+    return page_cache.mark_private(render(request, "workshops/votes/paper_refused.html", context, status=422))
+
+
+def _get_entries(data: QueryDict, card_id: int) -> dict[str, str]:
+    return {name: str(data.get(f"{name}_{card_id}", "")) for name in FIELDS}
