@@ -115,7 +115,7 @@ def test_a_french_draft_is_private_with_a_dicrim_and_no_belgian_role(pcs: Plan) 
     assert Risk.objects.filter(label="Séisme").count() == 2
     assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
     client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
-    assert "D4" not in client.get(f"/s/{reference}/write/").text
+    assert not re.search(r"\bD4\b", client.get(f"/s/{reference}/write/").text)  # a random token may hold it
     assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 12
 
 

@@ -1,5 +1,6 @@
 """The operational map: zones, their notices and their impact."""
 
+import re
 import uuid
 
 import pytest
@@ -175,7 +176,7 @@ def test_an_exercise_publishes_names_and_calls_nobody(client):
     register(crew)
     page = post_zone(client, crew, streets="rue du Moulin", publish=1).text
     act(client, Zone.objects.get(), call=1)
-    assert "Ana" not in page and not Notice.objects.exists() and not Campaign.objects.exists()
+    assert not re.search(r"\bAna\b", page) and not Notice.objects.exists() and not Campaign.objects.exists()
 
 
 def test_only_those_who_may_publish_change_what_the_public_reads(client, crew):
