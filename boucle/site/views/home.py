@@ -24,7 +24,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.site import queries
 
 LATEST_COUNT = 3  # how many fiches and how many verified notices the home page shows
-MAX_NOTICES, MAX_CLOSURES = 30, 5
+MAX_CONFIRMED = 6
 MAX_COMMUNE_CHOICES = 80
 MAX_NOTEBOOKS = 6
 MAX_SEARCH_LENGTH = 200
@@ -71,15 +71,15 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
     situation = layout.get_requested_situation(place, slug) if slug or ongoing else None
     layout.set_page_context(request, place, situation)
     is_exercise = situation is not None and layout.is_exercise_or_test(situation.nature)
-    notices = [] if is_exercise else notices_queries.list_latest(place, MAX_NOTICES)
+    notices = [] if is_exercise else notices_queries.list_latest(place, LATEST_COUNT)
     context = {
         "shows_alerts": True,  # shown in full on this page, so the layout omits its banner
         "menu_folder": "boucle.during",
         "figures": counts_queries.count_totals(place, situation),
         "themes": [each for each in counts_queries.list_theme_counts(place, situation) if each.count or situation],
         "latest": listing.number_rows(counts_queries.list_latest(place, situation, limit=LATEST_COUNT)),
-        "checked": notices[:LATEST_COUNT],
-        "closures": list(filter(notices_queries.is_closure, notices))[:MAX_CLOSURES],
+        "checked": notices,
+        "confirmed": notices_queries.list_confirmed(place, MAX_CONFIRMED) if notices else [],
         "situation_slug": situation.slug if situation and slug else "",
         "others": [] if is_exercise else [each for each in ongoing if each != situation],
         "accepts_reports": bool(ongoing),

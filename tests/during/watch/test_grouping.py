@@ -71,3 +71,10 @@ def test_an_urgent_call_comes_first_even_if_classified_as_needing_no_action(crew
     Signal.objects.filter(pk=tree.pk).update(reading=MessageCategory.DAMAGE, urgency=Urgency.SOON)
     Signal.objects.filter(pk=call.pk).update(reading=MessageCategory.NOISE, urgency=Urgency.HIGH)
     assert queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows == [call, tree]
+
+
+def test_two_events_in_one_street_stay_apart(crew):
+    place = "avenue du Général Charles de Gaulle"
+    tree = receive(crew, "Arbre tombé", place=place)
+    assert receive(crew, "Lampadaire éteint", place=place).signal != tree.signal
+    assert receive(crew, "Un arbre en travers", place=place).signal == tree.signal

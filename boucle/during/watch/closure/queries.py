@@ -34,7 +34,7 @@ class Inventory:
 
     @property
     def urgent_count(self) -> int:
-        return sum(group.urgent_count for group in self.groups)
+        return sum(group.urgent_count for group in self.groups if group.kind != "task")  # else counted twice
 
     @property
     def needs_warning(self) -> bool:

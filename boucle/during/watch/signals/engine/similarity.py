@@ -7,7 +7,7 @@ places differ, or when too little is shared.
 from collections.abc import Mapping
 from math import cos, hypot, log, radians
 
-from boucle.during.watch.signals.engine.tokenizer import TextFeatures
+from boucle.during.watch.signals.engine.tokenizer import PLACE_TYPE_STEMS, TextFeatures
 
 MERGE_THRESHOLD = 0.45
 SUGGEST_THRESHOLD = 0.25
@@ -42,6 +42,8 @@ def compute_similarity(first: TextFeatures, second: TextFeatures, idf: IdfWeight
         score *= NUMBER_PENALTY
     if _are_different_places(first, second) or _may_be_another_household(first, second):
         score *= PLACE_PENALTY
+    elif _share_only_a_street(first, second):
+        score = min(score, PLACE_PENALTY)  # suggested to a person, never merged
     return score * min(1.0, shared / idf.highest / MIN_SHARED_WEIGHT)
 
 
@@ -55,6 +57,12 @@ def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
     if not (first.is_request and second.is_request) or is_duplicate(first, second):
         return False
     return first.numbers.isdisjoint(second.numbers) and not (first.point and second.point)
+
+
+def _share_only_a_street(first: TextFeatures, second: TextFeatures) -> bool:
+    """Return whether the place is all that two messages have in common, as with a fallen tree and a power cut."""
+    place = first.places | second.places | PLACE_TYPE_STEMS
+    return (first.tokens & second.tokens) <= place and not is_duplicate(first, second)
 
 
 def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool:

@@ -28,6 +28,7 @@ PLACE_TYPES = frozenset(
     "rue avenue av boulevard bd place chemin impasse route allee quai cours square pont ecole college lycee creche"
     " gymnase quartier lotissement hameau village residence usine camping street road bridge straat plein".split()
 )
+PLACE_TYPE_STEMS = frozenset(word[:STEM_LENGTH] for word in PLACE_TYPES)
 MAX_NAME_WORDS = 2
 
 

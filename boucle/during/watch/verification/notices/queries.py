@@ -4,7 +4,7 @@ import itertools
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from django.db.models import Q, QuerySet
+from django.db.models import BooleanField, ExpressionWrapper, Q, QuerySet
 from django.utils import formats, timezone
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -36,18 +36,23 @@ MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
 
 
 def list_latest(territory: Territory, limit: int) -> list[Notice]:
+    return list(_select_public(territory)[:limit])
+
+
+def list_confirmed(territory: Territory, limit: int) -> list[Notice]:
+    """Return the notices in force, with closed roads and zones first so that later news does not push them out."""
+    is_closure = ExpressionWrapper(Q(topic=Topic.ROAD) | Q(zone__isnull=False), BooleanField())
+    notices = _select_public(territory).filter(is_denial=False).exclude(until__lte=clock.now())
+    return list(notices.order_by(is_closure.desc(), "-contribution__verified_at", "-pk")[:limit])
+
+
+def _select_public(territory: Territory) -> QuerySet[Notice]:
     here = Notice.objects.published().filter(
         territories_queries.match_within([territory.pk], "contribution__territory"),
         contribution__kind="notice",
         contribution__nature__in=PUBLIC_NATURES,
     )
-    latest = here.select_related("contribution__territory", "zone").order_by("-contribution__verified_at", "-pk")
-    return list(latest[:limit])
-
-
-def is_closure(notice: Notice) -> bool:
-    """Return whether the notice announces a closed road, or a flooded or evacuated zone."""
-    return not notice.is_denial and (notice.topic == Topic.ROAD or hasattr(notice, "zone"))
+    return here.select_related("contribution__territory", "zone").order_by("-contribution__verified_at", "-pk")
 
 
 @dataclass(frozen=True)
