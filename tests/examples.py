@@ -1,6 +1,7 @@
 """Check the examples of docs/how-to/administer.md: `python -m tests.examples`.
 
-nginx and Caddy are started with the documented configuration, on other ports, in front of an echo server. The unit is
+nginx and Caddy are started with the documented configuration, on other ports, in front of an echo server. When it
+fails, they must fall back to the static copy. The unit is
 verified by systemd. The container is built, creates a site, serves it and is replaced by another. Missing programs are
 listed and the exit status is 1. Extra arguments go to `podman build`: `python -m tests.examples --network host`.
 """
@@ -15,7 +16,7 @@ import sys
 import tempfile
 import threading
 import time
-from contextlib import suppress
+from contextlib import closing, suppress
 from http.client import HTTPConnection
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -29,7 +30,12 @@ SELF_SIGNED = ["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-day
 class Echo(BaseHTTPRequestHandler):
     """Stand-in for Boucle that responds with the request headers."""
 
+    def do_POST(self) -> None:
+        """Close the connection without a response."""
+
     def do_GET(self) -> None:
+        if "X-Down" in self.headers:
+            return
         self.send_response(200)
         self.end_headers()
         self.wfile.write(json.dumps({name.lower(): value for name, value in self.headers.items()}).encode())
@@ -45,16 +51,27 @@ def read_example(path: str) -> str:
     return found[1]
 
 
+def read_proxy_example(path: str, folder: Path, upstream: int) -> str:
+    """Return a proxy's example, with a stand-in for the static copy."""
+    folder.chmod(0o755)  # nginx's workers may run as another user
+    (folder / "saved").mkdir(exist_ok=True)
+    for name in ("index", "unavailable"):
+        (folder / "saved" / f"{name}.html").write_text(name)
+    return read_example(path).replace("127.0.0.1:8000", f"127.0.0.1:{upstream}").replace("/var/www", str(folder))
+
+
 def free_port() -> int:
     with ThreadingHTTPServer(("127.0.0.1", 0), Echo) as server:
         return int(server.server_address[1])
 
 
 def check_proxy(command: list[str], port: int) -> None:
-    """Start a proxy and send it a request with a forged client IP."""
+    """Start a proxy and send it a request with a forged client IP, then requests that the upstream server drops."""
     proxy = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     try:
         seen = fetch_echoed_headers(port)
+        if seen is not None:
+            check_fallback(port)
     finally:
         proxy.terminate()
         said = proxy.communicate()[0]
@@ -65,19 +82,32 @@ def check_proxy(command: list[str], port: int) -> None:
     assert seen["x-forwarded-for"].rsplit(",", 1)[-1].strip() == "127.0.0.1", seen
 
 
-def fetch_echoed_headers(port: int) -> dict[str, str] | None:
-    """Return the headers that reached the upstream server, or None after ten seconds."""
+def check_fallback(port: int) -> None:
+    """Only a page that is in the copy may be redirected: forms, scripts and service workers must see the failure."""
+    page = {"Accept": "text/html", "X-Down": "1"}
+    status, location, _ = request(port, "GET", "/", page)
+    assert (status, location.endswith("/saved/")) == (302, True), (status, location)
+    assert request(port, "GET", "/saved/", page)[::2] == (200, b"index")
+    for asked in (("POST", "/", page), ("GET", "/room/1/", page), ("GET", "/", {"X-Down": "1"})):
+        assert request(port, *asked)[::2] == (502, b"unavailable"), asked
+
+
+def request(port: int, method: str, path: str, headers: dict[str, str]) -> tuple[int, str, bytes]:
     context = ssl.create_default_context()
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE  # a throwaway certificate
+    with closing(HTTPConnection(NAME)) as connection:
+        plain = socket.create_connection(("127.0.0.1", port), timeout=5)
+        connection.sock = context.wrap_socket(plain, server_hostname=NAME)
+        connection.request(method, path, headers=headers)
+        response = connection.getresponse()
+        return response.status, response.getheader("Location", ""), response.read()
+
+
+def fetch_echoed_headers(port: int) -> dict[str, str] | None:
+    """Return the headers that reached the upstream server, or None after ten seconds."""
     for _ in range(50):
         with suppress(OSError):
-            connection = HTTPConnection(NAME)
-            plain = socket.create_connection(("127.0.0.1", port), timeout=5)
-            connection.sock = context.wrap_socket(plain, server_hostname=NAME)
-            connection.request("GET", "/", headers={"X-Forwarded-For": FORGED})
-            seen: dict[str, str] = json.loads(connection.getresponse().read())
-            connection.close()
-            return seen
+            return dict(json.loads(request(port, "GET", "/", {"X-Forwarded-For": FORGED})[2]))
         time.sleep(0.2)
     return None
 
@@ -90,11 +120,10 @@ def try_nginx(folder: Path, upstream: int) -> None:
         check=True,
         capture_output=True,
     )
-    server = read_example("/etc/nginx/conf.d/boucle.conf")
+    server = read_proxy_example("/etc/nginx/conf.d/boucle.conf", folder, upstream)
     server = server.replace("listen 80;", f"listen 127.0.0.1:{plain};").replace(
         "listen 443", f"listen 127.0.0.1:{encrypted}"
     )
-    server = server.replace("127.0.0.1:8000", f"127.0.0.1:{upstream}")
     server = re.sub(r"ssl_certificate .*;", f"ssl_certificate {certificate};", server)
     server = re.sub(r"ssl_certificate_key .*;", f"ssl_certificate_key {folder / 'key.pem'};", server)
     kept = "".join(
@@ -111,7 +140,7 @@ def try_caddy(folder: Path, upstream: int) -> None:
     options += "skip_install_trust\nlocal_certs\n"
     options += f"storage file_system {folder}/caddy\n}}\n"
     file = folder / "Caddyfile"
-    file.write_text(options + read_example("/etc/caddy/Caddyfile").replace("127.0.0.1:8000", f"127.0.0.1:{upstream}"))
+    file.write_text(options + read_proxy_example("/etc/caddy/Caddyfile", folder, upstream))
     check_proxy(["caddy", "run", "--config", str(file), "--adapter", "caddyfile"], encrypted)
 
 

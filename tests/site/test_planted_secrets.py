@@ -1,9 +1,11 @@
 """Markers are planted in all private data, and no route may leak one."""
 
 import re
+from pathlib import Path
 
 from django.test import Client
 
+from boucle.site.static_copy import exports
 from tests import scenes
 from tests.factories import accounts
 from tests.site import planted
@@ -26,6 +28,13 @@ def leaks(answers: dict[str, Response]) -> list[str]:
 @scenes.scene
 def town() -> planted.Town:
     return planted.plant()
+
+
+def test_the_static_copy_holds_no_private_marker(town: planted.Town, tmp_path: Path) -> None:
+    exports.export_site(town.place, tmp_path)
+    files = {file: file.read_text(errors="replace") for file in tmp_path.rglob("*") if file.is_file()}
+    assert [file for file, text in files.items() if MARKED.search(text)] == []
+    assert {"f", "s", "b", "l"} <= {file.relative_to(tmp_path).parts[0] for file in files}
 
 
 def test_no_route_leaks_a_private_marker(town: planted.Town) -> None:

@@ -1,0 +1,1 @@
+"""A territory's public pages as plain files, for outages and archives."""

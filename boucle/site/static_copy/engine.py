@@ -1,0 +1,88 @@
+"""Name the file of a URL, and rewrite a page so that it works without a server."""
+
+import hashlib
+import posixpath
+from collections.abc import Callable
+from typing import Any
+from urllib.parse import parse_qsl, unquote, urlencode, urljoin, urlsplit
+
+from lxml import html
+
+SEARCH_PAGE, CALL_PAGE = "/saved-search/", "/saved-call/"
+KEPT_PARAMETERS = ("apres", "page", "situation", "theme")  # other filters would multiply the pages without end
+URL_ATTRIBUTES = ("href", "src", "data-script", "data-styles", "data-tiles")
+# Controls and links that need a script or a server.
+DEAD_ELEMENTS = (
+    "//script | //link[not(@rel='stylesheet' or @rel='icon')] | //*[@id='carte'][@hidden]"
+    " | //button[not(ancestor::form)] | //label[contains(@class, 'unfold')]"
+    " | //a[@class='mine'] | //li[a[starts-with(@href, '/language/')]]"
+)
+
+
+def normalize_url(link: str, base: str, origin: str) -> str:
+    """Return the path and kept parameters that a link leads to, or "" if it leaves the site or stays in the page."""
+    try:
+        parts = urlsplit(urljoin(base, link.removeprefix(origin) if link.startswith(f"{origin}/") else link))
+    except ValueError:
+        return ""
+    if parts.scheme or parts.netloc or link.startswith("#") or ".." in unquote(parts.path).split("/"):
+        return ""
+    query = dict(parse_qsl(parts.query))
+    if query.keys() & {"q", "zone"} or query.get("vue") == "carte" or parts.path.endswith("/search/"):
+        return SEARCH_PAGE
+    kept = urlencode([(name, query[name]) for name in KEPT_PARAMETERS if name in query])
+    return f"{parts.path}?{kept}" if kept else parts.path
+
+
+def get_file_name(url: str) -> str:
+    path, _, query = url.partition("?")
+    suffix = f"-{hashlib.sha256(query.encode()).hexdigest()[:12]}" if query else ""
+    return (f"{path}index{suffix}.html" if path.endswith("/") else path).lstrip("/")
+
+
+def get_relative_link(url: str, page_url: str) -> str:
+    return posixpath.relpath(f"/{get_file_name(url)}", posixpath.dirname(f"/{get_file_name(page_url)}"))
+
+
+def parse_page(content: bytes) -> Any:
+    return html.document_fromstring(content.decode())
+
+
+def strip_page(page: Any, *, is_archive: bool) -> None:
+    """Remove what cannot work in a file. An archive also loses the banners, which are about today."""
+    banners = " | //body/header/following-sibling::*[following-sibling::main]" if is_archive else ""
+    for element in page.xpath(DEAD_ELEMENTS + banners):
+        element.drop_tree()
+
+
+def replace_forms(page: Any, search_form: str, whom_to_call: str) -> None:
+    """Replace a search form by the offline one and the first form that sends something by phone numbers."""
+    replacements = {"search": search_form, "post": whom_to_call}
+    for form in page.xpath("//form"):
+        if markup := replacements.pop(form.get("role") or form.get("method", "").lower(), ""):
+            form.addprevious(html.fragment_fromstring(markup))
+        form.drop_tree()
+
+
+def list_links(element: Any) -> list[str]:
+    return [str(link) for link in element.xpath(".//@href | .//@src")]
+
+
+def rewrite_links(page: Any, convert: Callable[[str], str]) -> None:
+    for name in (*URL_ATTRIBUTES, "action"):
+        for element in page.xpath(f"//*[@{name}]"):
+            links = element.get(name).split() if name == "data-styles" else [element.get(name)]
+            element.set(name, " ".join(convert(link) if link else "" for link in links))
+
+
+def prepend(page: Any, markup: str) -> None:
+    page.body.insert(0, html.fragment_fromstring(markup))
+    page.head.append(html.Element("meta", name="robots", content="noindex"))
+
+
+def get_text(element: Any) -> str:
+    return " ".join(" ".join(element.itertext()).split())
+
+
+def serialize_page(page: Any) -> bytes:
+    return bytes(html.tostring(page, doctype="<!doctype html>", encoding="utf-8"))

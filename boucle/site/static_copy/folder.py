@@ -1,0 +1,83 @@
+"""Update a folder of exported files. A manifest lists them, so that other files are never replaced or deleted."""
+
+import fcntl
+import hashlib
+import json
+import os
+from collections.abc import Callable, Collection, Iterable
+from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
+
+from django.utils.translation import gettext as _
+
+from boucle.site.static_copy.crawler import ExportError
+
+MANIFEST = ".boucle-export.json"
+
+
+class Changes(NamedTuple):
+    written: int
+    unchanged: int
+    removed: int
+
+
+def update(
+    root: Path, names: Collection[str], files: Iterable[tuple[str, bytes]], add_date: Callable[[bytes], bytes]
+) -> Changes:
+    """Write the files that changed and remove those that are gone. `add_date` applies after the comparison."""
+    root.mkdir(parents=True, exist_ok=True)
+    lock = os.open(root, os.O_RDONLY)
+    try:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        known = _load_manifest(root)
+        _check_names(root, names, known)
+        # Claimed first and without digests, so that the next run repairs and cleans up after an interrupted one.
+        _write(root / MANIFEST, json.dumps(dict.fromkeys([*known, *names], "")).encode())
+        gone = known.keys() - set(names)
+        for name in gone:
+            _remove(root, name)
+        digests, written = {}, 0
+        for name, content in files:
+            digests[name] = hashlib.sha256(content).hexdigest()
+            if digests[name] != known.get(name) or not (root / name).exists():
+                _write(root / name, add_date(content) if name.endswith(".html") else content)
+                written += 1
+        _write(root / MANIFEST, json.dumps(digests).encode())
+    finally:
+        os.close(lock)
+    return Changes(written, len(digests) - written, len(gone))
+
+
+def _load_manifest(root: Path) -> dict[str, str]:
+    try:
+        return dict(json.loads((root / MANIFEST).read_bytes()))
+    except FileNotFoundError:
+        return {}
+    except (ValueError, TypeError):
+        raise ExportError(_("%(file)s is damaged. Export to an empty folder.") % {"file": root / MANIFEST}) from None
+
+
+def _check_names(root: Path, names: Collection[str], known: Collection[str]) -> None:
+    for name in sorted({*names, *known}):
+        is_inside = (root / name).resolve().is_relative_to(root.resolve())
+        if not is_inside or (name not in known and os.path.lexists(root / name)):
+            message = _("%(file)s was not written by this export. Move it, or choose another folder.")
+            raise ExportError(message % {"file": root / name})
+
+
+def _write(file: Path, content: bytes) -> None:
+    file.parent.mkdir(parents=True, exist_ok=True)
+    temporary = file.with_name(f".{file.name}.boucle-tmp")  # so that a web server never sends half a file
+    try:
+        temporary.write_bytes(content)
+        temporary.replace(file)
+    finally:
+        temporary.unlink(missing_ok=True)
+
+
+def _remove(root: Path, name: str) -> None:
+    (root / name).unlink(missing_ok=True)
+    with suppress(OSError):  # the folder holds something else
+        for parent in Path(name).parents[:-1]:
+            (root / parent).rmdir()
