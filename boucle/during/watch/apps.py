@@ -85,6 +85,7 @@ def _register_background_tasks() -> None:
 
 
 def _register_source_tasks() -> None:
+    from boucle.during.watch.neighbour_sites.actions import requests, sites
     from boucle.during.watch.sources.actions import external_alerts, poller
     from boucle.during.watch.sources.gauges import actions as gauges_actions
     from boucle.during.watch.sources.proposals import actions as proposals_actions
@@ -93,6 +94,9 @@ def _register_source_tasks() -> None:
     next_in = poller.seconds_until_next_poll
     register_periodic(
         PeriodicTask("watched sources", 3, poller.poll_due_sources, threads=SOURCE_POLL_THREADS, next_in=next_in)
+    )
+    register_periodic(
+        PeriodicTask("neighbouring sites", 3, lambda: requests.deliver_next_step() + sites.poll_next_site(), threads=1)
     )
     register_periodic(PeriodicTask("alerts of others", MINUTE_SECONDS, external_alerts.expire_alerts))
     register_periodic(

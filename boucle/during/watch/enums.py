@@ -110,6 +110,16 @@ class FirstHand(models.TextChoices):
 CLAIM_DURATION = timedelta(minutes=30)  # a claim to verify a signal expires after this
 
 
+class RequestStepKind(models.TextChoices):
+    """In ascending order of precedence, so that two sites agree on a request's state when their steps cross."""
+
+    ASKED = "asked", pgettext_lazy("resource request", "Requested")
+    ACCEPTED = "accepted", pgettext_lazy("resource request", "Accepted")
+    REFUSED = "refused", pgettext_lazy("resource request", "Refused")
+    WITHDRAWN = "withdrawn", pgettext_lazy("resource request", "Withdrawn")
+    RETURNED = "returned", pgettext_lazy("resource request", "Returned")
+
+
 class SourceType(models.TextChoices):
     FEED = "feed", _("Atom or RSS feed")
     MASTODON = "mastodon", _("Mastodon: a word or an account")

@@ -56,7 +56,7 @@ def build_checklist(user: User) -> Checklist:
             "sms": OutgoingSms.objects.filter(status__in=(Status.SENT, Status.DELIVERED)),
             "members": User.objects.filter(is_active=True).exclude(pk=user.pk),
             "invitations": Invitation.objects.all(),
-            "sources": Source.objects.filter(is_on=True),
+            "sources": Source.objects.filter(is_on=True, neighbour_site=None),
             "plans": Plan.objects.all(),
             "interviews": Interview.objects.filter(territory__in=[scope.territory_id] if scope else [0]),
             "exercises": Situation.objects.filter(nature=Nature.EXERCISE),

@@ -2,6 +2,7 @@
 
 from boucle.during.watch.models.escalation import Escalation
 from boucle.during.watch.models.log import LogEntry, LogFile, Strike, Tick
+from boucle.during.watch.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
 from boucle.during.watch.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.watch.models.resources import Commitment, Resource
 from boucle.during.watch.models.room import FieldMember, Room, Seat
@@ -26,13 +27,16 @@ __all__ = [
     "LogEntry",
     "LogFile",
     "Message",
+    "NeighbourSite",
     "Notice",
     "Observation",
     "Proposal",
     "PublicAlert",
     "Reader",
     "RegisterAccess",
+    "RequestStep",
     "Resource",
+    "ResourceRequest",
     "Room",
     "Seat",
     "ServiceQuota",

@@ -14,6 +14,7 @@ from boucle.during.exchange import queries as exchange_queries
 from boucle.during.initiatives.queries import open_items as initiatives_open_items
 from boucle.during.watch.alerts import open_items as alerts_open_items
 from boucle.during.watch.models import Escalation
+from boucle.during.watch.neighbour_sites import queries as neighbour_sites_queries
 from boucle.during.watch.open_items import sources
 from boucle.during.watch.open_items.scope import ScopedCount, match_other
 from boucle.during.watch.resources import queries as resources_queries
@@ -92,6 +93,7 @@ def _list_sources() -> list[ItemSource]:
         *rest,
         *shelters_queries.list_item_sources(),
         *resources_queries.list_item_sources(),
+        *neighbour_sites_queries.list_item_sources(),
     ]
 
 

@@ -33,6 +33,7 @@ class Coverage:
 def get_coverage(territory: Territory) -> Coverage:
     # A source that answered 410 was switched off by the worker, not by a person: it still counts as failing.
     watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety__in=WARNING_SOURCE_TYPES)
+    watched = watched.filter(neighbour_site=None)  # a neighbour's feed says nothing of the official warnings here
     around = territories_queries.match_containing(territory.pk)
     sources = list(watched.filter(around | territories_queries.match_within([territory.pk])).annotate(is_around=around))
     return Coverage(

@@ -164,5 +164,7 @@ def list_unwatched_territories(user: accounts_queries.AnyUser) -> list[Territory
     """Return the territories that have no official source yet, and where the member may switch one on."""
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.DECIDE), theme=None)
     official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES, territory__inward__inside=OuterRef("pk"))
-    unwatched = Territory.objects.filter(~Exists(official), pk__in=scopes.values("territory"))
+    unwatched = Territory.objects.filter(
+        ~Exists(official.filter(neighbour_site=None)), pk__in=scopes.values("territory")
+    )
     return [each for each in unwatched if presets.list_presets(each)]

@@ -8,6 +8,7 @@ from boucle.during.watch.urls import (
     board,
     handover,
     log,
+    neighbour_sites,
     reports,
     shelters,
     signals,
@@ -26,6 +27,7 @@ patterns = [  # staff routes
     *board.patterns,
     *workspace.patterns,
     *shelters.patterns,
+    *neighbour_sites.patterns,
     *zones.patterns,
     *log.patterns,
     *handover.patterns,
@@ -36,4 +38,10 @@ patterns = [  # staff routes
     *alerts.patterns,
     *subscribers.patterns,
 ]
-urlpatterns = [*patterns, *alerts.public_patterns, *signals.public_patterns, *subscribers.territory_patterns]
+urlpatterns = [
+    *patterns,
+    *alerts.public_patterns,
+    *signals.public_patterns,
+    *subscribers.territory_patterns,
+    neighbour_sites.inbox,
+]

@@ -117,7 +117,10 @@ SECTIONS = (
     ),
     Section(
         pgettext_lazy("workspace", "Resources"),
-        (Page(pgettext_lazy("workspace", "Resources"), "watch:resources", (f"{WATCH}.resources",)),),
+        (
+            Page(pgettext_lazy("workspace", "Resources"), "watch:resources", (f"{WATCH}.resources",)),
+            Page(_("Neighbouring sites"), "watch:room_neighbour_sites", (f"{WATCH}.neighbour_sites",)),
+        ),
     ),
     Section(
         _("Communication"),

@@ -49,7 +49,8 @@ def dataset_list(request: HttpRequest, slug: str) -> HttpResponse:
 @require_safe
 def download_dataset(request: HttpRequest, slug: str, key: str, extension: str) -> HttpResponseBase:
     """Download a dataset as CSV, xlsx, GeoJSON or JSON."""
-    territory, dataset = layout.get_open_territory_or_404(slug), or_404(datasets.get_datasets().get(key))
+    # Also for a commune inside an open territory, so that a neighbouring site can follow just that commune.
+    territory, dataset = or_404(layout.find_covered_territory(slug)), or_404(datasets.get_datasets().get(key))
     format_ = or_404(files.FORMATS.get(extension))
     if extension == "geojson" and not dataset.layers:
         raise Http404

@@ -1,0 +1,1 @@
+"""Follow the public data of other Boucle sites, and lend resources between crisis cells."""

@@ -1,0 +1,1 @@
+"""Set up and poll neighbouring sites; exchange resource requests with them."""

@@ -1,0 +1,181 @@
+"""Record the steps of a resource request, log them, and deliver ours to the other site until it acknowledges them."""
+
+import json
+from dataclasses import asdict, dataclass
+from datetime import timedelta
+from http import HTTPStatus
+from uuid import UUID, uuid5
+
+from django.conf import settings
+from django.db import transaction
+from django.db.models import Exists, OuterRef
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.during.watch import actions, rules
+from boucle.during.watch.enums import Channel, Direction
+from boucle.during.watch.enums import RequestStepKind as Kind
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import NeighbourSite, RequestStep, ResourceRequest, Room
+from boucle.during.watch.neighbour_sites import queries
+from boucle.during.watch.queries import is_exercise
+from boucle.during.watch.sources import fetchers
+from boucle.during.watch.sources.actions import sources
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, http_client
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+
+RETRY_INTERVAL = timedelta(seconds=30)
+MAX_ACKNOWLEDGEMENT_BYTES = 100_000
+MAX_UNANSWERED = 50  # from one site
+BORROWER_KINDS, LENDER_KINDS = (Kind.ASKED, Kind.WITHDRAWN), (Kind.ACCEPTED, Kind.REFUSED)
+
+
+@dataclass(frozen=True)
+class Message:
+    """One step, as it travels between two sites."""
+
+    uid: UUID  # of the request
+    name: str
+    is_exercise: bool
+    kind: str
+    quantity: int | None
+    note: str
+
+    @property
+    def receipt(self) -> str:
+        return f"{self.uid} {self.kind}"
+
+
+@transaction.atomic
+def ask(
+    *, room: Room, user: User, neighbour: NeighbourSite, name: str, quantity: int, note: str, form_key: UUID
+) -> None:
+    """Queue a request. Sending the same form again changes nothing."""
+    rules.check_publish(room, user)
+    room = actions.lock_room(room)
+    if room.situation.is_closed:
+        raise NotAllowedError(_("This situation is closed."))
+    fields = {"room": room, "is_incoming": False, "is_exercise": is_exercise(room), "created_at": clock.now()}
+    uid = uuid5(form_key, f"{room.pk} {name} {quantity} {note}")
+    request, is_new = neighbour.requests.get_or_create(uid=uid, defaults={**fields, "name": name})
+    if is_new:
+        _add_step(request, RequestStep(kind=Kind.ASKED, quantity=quantity, note=note, is_local=True), user)
+
+
+@transaction.atomic
+def take_step(
+    *, request: ResourceRequest, room: Room | None, user: User, kind: str, quantity: int | None, note: str
+) -> None:
+    """Accept, refuse, withdraw or end a request. One that has no room yet joins `room`."""
+    sources.check_manage_sources(request.neighbour.territory, user)
+    request = ResourceRequest.objects.select_for_update().get(pk=request.pk)
+    if kind not in queries.list_next_kinds(request):
+        raise NotAllowedError(_("This request has changed meanwhile: check its steps."))
+    if kind == Kind.ACCEPTED and not quantity:
+        raise NotAllowedError(_("Enter the quantity that you lend."))
+    if request.room is None and room is not None and not room.situation.is_closed:
+        request.room = room
+    step = RequestStep(kind=kind, quantity=quantity if kind == Kind.ACCEPTED else None, note=note, is_local=True)
+    _add_step(request, step, user)
+
+
+@transaction.atomic
+def receive(*, neighbour: NeighbourSite, message: Message) -> None:
+    """Record the other site's step, once. Raise NotAllowedError if it is not that site's to take."""
+    # Locked, because a retry may overtake the first attempt.
+    NeighbourSite.objects.select_for_update(no_key=True).only("pk").get(pk=neighbour.pk)
+    request = neighbour.requests.select_for_update().filter(uid=message.uid).first()
+    if request is None and message.kind == Kind.ASKED:
+        if neighbour.requests.filter(queries.UNANSWERED).count() >= MAX_UNANSWERED:
+            raise NotAllowedError("too many unanswered requests")
+        fields = {"uid": message.uid, "name": message.name, "is_exercise": message.is_exercise}
+        request = neighbour.requests.create(**fields, is_incoming=True, created_at=clock.now())
+    if request is None or message.kind in (LENDER_KINDS if request.is_incoming else BORROWER_KINDS):
+        raise NotAllowedError("unknown request, or a step of the other party")
+    if not request.steps.filter(kind=message.kind).exists():
+        step = RequestStep(kind=message.kind, quantity=message.quantity, note=message.note, is_local=False)
+        _add_step(request, step, None)
+
+
+def _add_step(request: ResourceRequest, step: RequestStep, user: User | None) -> None:
+    step.request, step.at, step.next_at = request, clock.now(), clock.now() if step.is_local else None
+    step.save()
+    request.state = max(request.state, step.kind, key=Kind.values.index)
+    request.room = request.room or _find_room(request)
+    request.save(update_fields=["state", "room"])
+    # Earlier steps too, in case they came before the situation was opened.
+    for each in request.steps.all():
+        _log(request, each, user if each == step else None)
+
+
+def _find_room(request: ResourceRequest) -> Room | None:
+    """Return the territory's latest open room of the request's nature: an exercise never enters a real log."""
+    running = Situation.objects.running().filter(territory=request.neighbour.territory_id)
+    select = running.exclude if request.is_exercise else running.filter
+    situation = select(nature__in=PUBLIC_NATURES).order_by("-activated_at", "-id").first()
+    return actions.get_or_create_room(situation) if situation else None
+
+
+def _log(request: ResourceRequest, step: RequestStep, user: User | None, *, is_receipt: bool = False) -> None:
+    if request.room is None:
+        return
+    with translation.override(settings.LANGUAGE_CODE):
+        label = f"{step.get_kind_display()} ({step.quantity})" if step.quantity else step.get_kind_display()
+        detail = _("Delivered to the other site") if is_receipt else step.note
+        line = " – ".join(filter(None, (queries.describe(request), label, detail)))
+    is_sent, site = step.is_local and not is_receipt, request.neighbour.name
+    draft = entries.EntryDraft(
+        line,
+        uid=uuid5(request.uid, f"{request.pk} {step.kind} {is_receipt}"),
+        happened_at=None if is_receipt else step.at,
+        direction=Direction.OUT if is_sent else Direction.IN,
+        channel=Channel.WEB,
+        sender=str(user or "") if is_sent else site,
+        recipient=site if is_sent else "",
+        is_follow_up=True,  # a loan may outlast the crisis
+    )
+    entries.create_entry(room=request.room, draft=draft)
+
+
+def deliver_next_step() -> bool:
+    """Send one step that is due, after the earlier steps of its request."""
+    waiting = RequestStep.objects.filter(next_at__isnull=False)
+    earlier = waiting.filter(request=OuterRef("request"), pk__lt=OuterRef("pk"))
+    due = waiting.filter(~Exists(earlier), next_at__lte=clock.now(), request__neighbour__is_on=True)
+    step = due.select_related("request__neighbour").order_by("next_at").first()
+    if step is None:
+        return False
+    row = waiting.filter(pk=step.pk)
+    if row.filter(next_at=step.next_at).update(next_at=clock.now() + RETRY_INTERVAL):  # else another worker has it
+        error = _send(step)
+        with transaction.atomic():
+            request = ResourceRequest.objects.select_for_update().get(pk=step.request_id)
+            if error:
+                row.update(error=error)
+            elif row.update(next_at=None, error=""):
+                _log(request, step, None, is_receipt=True)
+    return True
+
+
+def _send(step: RequestStep) -> str:
+    """Return an error code, or "" if the other site acknowledged this very step."""
+    request, site = step.request, step.request.neighbour
+    message = Message(request.uid, request.name, request.is_exercise, step.kind, step.quantity, step.note)
+    try:
+        response = http_client.fetch(
+            f"{site.url}neighbour-sites/inbox/",
+            user_agent=f"Boucle (+{settings.ORIGIN})",
+            method="POST",
+            headers={"Authorization": f"Bearer {site.key}", "Content-Type": "application/json"},
+            body=json.dumps(asdict(message), default=str).encode(),
+            allows=fetchers.is_allowed_address,
+            max_bytes=MAX_ACKNOWLEDGEMENT_BYTES,
+        )
+    except http_client.FetchError as error:
+        return error.reason
+    if response.status != HTTPStatus.OK:
+        return str(response.status)
+    return "" if response.content == message.receipt.encode() else "invalid"
