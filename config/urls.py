@@ -13,6 +13,7 @@ urlpatterns = [
     path("territories/", include("boucle.foundation.territories.urls")),
     path("", include("boucle.foundation.guard.urls")),
     path("", include("boucle.foundation.live.urls")),
+    path("", include("boucle.foundation.offline.urls")),
     path("", include("boucle.foundation.sms.urls")),
     path("", include("boucle.foundation.messages.urls")),
     path("tasks/", include("boucle.foundation.tasks.urls")),

@@ -23,6 +23,7 @@ from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
 from tests import engines, scenes, statements, whitespace
+from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
 
 # Playwright runs an event loop in the test's thread, where Django would reject database calls.
 os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
@@ -230,8 +231,9 @@ def record_page_problems(page: Page, problems: list[str]) -> None:
 
 @contextmanager
 def open_page(browser: Browser, server: LiveServer, **options: Any) -> Iterator[Page]:
+    """Service workers are blocked: their requests escape `page.route` and request counts."""
     problems: list[str] = []
-    context = browser.new_context(base_url=server.url, locale="fr-FR", **options)
+    context = browser.new_context(base_url=server.url, locale="fr-FR", service_workers="block", **options)
     context.set_default_timeout(10_000)
     context.on("page", lambda page: record_page_problems(page, problems))
     yield context.new_page()

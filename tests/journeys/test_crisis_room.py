@@ -164,13 +164,12 @@ def write_without_network(evening: Evening) -> None:
     follow(mayor, "Vue d’ensemble")
     for page in (phone, checker):
         follow(page, "Main courante")
-        page.evaluate("navigator.serviceWorker.ready.then(() => true)")
     evening.reach_minute(8)
     for page in evening.windows:
         page.context.set_offline(True)
     for page, text in ((phone, "Le bus attend au pont"), (checker, "Appel au barrage"), (phone, "Le bus est reparti")):
         page.keyboard.type(f"{text}\n")
-        expect(page.locator("[data-kept]").first).to_contain_text(text, timeout=PATIENCE)
+        expect(page.locator("[data-unsent]").first).to_contain_text(text, timeout=PATIENCE)
     expect(mayor.locator("#stale")).to_be_visible(timeout=PATIENCE)
     evening.look(phone)
     evening.reach_minute(19)

@@ -183,7 +183,7 @@ def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
         return
     answers: list[Response] = []
     page.on("response", lambda each: answers.append(each) if each.request.is_navigation_request() else None)
-    if button.evaluate("button => button.form?.matches('[data-retry]')"):  # sent in the background
+    if button.evaluate("button => button.form?.matches('[data-outbox]')"):  # sent in the background
         with page.expect_response(lambda each: each.request.method == "POST") as sent:
             button.click()
         answers.append(sent.value)

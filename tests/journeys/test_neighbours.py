@@ -30,7 +30,7 @@ def send(page: Page, button: str) -> str:
     page.locator("[name=email]").fill("quelqu-un@bron.example")
     backdate_form(page)
     page.get_by_role("button", name=button).click()
-    page.get_by_role("link", name="Suivre").first.click()
+    page.locator(".receipt").get_by_role("link", name="Suivre").first.click()
     return page.url
 
 

@@ -35,7 +35,7 @@ def publish(place, **fields):
 def test_a_crisis_puts_help_and_the_town_s_number_before_the_search(client, place):
     HelpRules.objects.create(territory=place, phone="04 65 71 00 00")
     situations.situation(place)
-    page = client.get("/").text
+    page = client.get("/").text.partition("<body")[2]
     links = ["/neighbours/ask/", "?ouvert=1", "/report/", "tel:0465710000", 'role="search"']
     assert [page.index(each) for each in links] == sorted(page.index(each) for each in links)
 

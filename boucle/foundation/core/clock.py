@@ -8,10 +8,16 @@ from datetime import UTC, date, datetime
 from django.utils import timezone
 
 frozen_now: ContextVar[datetime | None] = ContextVar("moved", default=None)
+backdated_to: ContextVar[datetime | None] = ContextVar("backdated_to", default=None)
 
 
 def now() -> datetime:
     return frozen_now.get() or timezone.now()
+
+
+def acted_at() -> datetime:
+    """Return when the user submitted the current request, which is earlier than now if it waited in an outbox."""
+    return backdated_to.get() or now()
 
 
 def today() -> date:
@@ -29,6 +35,15 @@ def freeze(timestamp: datetime) -> Iterator[None]:
         yield
     finally:
         frozen_now.reset(token)
+
+
+@contextmanager
+def backdate(timestamp: datetime | None) -> Iterator[None]:
+    token = backdated_to.set(timestamp)
+    try:
+        yield
+    finally:
+        backdated_to.reset(token)
 
 
 def start_of_day(day: date) -> datetime:

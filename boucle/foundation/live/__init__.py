@@ -12,6 +12,5 @@ no response, server error, signed out), recovers by itself, and may use these at
 
 `<div data-live="<url of a ticket>" data-after="<event number>">` receives each event as a DOM event named `live`.
 
-`<form method="post" action="…" data-retry>` is sent in the background and shown as pending until the server responds.
-The view must be idempotent and respond with `views.acknowledge`.
+Its forms may use the outbox (`boucle.foundation.offline`); `views.acknowledge` answers them without rendering a page.
 """

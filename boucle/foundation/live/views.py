@@ -17,10 +17,10 @@ def poll_events(request: HttpRequest, ticket: str) -> HttpResponse:
 
 
 def is_background_write(request: HttpRequest) -> bool:
-    """Whether `live.js` sent this form, and so expects `acknowledge` instead of a page."""
+    """Whether the outbox sent this form in the background, and so accepts `acknowledge` instead of a page."""
     return "application/json" in request.headers.get("Accept", "")
 
 
 def acknowledge(error: str = "") -> HttpResponse:
-    """Respond to a background write. Success is a 204, because sign-in pages and captive portals also return 200."""
+    """Respond to a background write."""
     return JsonResponse({"error": error}, status=422) if error else HttpResponse(status=204)

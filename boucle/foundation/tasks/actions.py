@@ -137,7 +137,7 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
     if locked.standing == TaskStatus.DONE:
         locked.save(update_fields=["evidence"])
         return _append_step(locked, TaskStatus.DONE, by, cleaned_evidence)
-    locked.ended_at, locked.ended_by = clock.now(), by
+    locked.ended_at, locked.ended_by = _get_action_time(locked), by
     return _set_status(locked, TaskStatus.DONE, by, cleaned_evidence)
 
 
@@ -161,7 +161,7 @@ def drop_task(*, task: Task, by: User, reason: str) -> Task:
     locked.reason = _clean_field("reason", reason)
     if not locked.reason:
         raise NotAllowedError(_("Say why it is dropped."))
-    locked.ended_at, locked.ended_by, locked.evidence = clock.now(), by, ""
+    locked.ended_at, locked.ended_by, locked.evidence = _get_action_time(locked), by, ""
     return _set_status(locked, TaskStatus.DROPPED, by, locked.reason)
 
 
@@ -233,7 +233,7 @@ def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus
         return locked
     cleaned_evidence = _clean_field("evidence", evidence)
     if target == TaskStatus.DONE:
-        locked.evidence, locked.ended_at = cleaned_evidence or locked.evidence, clock.now()
+        locked.evidence, locked.ended_at = cleaned_evidence or locked.evidence, _get_action_time(locked)
     return _set_status(locked, target, None, cleaned_evidence)
 
 
@@ -264,6 +264,16 @@ def attach_evidence(*, task: Task, by: User, files: Sequence[Attachment]) -> Non
         locked.files.create(name=each.name, type=each.type, content=each.content, at=clock.now(), by=by)
 
 
+def check_unchanged(*, task: Task, by: User, seen: str) -> None:
+    """Lock a task, and raise rules.TaskChangedError if somebody else has moved it since `by` saw the version `seen`."""
+    locked = _lock_task(task)
+    last = locked.steps.select_related("by").order_by("-number").first()
+    if locked.version != seen and last is not None and last.by != by:
+        message = _("%(who)s changed this task meanwhile. It is now: %(status)s, %(owner)s.")
+        owner, status = locked.owner or locked.role, TaskStatus(locked.standing).label
+        raise rules.TaskChangedError(message % {"who": last.by or _("The team"), "status": status, "owner": owner})
+
+
 def _lock_task(task: Task) -> Task:
     tasks = Task.objects.select_related("territory", "situation", "owner")
     return tasks.select_for_update(of=("self",)).get(pk=task.pk)
@@ -286,7 +296,7 @@ def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> 
         number=last + 1,
         source=source,
         target=task.standing,
-        at=clock.now(),
+        at=_get_action_time(task),
         by=by,
         role=task.role,
         owner=task.owner,
@@ -295,6 +305,10 @@ def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> 
     if not source == task.standing == TaskStatus.DONE:  # otherwise only the evidence changed
         events.task_changed.send(sender=None, task=task, source=source, user=by, note=note)
     return task
+
+
+def _get_action_time(task: Task) -> datetime:
+    return max(clock.acted_at(), min(task.created_at, clock.now()))
 
 
 def _clean_field(name: str, value: str) -> str:

@@ -89,6 +89,11 @@ class Task(models.Model):
         return self.title
 
     @property
+    def version(self) -> str:
+        """What a form sends back to tell which status and owner its user saw."""
+        return f"{self.standing}:{self.owner_id or ''}"
+
+    @property
     def is_open(self) -> bool:
         return self.standing in OPEN_STATUSES
 

@@ -17,6 +17,10 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 
+class TaskChangedError(NotAllowedError):
+    """Somebody else moved the task after the user's page was loaded."""
+
+
 def check_create(territory_id: int, user: AnyUser) -> None:
     if not accounts_rules.can_coordinate(user, territory_id):
         raise ForbiddenError(_("Tasks are given by the coordinators of this territory."))

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -84,8 +85,18 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
     form = _build_action_form(wanted, task, request.POST)
     if form is not None and not form.is_valid():
         return _render_task(request, task, form, wanted)
+    user = current_user.get_member(request)
     try:
-        TASK_ACTIONS[wanted](task, current_user.get_member(request), form.cleaned_data if form else {})
+        with transaction.atomic():
+            # Any other change to an ended task is either refused or the same outcome.
+            if "seen" in request.POST and (task.is_open or wanted == "reopen"):
+                actions.check_unchanged(task=task, by=user, seen=request.POST["seen"])
+            TASK_ACTIONS[wanted](task, user, form.cleaned_data if form else {})
+    except rules.TaskChangedError as error:
+        messages.error(request, str(error))
+        response = _render_task(request, task, form, wanted)
+        response.status_code = form_actions.STATUS_CONFLICT
+        return response
     except NotAllowedError as error:
         if live_views.is_background_write(request):
             return live_views.acknowledge(str(error))

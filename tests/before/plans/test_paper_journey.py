@@ -12,6 +12,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
 from tests.before.plans.test_entries_journey import sign_in
 from tests.factories import contributions, plan_entries, plan_paper, plans
+from tests.outages import Proxy
 from tests.site import axe
 
 PHONE = plan_entries.SOMEBODY.phone
@@ -37,15 +38,13 @@ def becomes_true(page: Page, expression: str) -> bool:
     return bool(page.evaluate(asked % expression + waits))
 
 
-def go_offline(page: Page) -> None:
-    page.context.set_offline(True)
-    assert page.evaluate("fetch('/').then(() => 'answered', () => 'nothing')") == "nothing"
-
-
-def test_the_plan_is_read_while_the_network_is_cut(page: Page, live_server: LiveServer, plan: Plan) -> None:
+def test_the_plan_is_read_while_the_network_is_cut(
+    page_with_worker: Page, live_server: LiveServer, plan: Plan, proxy: Proxy
+) -> None:
+    page = page_with_worker
     save_offline_copy(page, live_server, plan)
     axe.assert_accessible(page)
-    go_offline(page)
+    proxy.fault = "502"
     page.goto(f"/plans/{plan.slug}/offline/copy/")
     main = page.get_by_role("main")
     expect(main).to_contain_text("Pour la cellule de crise : ne pas publier")
@@ -60,21 +59,25 @@ def test_the_plan_is_read_while_the_network_is_cut(page: Page, live_server: Live
     expect(page.get_by_role("main")).to_contain_text("Foyers sous appareil")
 
 
-def test_the_offline_copy_is_refreshed_when_online(page: Page, live_server: LiveServer, plan: Plan) -> None:
+def test_the_offline_copy_is_refreshed_when_online(
+    page_with_worker: Page, live_server: LiveServer, plan: Plan, proxy: Proxy
+) -> None:
+    page = page_with_worker
     save_offline_copy(page, live_server, plan)
     plan_entries.entry(plan.sections.get(content=Content.REFUGES), name="Gymnase des Peupliers")
     page.goto(f"/plans/{plan.slug}/offline/copy/")
     expect(page.get_by_role("main")).to_contain_text("Gymnase des Peupliers")
     stored = f"caches.match('/plans/{plan.slug}/offline/copy/').then(found => found.text())"
     assert becomes_true(page, f"{stored}.then(text => text.includes('Peupliers'))")
-    go_offline(page)
+    proxy.fault = "502"
     page.reload()
     expect(page.get_by_role("main")).to_contain_text("Gymnase des Peupliers")
 
 
 def test_after_seven_days_people_are_deleted_and_the_plan_stays(
-    page: Page, live_server: LiveServer, plan: Plan, monkeypatch: pytest.MonkeyPatch
+    page_with_worker: Page, live_server: LiveServer, plan: Plan, proxy: Proxy, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    page = page_with_worker
     with monkeypatch.context() as patch:
         past = clock.now() - timedelta(days=8)
         patch.setattr(clock, "now", lambda: past)
@@ -82,36 +85,41 @@ def test_after_seven_days_people_are_deleted_and_the_plan_stays(
         page.goto(f"/plans/{plan.slug}/offline/")
         page.get_by_role("button", name="Enregistrer une copie sur cet appareil").click()
         expect(page.get_by_role("status")).to_contain_text("Les coordonnées ont expiré")
-    go_offline(page)
+    proxy.fault = "502"
     page.goto(f"/plans/{plan.slug}/offline/copy/")
     main = page.get_by_role("main")
     expect(main).to_contain_text("L’annuaire et les coordonnées ne sont plus dans cette copie")
     expect(main).to_contain_text("Maison des Aulnes")
     expect(main).not_to_contain_text(PHONE)
-    assert page.evaluate(f"caches.match('/plans/{plan.slug}/offline/copy/').then(found => found === undefined)")
+    assert becomes_true(page, f"caches.match('/plans/{plan.slug}/offline/copy/').then(found => !found)")
 
 
-def test_a_copy_is_deleted_by_its_button(page: Page, live_server: LiveServer, plan: Plan) -> None:
+def test_a_copy_is_deleted_by_its_button(page_with_worker: Page, live_server: LiveServer, plan: Plan) -> None:
+    page = page_with_worker
     save_offline_copy(page, live_server, plan)
     page.get_by_role("button", name="Supprimer la copie").click()
     expect(page.get_by_role("status")).to_contain_text("Aucune copie de ce plan")
     assert page.evaluate("caches.match(location.href + 'copy/').then(found => found === undefined)")
 
 
-def test_signing_out_deletes_the_copy(page: Page, live_server: LiveServer, plan: Plan) -> None:
+def test_signing_out_deletes_the_copy(page_with_worker: Page, live_server: LiveServer, plan: Plan) -> None:
+    page = page_with_worker
     save_offline_copy(page, live_server, plan)
     page.goto("/account/")
     page.get_by_role("button", name="Se déconnecter").click()
-    assert becomes_true(page, "caches.keys().then(shelves => shelves.length === 0)")
-    assert becomes_true(page, "navigator.serviceWorker.getRegistrations().then(workers => workers.length === 0)")
+    page.wait_for_url("/")
+    assert becomes_true(page, "caches.has('boucle-plans').then(found => !found)")
 
 
-def test_the_offline_copy_is_deleted_when_access_is_revoked(page: Page, live_server: LiveServer, plan: Plan) -> None:
+def test_the_offline_copy_is_deleted_when_access_is_revoked(
+    page_with_worker: Page, live_server: LiveServer, plan: Plan
+) -> None:
+    page = page_with_worker
     save_offline_copy(page, live_server, plan)
     page.context.clear_cookies()  # the session has ended, nobody signed out
     page.goto(f"/plans/{plan.slug}/offline/copy/")
     expect(page).to_have_url(f"{live_server.url}/account/login/?next=/plans/{plan.slug}/offline/copy/")
-    assert page.evaluate(f"caches.match('/plans/{plan.slug}/offline/copy/').then(found => found === undefined)")
+    assert becomes_true(page, f"caches.match('/plans/{plan.slug}/offline/copy/').then(found => !found)")
 
 
 def test_without_javascript_the_page_explains_how_to_save_it_by_hand(

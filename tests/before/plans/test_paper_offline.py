@@ -75,14 +75,6 @@ def test_each_download_logs_one_access_per_person(client: Client, plan: Plan) ->
     assert readings.count() == 6
 
 
-def test_the_service_worker_is_served_with_a_scope_that_covers_plans(client: Client) -> None:
-    response = client.get("/plans/offline.js")
-    assert response["Content-Type"] == "text/javascript; charset=utf-8"
-    assert response["Cache-Control"] == "no-cache"
-    assert b"fetch" in response.content
-    assert client.post("/plans/offline.js").status_code == 405
-
-
 def test_signing_out_clears_the_device_storage(client: Client, plan: Plan) -> None:
     client.force_login(plans.manager(plan))
     response = client.post(reverse("account_logout"))

@@ -10,10 +10,11 @@ from django.urls import reverse
 
 from boucle.during.watch.log import exports
 from boucle.during.watch.log.actions import annotations, entries
-from boucle.during.watch.log.offline import importer, keys
+from boucle.during.watch.log.offline import importer
 from boucle.during.watch.log.offline.importer import import_entries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.offline import queries
 from tests import scenes
 from tests.factories import watch
 from tests.factories.watch import Crew
@@ -85,7 +86,9 @@ def test_a_page_that_was_suspended_learns_who_is_signed_in(crew: Crew) -> None:
     assert client.get(address).status_code == 401
     client.force_login(crew.phone)
     said = client.get(address).json()
-    assert said["reader"] == keys.compute_user_fingerprint(crew.phone) != keys.compute_user_fingerprint(crew.mayor)
+    assert (
+        said["reader"] == queries.compute_user_fingerprint(crew.phone) != queries.compute_user_fingerprint(crew.mayor)
+    )
     assert abs(said["now"] - clock.now().timestamp() * 1000) < 60_000 and said["token"]
     client.force_login(crew.outsider)
     assert client.get(address).status_code == 403
@@ -93,9 +96,9 @@ def test_a_page_that_was_suspended_learns_who_is_signed_in(crew: Crew) -> None:
 
 def test_a_key_is_of_one_person(crew: Crew) -> None:
     assert (
-        keys.derive_encryption_key(crew.phone)
-        == keys.derive_encryption_key(crew.phone)
-        != keys.derive_encryption_key(crew.mayor)
+        queries.derive_encryption_key(crew.phone)
+        == queries.derive_encryption_key(crew.phone)
+        != queries.derive_encryption_key(crew.mayor)
     )
 
 

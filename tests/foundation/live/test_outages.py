@@ -40,7 +40,9 @@ FAULTS: dict[str, Callable[[Route], None]] = {
 def phone(browser: Browser, live_server: LiveServer) -> Iterator[Page]:
     """Unlike `page`, it tolerates server errors."""
     errors: list[str] = []
-    with browser.new_context(base_url=live_server.url, locale="fr-FR", viewport=PHONE) as context:
+    with browser.new_context(
+        base_url=live_server.url, locale="fr-FR", viewport=PHONE, service_workers="block"
+    ) as context:
         page = context.new_page()
         page.on("pageerror", lambda error: errors.append(str(error)))
         page.clock.install()
@@ -67,12 +69,12 @@ def advance_until(page: Page, condition: Callable[[], object]) -> None:
 
 
 def test_a_tick_stays_pending_through_every_outage_and_then_arrives(phone: Page, activation: Activation) -> None:
-    network, stale, writes = Network(phone), phone.locator("#stale"), phone.locator("#live-status li")
+    network, stale, writes = Network(phone), phone.locator("#stale"), phone.locator("#outbox li:has-text(' · ')")
     for task, fault in zip(plan_active.tasks(activation), FAULTS.values(), strict=True):
         network.fault = fault
         phone.locator(f"#fait-{task.pk}").click()
         advance_until(phone, stale.is_visible)
-        expect(writes).to_contain_text(f"En attente d’envoi, gardez cette page ouverte : C’est fait : {task.title}")
+        expect(writes).to_contain_text(f"C’est fait : {task.title}")
         network.fault = None
         advance_until(phone, phone.locator(f"#tache-{task.pk}.over").is_visible)
         advance_until(phone, stale.is_hidden)
@@ -86,7 +88,7 @@ def test_a_pending_tick_survives_a_reload_and_its_refusal_is_shown(phone: Page, 
     phone.reload()
     tasks_actions.drop_task(task=task, by=activation.started_by, reason="Route coupée")
     network.fault = None
-    advance_until(phone, phone.locator("#live-status li", has_text="Non enregistré").is_visible)
+    advance_until(phone, phone.locator("#outbox summary", has_text="Non enregistré").is_visible)
 
 
 def test_a_tick_made_while_signed_out_arrives_after_signing_in(
@@ -121,8 +123,8 @@ def test_the_log_shows_an_outage_and_catches_up(phone: Page, live_server: LiveSe
     sign_in(phone, live_server, crew.mayor)
     phone.goto(f"/room/{crew.room.pk}/log/")
     network.fault = FAULTS["502"]
-    advance_until(phone, phone.locator("#kept").is_visible)
+    advance_until(phone, phone.locator("#stale").is_visible)
     entries.create_entry(room=crew.room, draft=entries.EntryDraft("La digue a cédé"))
     network.fault = None
     advance_until(phone, phone.locator("#lines").get_by_text("La digue a cédé").is_visible)
-    advance_until(phone, phone.locator("#kept").is_hidden)
+    advance_until(phone, phone.locator("#stale").is_hidden)

@@ -113,7 +113,7 @@ def test_cards_written_offline_are_all_sent_when_the_network_is_back(browser: Br
         heron.get_by_label("Nom du projet").fill("Un SMS la veille")
         heron.context.set_offline(True)
         heron.get_by_role("button", name="Enregistrer la fiche").click()
-        expect(heron.locator("#live-status li")).to_contain_text("Un SMS la veille")
+        expect(heron.locator("#outbox")).to_contain_text("Un SMS la veille")
         heron.context.set_offline(False)
         expect(heron.get_by_role("heading", name="Un SMS la veille")).to_be_visible()
 

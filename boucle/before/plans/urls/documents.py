@@ -4,13 +4,14 @@ from django.urls import URLPattern, path
 
 from boucle.before.plans.printing.views import documents, offline
 from boucle.foundation.accounts.views.current_user import require_sign_in
+from boucle.foundation.offline.views import serve_worker
 
 PLAN, SECTION = "plans/<slug:slug>/", "s/<str:reference>/"
 
 STAFF = {"is_staff": True}
 
 patterns: list[URLPattern] = [
-    path("plans/offline.js", offline.service_worker, name="offline_worker"),
+    path("plans/offline.js", serve_worker, name="offline_worker"),
     path(f"{PLAN}paper/", documents.document_list, name="papers"),
     path(f"{PLAN}plan.pdf", documents.download_plan, name="plan_pdf"),
     path(f"{PLAN}role.pdf", documents.download_pack, name="role_pdf"),

@@ -119,7 +119,7 @@ def record_call(
     page showed it: `knows_emergency` says so for this call, and `seen` holds the versions of the person's other calls.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
-    locked, now = Callee.objects.get(pk=callee.pk), clock.now()
+    locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
     locked.campaign, note = campaign, text.clean(heard)[:MAX_NOTE_LENGTH]
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
     ends_emergency = locked.outcome == Outcome.EMERGENCY and knows_emergency and outcome in SAFE_OUTCOMES

@@ -197,6 +197,14 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestFor
         hint = _("If it is for somebody else, give their name and phone here, and pass our messages on to them.")
         self.fields["text"].help_text = f"{self.fields['text'].help_text} {hint}"
 
+    def clean(self) -> dict[str, Any]:
+        """Accept a request that waited in an outbox despite its errors: its author is no longer there to fix them."""
+        data = super().clean()
+        is_reachable = self._get_raw("phone") or self._get_raw("email")
+        if self.errors and clock.backdated_to.get() and is_reachable and data.get("text"):
+            data["text"], self.needs_review = "\n".join([data["text"], *self._drop_errors(data)]), True
+        return data
+
 
 class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
     phone = UncheckedPhoneField(required=False)  # type: ignore[assignment]  # a form may replace an inherited field

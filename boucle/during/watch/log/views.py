@@ -112,7 +112,7 @@ def _stream_export(inside: RoomContext, log_filter: LogFilter, wanted: str) -> H
 @require_POST
 @never_cache
 def sync_entries(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Save log entries queued by a browser.
+    """Save log entries queued by a page of an earlier release.
 
     Each is handled separately: an invalid one does not affect the others, and a resent one keeps its number. A
     signed-out user gets 401, and the browser keeps its queue.

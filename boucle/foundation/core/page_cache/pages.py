@@ -72,7 +72,7 @@ def build_page(headers: Headers, body: bytes) -> CachedPage:
 
 
 def serve(page: CachedPage, environ: Environ, start_response: StartResponse) -> Iterable[bytes]:
-    if page.territory and page.is_html and "HTTP_HX_REQUEST" not in environ:
+    if page.territory and page.is_html and "HTTP_HX_REQUEST" not in environ and "HTTP_OFFLINE_COPY" not in environ:
         counters.increment(VISITS_COUNTER, (page.territory, clock.today()))
     use_gzip = "gzip" in environ.get("HTTP_ACCEPT_ENCODING", "") and bool(page.gzipped)
     if_none_match = environ.get("HTTP_IF_NONE_MATCH", "")

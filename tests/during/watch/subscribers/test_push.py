@@ -113,7 +113,8 @@ def test_a_device_signs_up_without_a_code(crew, client, subscription, is_accepte
 
 
 @pytest.mark.browser
-def test_the_button_registers_the_worker_and_sends_the_subscription(page, live_server):
+def test_the_button_registers_the_worker_and_sends_the_subscription(page_with_worker, live_server):
+    page = page_with_worker
     watch.crew()
     subscription = json.dumps({"endpoint": "https://push.example/1", "keys": KEYS})
     # A real subscription needs the browser maker's servers.

@@ -1,13 +1,9 @@
-"""Offline copy of a plan: its install page, the copy itself and the service worker that caches it."""
+"""Offline copy of a plan: its install page and the copy itself."""
 
 from datetime import timedelta
-from functools import lru_cache
-from pathlib import Path
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
-from django.urls import reverse
-from django.utils.cache import patch_cache_control
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import queries, rules, views
@@ -18,20 +14,6 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
 
 CONTACTS_TTL = timedelta(days=7)  # short, because the device may be lost
-SERVICE_WORKER_PATH = Path(__file__).parents[2] / "static" / "plans" / "offline_worker.js"
-
-
-@require_safe
-def service_worker(request: HttpRequest) -> HttpResponseBase:
-    """Serve the offline service worker. Its URL under /plans/ limits its scope to those pages."""
-    response = HttpResponse(_load_service_worker(), content_type="text/javascript; charset=utf-8")
-    patch_cache_control(response, no_cache=True)
-    return response
-
-
-@lru_cache(maxsize=1)
-def _load_service_worker() -> bytes:
-    return SERVICE_WORKER_PATH.read_bytes()
 
 
 @require_safe
@@ -41,8 +23,7 @@ def offline_settings(request: HttpRequest, slug: str) -> HttpResponseBase:
     plan = detail.get_plan_or_404(slug)
     rules.check_staff(plan, request.user)
     views.set_plan_context(request, plan)
-    base = reverse("plans:offline", args=[slug]).removesuffix("offline/")
-    context = {"plan": plan, "plan_url": queries.build_plan_url(plan), "base": base, "days": CONTACTS_TTL.days}
+    context = {"plan": plan, "plan_url": queries.build_plan_url(plan), "days": CONTACTS_TTL.days}
     return page_cache.mark_private(render(request, "plans/paper/offline.html", context))
 
 

@@ -81,7 +81,7 @@ def _build_entry(room: Room, draft: EntryDraft) -> LogEntry:
         room=room,
         number=room.last_line + 1,
         kind=draft.kind,
-        happened_at=resolve_happened_at(draft.happened_at, now),
+        happened_at=resolve_happened_at(draft.happened_at, clock.acted_at()),
         written_at=now,
         direction=draft.direction,
         channel=draft.channel,

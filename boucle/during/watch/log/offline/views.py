@@ -1,37 +1,20 @@
-"""Offline log views: the service worker, the session check and the file import."""
+"""Import log entries from a file, and answer the log pages that earlier releases left in browsers."""
 
 import io
-from functools import lru_cache
-from pathlib import Path
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
+from django.http import HttpRequest, HttpResponseBase, JsonResponse
 from django.middleware.csrf import get_token
-from django.utils.cache import patch_cache_control
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.watch.log.offline import importer, keys
+from boucle.during.watch.log.offline import importer
 from boucle.during.watch.log.offline.importer import RowResult
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
-
-SERVICE_WORKER_PATH = Path(__file__).parents[2] / "static" / "watch" / "offline_worker.js"
-
-
-@require_safe
-def serve_service_worker(request: HttpRequest) -> HttpResponseBase:
-    """Serve the offline service worker. It lives under /room/, which limits its scope to those pages."""
-    response = HttpResponse(_load_service_worker(), content_type="text/javascript; charset=utf-8")
-    patch_cache_control(response, no_cache=True)
-    return response
-
-
-@lru_cache(maxsize=1)
-def _load_service_worker() -> bytes:
-    return SERVICE_WORKER_PATH.read_bytes()
+from boucle.foundation.offline import queries as offline_queries
 
 
 @require_safe
@@ -39,13 +22,15 @@ def _load_service_worker() -> bytes:
 def session_status(request: HttpRequest, number: int) -> HttpResponseBase:
     """Return the signed-in user's opaque identifier, a CSRF token and the server time.
 
-    A page loaded offline, or before another user signed in, needs them to sync its entries.
+    A log page saved by an earlier release needs them to send its entries.
     """
     if not request.user.is_authenticated:
         return JsonResponse({}, status=401)
     inside = get_room_context(request, number)
     now = round(clock.now().timestamp() * 1000)
-    return JsonResponse({"reader": keys.compute_user_fingerprint(inside.user), "token": get_token(request), "now": now})
+    return JsonResponse(
+        {"reader": offline_queries.compute_user_fingerprint(inside.user), "token": get_token(request), "now": now}
+    )
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -91,7 +91,7 @@ def check_in(
     *, shelter: Shelter, user: User | None, drafts: Sequence[HouseholdDraft], form_key: UUID, has_left: bool = False
 ) -> Shelter:
     """Save the households, even if the shelter is full or closed, and mark those that may be registered twice."""
-    locked, now, count = lock_shelter(shelter), clock.now(), 0
+    locked, now, count = lock_shelter(shelter), clock.acted_at(), 0
     for number, draft in enumerate(drafts):
         # The content is part of the key, so that a form reused through the Back button saves the next household.
         key = uuid5(form_key, f"{shelter.pk} {number} {draft}")
@@ -173,7 +173,7 @@ def set_presence(*, household: Household, user: User | None, is_present: bool) -
     """Check a household out, or back in."""
     locked = _lock_household(household)
     if (locked.left_at is None) != is_present:
-        locked.left_at = None if is_present else clock.now()
+        locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
         locked.save(update_fields=["left_at"])
         text = _("People checked in: %(count)d.") if is_present else _("People who left: %(count)d.")
         recount(locked.shelter, text % {"count": locked.size}, user)

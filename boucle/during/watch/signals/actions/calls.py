@@ -34,6 +34,7 @@ def record_call(
     draft = MessageDraft(
         text=form_data["text"],
         origin=Origin(form_data["origin"]),
+        said_at=clock.acted_at(),
         external_id=key,
         author=form_data["phone"] if any(map(str.isdigit, form_data["phone"])) else form_data["name"],
         place=form_data["place"],

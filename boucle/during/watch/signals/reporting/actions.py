@@ -121,7 +121,7 @@ def _ingest_observation(
     draft = ingest.MessageDraft(
         text=contribution.text,
         origin=Origin.RESIDENT,
-        said_at=contribution.created_at,
+        said_at=min(contribution.created_at, clock.acted_at()),
         author=author,
         external_id=str(contribution.uid),
         place=_format_place(contribution, situation),

@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.needs.views import PAGES as NEED_PAGES
+from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch.models import Observation
 from boucle.during.watch.signals.reporting import actions, progress
 from boucle.during.watch.signals.reporting.forms import CorrectReportForm, ReportForm
@@ -118,6 +119,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     place, visitor = layout.set_nearest_page_context(request, requested), guard_rules.get_visitor(request)
     context: dict[str, Any] = {
         "title": _("Report what you see"),
+        "phone": find_help_phone(place),
         "back": reverse("exchange:start", args=[territories_queries.find_nearest_open(place).slug]),
         "back_label": _("Help one another"),
     }

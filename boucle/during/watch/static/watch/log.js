@@ -157,6 +157,7 @@
   form.addEventListener("change", askMore);
   form.addEventListener("reset", () => {
     signal.value = "";
+    text.focus();
     window.setTimeout(askMore);
   });
   const first = settles.value; // of the address: the line after that one settles nothing

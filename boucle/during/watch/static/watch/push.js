@@ -9,8 +9,8 @@
     try {
       // First, since Safari only asks during the press itself.
       if (await Notification.requestPermission() !== 'granted') throw new Error('denied');
-      const registration = await navigator.serviceWorker.register(box.dataset.worker);
-      for (let waited = 0; !registration.active && waited < 100; waited++) await new Promise(done => setTimeout(done, 100));
+      await navigator.serviceWorker.register(box.dataset.worker);
+      const registration = await navigator.serviceWorker.ready;
       const subscribe = () => registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: box.dataset.key });
       const subscription = await subscribe().catch(async error => {
         // The browser refuses while it holds a subscription made with the site's former key.

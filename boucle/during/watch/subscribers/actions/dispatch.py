@@ -221,5 +221,5 @@ def stop_expired() -> int:
 
 def record_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
     AlertCall.objects.filter(pk=call.pk, is_reached=False).update(
-        is_reached=is_reached, unanswered=call.unanswered + (not is_reached), called_at=clock.now(), called_by=user
+        is_reached=is_reached, unanswered=call.unanswered + (not is_reached), called_at=clock.acted_at(), called_by=user
     )

@@ -1,20 +1,17 @@
 """Sign up for alerts, confirm and unsubscribe, without an account."""
 
-from pathlib import Path
-
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
-from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import cache_control, never_cache
+from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_http_methods
 
 from boucle.during.watch.models import AlertSubscriber
 from boucle.during.watch.subscribers import queries, web_push
 from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.during.watch.subscribers.forms import CodeForm, SignUpForm
-from boucle.during.watch.views import get_public_home, get_watched_territory
+from boucle.during.watch.views import get_watched_territory
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -26,7 +23,6 @@ from boucle.foundation.sms.models import OutgoingSms
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
 MAX_SIGN_UPS_AN_HOUR = 200  # from one network: a shelter's Wi-Fi serves hundreds of people
-PUSH_WORKER_PATH = Path(__file__).parents[2] / "static" / "watch" / "push_worker.js"
 
 
 def _is_sms_blocked() -> bool:
@@ -101,23 +97,3 @@ def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
         "has_opted_out": subscriber and sms_queries.has_opted_out(subscriber.destination),
     }
     return render(request, "watch/subscribers/subscription.html", context)
-
-
-@require_safe
-@cache_control(no_cache=True)
-def serve_push_worker(request: HttpRequest) -> HttpResponseBase:
-    """Serve the service worker that shows alerts as notifications."""
-    return HttpResponse(PUSH_WORKER_PATH.read_bytes(), content_type="text/javascript; charset=utf-8")
-
-
-@require_safe
-def serve_manifest(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """Serve a web app manifest: an iPhone only shows the notifications of a site that is on its home screen."""
-    territory = get_public_home(slug)
-    manifest = {
-        "name": _("Alerts, %(place)s") % {"place": territory.name},
-        "start_url": reverse("watch:public_alerts", args=[territory.slug]),
-        "scope": "/",
-        "display": "standalone",
-    }
-    return JsonResponse(manifest, content_type="application/manifest+json")

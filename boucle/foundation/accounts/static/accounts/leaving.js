@@ -3,11 +3,16 @@
 (() => {
   const warning = document.querySelector("#unsent");
   warning.closest("form").addEventListener("submit", event => {
-    const address = localStorage.getItem("boucle:unsent");
-    if (!address || !warning.hidden) return;
-    event.preventDefault();
-    warning.querySelector("a").href = address;
-    warning.hidden = false;
-    warning.focus();
+    if (localStorage.getItem("boucle:unsent") && warning.hidden) {
+      event.preventDefault();
+      warning.hidden = false;
+      warning.focus();
+      return;
+    }
+    // Browsers ignore the Clear-Site-Data header over plain HTTP, and never get it if the server is down.
+    for (const name of ["boucle-outbox", "boucle-log"]) indexedDB.deleteDatabase(name);
+    window.caches?.keys().then(names => names.forEach(name => caches.delete(name)));
+    localStorage.clear();
+    sessionStorage.clear();
   });
 })();

@@ -1,13 +1,11 @@
-// Keeps an open page up to date, shows when it is not, and retries writes. The package docstring explains the markup.
+// Keeps an open page up to date, and tells the status banner when it is not. The package docstring explains the markup.
 "use strict";
 window.livePage = (() => {
   // Milliseconds
-  const SLOW = 6000; // an unanswered request makes the page stale, but may still succeed
+  const SLOW = 4000; // an unanswered request makes the page stale, but may still succeed
   const TIMEOUT = 20000, RETRY = 3000, REFRESH = 20000;
   const IDLE = 1500, MAX_DEFERRAL = 8000; // content does not move under a finger, within limits
 
-  const status = document.querySelector("#live-status");
-  const user = status?.dataset.user;
   const sleep = delay => new Promise(done => setTimeout(done, delay));
   const parse = html => new DOMParser().parseFromString(html, "text/html");
   const isEditing = (field = document.activeElement) =>
@@ -16,23 +14,18 @@ window.livePage = (() => {
   // The stale notice
 
   const problems = new Map(); // by poller
-  let updatedAt = new Date(), shownProblem;
+  let updatedAt = Date.now(), shownProblem;
 
   class Problem extends Error {}
 
   function setProblem(source, problem) {
     if (problem) problems.set(source, problem);
     else problems.delete(source);
-    const worst = ["signed-out", "denied", "network", "server", "editing"].find(one => [...problems.values()].includes(one));
+    const worst = ["signedOut", "denied", "network", "editing"].find(one => [...problems.values()].includes(one));
     if (worst === shownProblem) return;
     shownProblem = worst;
-    document.dispatchEvent(new Event("live:status"));
-    if (!worst) updatedAt = new Date();
-    if (!status) return;
-    status.querySelector("#stale").hidden = !worst;
-    status.querySelector("time").textContent = updatedAt.toLocaleString(document.documentElement.lang,
-      { timeZone: status.dataset.zone, weekday: "long", hour: "2-digit", minute: "2-digit" });
-    for (const reason of status.querySelectorAll("[data-problem]")) reason.hidden = reason.dataset.problem !== worst;
+    if (!worst) updatedAt = Date.now();
+    document.dispatchEvent(new CustomEvent("live:status", { detail: { problem: worst, since: updatedAt } }));
   }
 
   // Requests
@@ -49,9 +42,9 @@ window.livePage = (() => {
     } finally {
       clearTimeout(timer);
     }
-    if (response.status >= 500 || [408, 429].includes(response.status)) throw new Problem("server");
-    if (response.redirected || response.status === 401) throw new Problem("signed-out");
-    if (response.ok && !problems.size) updatedAt = new Date();
+    if (response.status >= 500 || [408, 429].includes(response.status)) throw new Problem("network");
+    if (response.redirected || response.status === 401) throw new Problem("signedOut");
+    if (response.ok && !problems.size) updatedAt = Date.now();
     return { code: response.status, text };
   }
 
@@ -70,7 +63,7 @@ window.livePage = (() => {
   const pollers = [];
 
   // Runs `task`, never twice at once, until it succeeds. It may return the delay before its next run.
-  function createPoller(task, { inBackground = false } = {}) {
+  function createPoller(task) {
     let timer = 0, due = Infinity, isRunning = false;
 
     function runIn(delay) {
@@ -81,7 +74,7 @@ window.livePage = (() => {
 
     async function run() {
       due = Infinity;
-      if (document.hidden && !inBackground) return; // resumed by `visibilitychange`
+      if (document.hidden) return; // resumed by `visibilitychange`
       isRunning = true;
       const watchdog = setTimeout(() => setProblem(task, "network"), SLOW);
       let delay = RETRY * (0.5 + Math.random()); // jitter: pages do not all come back at once
@@ -89,7 +82,7 @@ window.livePage = (() => {
         delay = (await task(() => clearTimeout(watchdog))) ?? Infinity;
         setProblem(task, null);
       } catch (error) {
-        setProblem(task, error instanceof Problem ? error.message : "server");
+        setProblem(task, error instanceof Problem ? error.message : "network");
         if (!(error instanceof Problem)) throw error;
       } finally {
         clearTimeout(watchdog);
@@ -121,7 +114,7 @@ window.livePage = (() => {
       }
       if (text.startsWith("event: stale")) reload();
       const retry = /^retry: (\d+)/.exec(text);
-      if (!retry) throw new Problem("server");
+      if (!retry) throw new Problem("network");
       for (const [, id, data] of text.matchAll(/\nid: (\d+)\ndata: ([^\n]*)\n/g)) {
         element.dataset.after = id;
         element.dispatchEvent(new CustomEvent("live", { detail: JSON.parse(data) }));
@@ -134,7 +127,7 @@ window.livePage = (() => {
   let reloadUrl = null;
   const reloader = createPoller(async () => {
     if (!reloadUrl) return;
-    if (writes.some(isPending)) return RETRY;
+    if (document.querySelector("#outbox") && outbox.listPending().length) return RETRY;
     if (isEditing()) throw new Problem("editing");
     await fetchPage(reloadUrl);
     if (reloadUrl === location.href) location.reload();
@@ -164,7 +157,6 @@ window.livePage = (() => {
       if (element.contains(document.activeElement) && isEditing()) throw new Problem("editing"); // a phone would close its keyboard
       previous = content;
       replaceContent(element, html);
-      markPendingForms();
       element.dispatchEvent(new Event("live:refreshed"));
       return REFRESH;
     });
@@ -213,109 +205,12 @@ window.livePage = (() => {
 
   const refresh = (delay = 0) => fragments.forEach(poller => poller.runIn(delay));
 
-  // Writes: sent in order, and listed until the server confirms them.
-
-  const STORAGE_KEY = `boucle:writes:${user}`;
-  const isPending = write => !write.error;
-  const callbacks = new Map();
-  let writes = [];
-
-  const sender = createPoller(async () => {
-    const write = writes.find(isPending);
-    if (!write) return;
-    const { code, text } = await post(write);
-    if (code === 204) writes = writes.filter(one => one !== write);
-    else if (code < 400) throw new Problem("network"); // a captive portal
-    else write.error = (code === 422 && text.startsWith("{") && JSON.parse(text).error) || status.dataset.refused;
-    saveWrites();
-    callbacks.get(write)?.(write.error);
-    callbacks.delete(write);
-    refresh();
-    return 0;
-  }, { inBackground: true });
-
-  async function post(write) {
-    const body = new URLSearchParams(write.body);
-    const attempt = () => request(write.url, { method: "POST", body, headers: { Accept: "application/json" } });
-    const response = await attempt();
-    if (response.code !== 403) return response;
-    // Signing in again changes the CSRF token. A write is never made in another person's name.
-    const page = await fetchPage(write.page).catch(error => { if (error.message !== "denied") throw error; });
-    const token = page?.querySelector("[name=csrfmiddlewaretoken]");
-    if (!token || page.querySelector("#live-status")?.dataset.user !== user) return response;
-    body.set(token.name, token.value);
-    return attempt();
-  }
-
-  // Resolves once the server has answered: with nothing, or with the reason for its refusal.
-  function send(form, label, submitter) {
-    const body = new URLSearchParams(new FormData(form));
-    if (submitter?.name) body.set(submitter.name, submitter.value);
-    const write = { url: form.getAttribute("action"), page: location.href, body: String(body), label };
-    const isRepeated = one => one.url === write.url && one.body === write.body;
-    writes = [...writes.filter(one => !isRepeated(one)), write];
-    saveWrites();
-    sender.runIn(0);
-    return new Promise(done => callbacks.set(write, done));
-  }
-
-  function saveWrites() {
-    try {
-      sessionStorage.setItem(STORAGE_KEY, JSON.stringify(writes));
-    } catch {
-      // Storage is blocked or full: the writes last as long as the page, which warns before it closes.
-    }
-    status.querySelector("ul").replaceChildren(...writes.map(renderWrite));
-    markPendingForms();
-  }
-
-  function renderWrite(write) {
-    const item = status.querySelector("template").content.children[isPending(write) ? 0 : 1].cloneNode(true);
-    item.querySelector("span").textContent = [write.label, write.error].filter(Boolean).join(" — ");
-    item.querySelector("button")?.addEventListener("click", () => {
-      writes = writes.filter(one => one !== write);
-      saveWrites();
-    });
-    return item;
-  }
-
-  function markPendingForms() {
-    for (const form of document.querySelectorAll("form[data-retry]")) {
-      if (writes.some(write => isPending(write) && write.url === form.getAttribute("action"))) form.dataset.pending = status.dataset.pending;
-      else delete form.dataset.pending;
-    }
-  }
-
-  function onSubmit(event) {
-    const form = event.target, button = event.submitter;
-    if (event.defaultPrevented || !button || form.getAttribute("method") !== "post") return;
-    const label = button.textContent.trim().replace(/\s+/g, " ");
-    if (form.matches("[data-retry]")) {
-      event.preventDefault();
-      send(form, label, button);
-    } else if (shownProblem === "network" && !navigator.onLine) {
-      event.preventDefault(); // the browser's error page would replace this one, and its input
-      writes = [...writes.filter(one => one.url || one.label !== label), { label, error: status.dataset.offline }];
-      saveWrites();
-    }
-  }
-
-  if (status) {
-    try {
-      writes = JSON.parse(sessionStorage.getItem(STORAGE_KEY) || "[]").filter(write => write.url);
-    } catch {
-      // Storage is blocked: nothing was saved.
-    }
-    saveWrites();
-    sender.runIn(0);
-    window.addEventListener("submit", onSubmit);
-    window.addEventListener("beforeunload", event => { if (writes.some(isPending)) event.preventDefault(); });
-  }
+  document.addEventListener("outbox:settled", () => refresh());
   // Once the page's own scripts are listening.
   document.addEventListener("DOMContentLoaded", () => {
     document.querySelectorAll("[data-live]").forEach(followChannel);
     document.querySelectorAll("[data-refresh]").forEach(followFragment);
   });
 
-  return { createPoller, fetchPage, refresh, reload, send };
+  return { createPoller, fetchPage, refresh, reload };
 })();

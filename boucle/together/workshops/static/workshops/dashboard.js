@@ -55,6 +55,6 @@
     form.setAttribute("action", url);
     form.append(...fields.map(([name, value]) => Object.assign(document.createElement("input"), { name, value })));
     // After a refusal, the card must go back to where the server has it.
-    livePage.send(form, dragged.querySelector(".text, label").textContent.trim()).then(error => error && livePage.reload());
+    outbox.send(form, dragged.querySelector(".text, label").textContent.trim()).then(({ error }) => error && livePage.reload());
   }
 })();

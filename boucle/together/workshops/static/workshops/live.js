@@ -37,9 +37,9 @@
   document.querySelector("form[data-back]")?.addEventListener("submit", async event => {
     const form = event.target;
     event.preventDefault();
-    const sent = livePage.send(form, form.elements.title.value);
+    const sent = outbox.send(form, form.elements.title.value);
     form.inert = true;
-    if (await sent) form.inert = false;
+    if ((await sent).error) form.inert = false;
     else location.assign(form.dataset.back);
   });
 
@@ -49,7 +49,7 @@
       if (saved && (!field.options || [...field.options].some(option => option.value === saved))) field.value = saved;
       field.addEventListener("input", () => remember(name, field.value));
       // Without a network, a plain form is not sent and keeps its draft.
-      if (!field.options) form.addEventListener("submit", () => { if (navigator.onLine || "background" in form.dataset) remember(name, ""); });
+      if (!field.options) form.addEventListener("submit", () => { if (navigator.onLine || "outbox" in form.dataset) remember(name, ""); });
     }
   }
 })();

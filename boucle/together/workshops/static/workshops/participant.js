@@ -44,20 +44,19 @@
   async function send(form, label, submitter) {
     const status = form.querySelector(".said");
     status.textContent = page.dataset.waiting;
-    const write = form.latestWrite = livePage.send(form, label, submitter);
-    const error = await write;
+    const write = form.latestWrite = outbox.send(form, label, submitter);
+    const { error } = await write;
     if (write === form.latestWrite) status.textContent = error || page.dataset.sent;
     return error;
   }
 
   document.addEventListener("submit", async event => {
     const form = event.target, text = form.querySelector("textarea");
-    if (!("background" in form.dataset)) return;
+    if (!("outbox" in form.dataset)) return;
     event.preventDefault();
     const sent = send(form, text?.value || form.querySelector("h2, legend")?.textContent || "", event.submitter);
     if (form.elements.form_key) {
-      // A UUID without hyphens: `crypto.randomUUID` does not exist over plain HTTP.
-      form.elements.form_key.value = Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, "0")).join("");
+      outboxForms.renewKeys(form);
       text.value = "";
       text.focus();
     } else if (text) {

@@ -1,4 +1,4 @@
-"""Per-user identifier and encryption key for entries queued on a shared device."""
+"""Per-user identifier and encryption key for items queued on a shared device."""
 
 import base64
 
@@ -13,8 +13,8 @@ def compute_user_fingerprint(user: User) -> str:
 
 
 def derive_encryption_key(user: User) -> str:
-    """Return the user's 256-bit key for entries queued on a device.
+    """Return the user's 256-bit key for items queued on a device.
 
-    Encryption keeps other users of the device from reading the entries after this user signs out.
+    Encryption keeps other users of the device from reading them after this user's session ends.
     """
     return base64.b64encode(salted_hmac("boucle.watch.kept", str(user.pk), algorithm="sha256").digest()).decode()

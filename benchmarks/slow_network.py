@@ -1,0 +1,56 @@
+"""Time a resident's first crisis page in Chromium, with an empty cache, at 20 kB/s.
+
+python -m benchmarks.slow_network
+"""
+
+import os
+import shutil
+import statistics
+
+from playwright.sync_api import Browser, sync_playwright
+
+from benchmarks import ground, web
+
+TARGET_SECONDS = 3
+NETWORK = {"offline": False, "latency": 300, "downloadThroughput": 20_000, "uploadThroughput": 20_000}
+PATHS = ("/t/villeurbanne/", "/t/bassin-lyonnais/alerts/", "/t/bassin-lyonnais/neighbours/ask/")
+# Links and forms need no script, so a page is usable once it is painted and wholly parsed.
+USABLE_AT = """() => new Promise(done => new PerformanceObserver(paints => done(Math.max(
+    paints.getEntries().at(-1).startTime, performance.getEntriesByType("navigation")[0].domInteractive,
+))).observe({ type: "paint", buffered: true }))"""
+BYTES = "performance.getEntries().reduce((sum, entry) => sum + (entry.transferSize || 0), 0)"
+
+
+def main() -> None:
+    os.environ["BOUCLE_DEMO"] = "1"
+    ground.setup_database("demo")
+    from django.core.management import call_command
+
+    call_command("demo", "--only-make")
+    with web.run_server("config.wsgi:application", web.PORT) as port, sync_playwright() as playwright:
+        program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
+        browser, slowest = playwright.chromium.launch(executable_path=program), 0.0
+        for path in PATHS:
+            if web.fetch(port, path)[0] != 200:
+                raise SystemExit(f"{path} is not served.")
+            runs = [_load(browser, f"http://localhost:{port}{path}") for _ in range(3)]
+            seconds = statistics.median(time for time, _ in runs)
+            slowest = max(slowest, seconds)
+            print(f"{path:36} usable in {seconds:.1f} s (< {TARGET_SECONDS}), {runs[0][1] / 1000:.0f} kB in all")
+    if slowest > TARGET_SECONDS:
+        raise SystemExit("A page is over its target.")
+
+
+def _load(browser: Browser, url: str) -> tuple[float, int]:
+    """Return the seconds until the page is usable, and the bytes that it loads."""
+    with browser.new_context(viewport={"width": 375, "height": 667}, locale="fr-FR") as context:
+        page = context.new_page()
+        session = context.new_cdp_session(page)
+        session.send("Network.enable")
+        session.send("Network.emulateNetworkConditions", NETWORK)
+        page.goto(url)
+        return page.evaluate(USABLE_AT) / 1000, page.evaluate(BYTES)
+
+
+if __name__ == "__main__":
+    main()

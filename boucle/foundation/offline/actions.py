@@ -1,0 +1,47 @@
+"""Apply a submission exactly once, and purge old receipts."""
+
+import base64
+import hashlib
+import zlib
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+import orjson
+from cryptography.fernet import Fernet
+from django.db import transaction
+
+from boucle.foundation.core import clock
+from boucle.foundation.offline.models import Receipt
+
+RETENTION = timedelta(days=30)
+
+Answer = dict[str, Any]  # has an HTTP `status`
+
+
+@transaction.atomic
+def apply_once(*, key: UUID, apply: Callable[[], Answer]) -> Answer:
+    """Run `apply` and store its answer in one transaction, or return the answer already stored for this key.
+
+    A refusal leaves no receipt, so it can be sent again. Its writes stay: a refused form may still raise an alarm.
+    """
+    digest = hashlib.sha512(key.bytes).digest()
+    cipher = Fernet(base64.urlsafe_b64encode(digest[32:]))
+    # Inserted first, so that a concurrent repeat waits on the primary key.
+    receipt, is_new = Receipt.objects.get_or_create(key_hash=digest[:32].hex(), defaults={"at": clock.now()})
+    if not is_new:
+        return dict(orjson.loads(zlib.decompress(cipher.decrypt(bytes(receipt.answer)))))
+    answer = apply()
+    if answer["status"] >= 500:
+        transaction.set_rollback(True)
+    elif answer["status"] >= 400:
+        receipt.delete()
+    else:
+        receipt.answer = cipher.encrypt(zlib.compress(orjson.dumps(answer)))
+        receipt.save(update_fields=["answer"])
+    return answer
+
+
+def purge_receipts() -> int:
+    return Receipt.objects.filter(at__lt=clock.now() - RETENTION).delete()[0]

@@ -1,0 +1,104 @@
+"""Handle the requests of the outbox and of the service worker, so that views need not know about them."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+import orjson
+from django.contrib import messages
+from django.contrib.auth.models import AnonymousUser
+from django.contrib.messages.storage.base import BaseStorage
+from django.http import HttpRequest, HttpResponse, HttpResponseBadRequest, HttpResponseBase
+from django.urls import reverse
+from django.utils.cache import add_never_cache_headers
+
+from boucle.foundation.core import clock
+from boucle.foundation.offline import actions, queries
+
+GetResponse = Callable[[HttpRequest], HttpResponseBase]
+LATE_AFTER = timedelta(seconds=5)  # below this, the server's own time is as good
+
+
+def outbox(get_response: GetResponse) -> GetResponse:
+    """Apply a POST that has an `Outbox-Key` header at most once, and describe its outcome in JSON."""
+
+    def middleware(request: HttpRequest) -> HttpResponseBase:
+        if request.method == "POST" and "HTTP_OUTBOX_KEY" in request.META:
+            return _handle_submission(request, get_response)
+        if "HTTP_OFFLINE_COPY" in request.META:  # a page saved in the background must not use up flash messages
+            with _capture_messages(request):
+                return get_response(request)
+        return get_response(request)
+
+    return middleware
+
+
+def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpResponseBase:
+    try:
+        key = UUID(request.headers["Outbox-Key"])
+        # An age rather than a time, because a phone's clock may be wrong.
+        age = min(timedelta(milliseconds=int(request.headers.get("Outbox-Age", "0"))), actions.RETENTION)
+    except (ValueError, OverflowError):
+        return HttpResponseBadRequest()
+    author, is_late = request.headers.get("Outbox-User", ""), age > LATE_AFTER
+    if author and not (request.user.is_authenticated and author == queries.compute_user_fingerprint(request.user)):
+        return _respond(HttpResponse(), key, {"status": 401})
+    if is_late and not author:
+        request.user = AnonymousUser()  # whoever has signed in since did not write it
+    request.POST.dict()  # a slow upload must end before the database is locked
+    request.META.pop("HTTP_ACCEPT_ENCODING", None)  # the page goes into JSON, so its view must not gzip it
+    responses: list[HttpResponseBase] = []
+
+    def apply() -> actions.Answer:
+        with _capture_messages(request) as captured, clock.backdate(clock.now() - age if is_late else None):
+            responses.append(get_response(request))
+        answer = _describe(responses[0], list(captured))
+        if "Outbox-Foreground" in request.headers and answer["location"] and answer["status"] < 400:
+            for message in captured:
+                messages.add_message(request, message.level, message.message)
+        return answer
+
+    answer = actions.apply_once(key=key, apply=apply)
+    response = HttpResponse()
+    if responses:
+        response.cookies = responses[0].cookies
+    return _respond(response, key, answer)
+
+
+class _CapturedMessages(BaseStorage):
+    def _get(self, *args: Any, **kwargs: Any) -> tuple[list[Any], bool]:
+        return [], True
+
+
+@contextmanager
+def _capture_messages(request: Any) -> Iterator[BaseStorage]:
+    stored, request._messages = request._messages, _CapturedMessages(request)
+    try:
+        yield request._messages
+    finally:
+        request._messages = stored
+
+
+def _describe(response: HttpResponseBase, flashed: list[Any]) -> actions.Answer:
+    status, location = response.status_code, response.get("Location", "")
+    body = response.content.decode() if isinstance(response, HttpResponse) else ""
+    error = " ".join(str(each) for each in flashed if each.level == messages.ERROR)
+    if response.get("Content-Type") == "application/json":
+        error, body = orjson.loads(body).get("error", ""), ""
+    if location.startswith(reverse("account_login")):
+        status = 401
+    elif error and status < 400:
+        status = 422
+    warning = " ".join(str(each) for each in flashed if each.level == messages.WARNING)
+    return {"status": status, "location": location, "html": body, "error": error, "warning": warning}
+
+
+def _respond(response: HttpResponse, key: UUID, answer: actions.Answer) -> HttpResponse:
+    """Echo the key, which tells this answer from the 200 of a captive portal."""
+    response.content = orjson.dumps({**answer, "key": str(key)})
+    response["Content-Type"] = "application/json"
+    response.status_code = answer["status"] if answer["status"] >= 400 else 200
+    add_never_cache_headers(response)
+    return response

@@ -1,0 +1,33 @@
+// On every page: installs the service worker, and loads the outbox if something waits in it.
+"use strict";
+(() => {
+  async function install() {
+    await navigator.serviceWorker.register("/service-worker.js");
+    const { active } = await navigator.serviceWorker.ready;
+    const listed = [...document.querySelectorAll("meta[name=offline]")].flatMap(meta => meta.content.split(" "));
+    const user = document.querySelector("#outbox")?.dataset.user;
+    if (listed.length) active.postMessage({ user, refresh: [location.pathname, ...listed.filter(Boolean)] });
+    // Earlier releases had a worker per section. One that holds a push subscription must stay.
+    for (const old of await navigator.serviceWorker.getRegistrations()) {
+      if (old.scope !== `${location.origin}/` && !await old.pushManager?.getSubscription()) old.unregister();
+    }
+  }
+
+  async function loadOutbox() {
+    if (document.querySelector("#outbox") || !localStorage.getItem("boucle:unsent")) return;
+    const page = new DOMParser().parseFromString(await (await fetch("/offline/")).text(), "text/html");
+    const banner = document.body.appendChild(page.querySelector("#outbox"));
+    for (const inert of banner.querySelectorAll("script")) {
+      inert.replaceWith(Object.assign(document.createElement("script"), { src: inert.src, async: false }));
+    }
+  }
+
+  // Plain HTTP has no service worker, and storage may be blocked: the page works without either.
+  function start() {
+    install().catch(() => {});
+    loadOutbox().catch(() => {});
+  }
+
+  if (document.readyState === "complete") start();
+  else window.addEventListener("load", start);
+})();

@@ -1,0 +1,146 @@
+// Sends the forms marked `data-outbox` through the outbox, and shows the server's answer.
+"use strict";
+const outboxForms = (() => {
+  const settings = document.querySelector("#outbox").dataset;
+  const KEY_FIELDS = "[type=hidden]:is([name=uid], [name=key], [name=form_key])";
+  const TEXT_FIELDS = "textarea, input:is(:not([type]), [type=text], [type=tel], [type=number])";
+  const busy = new WeakSet();
+  const replaced = new WeakMap(); // by form: the key of the item that its next submission corrects
+  const listForms = url => [...document.querySelectorAll("form[data-outbox]")].filter(form => !url || outbox.getUrl(form) === url);
+  const isEditing = () => [...document.querySelectorAll(TEXT_FIELDS)].some(field => field.value !== field.defaultValue);
+
+  // A form's own idempotency key serves once: with the same one, the server would ignore the next submission.
+  function renewKeys(form) {
+    for (const field of form.querySelectorAll(KEY_FIELDS)) field.value = outboxStore.makeUuid();
+  }
+
+  function clear(form) {
+    form.reset();
+    renewKeys(form);
+  }
+
+  function describe(form, button) {
+    const typed = [...form.querySelectorAll(TEXT_FIELDS)].map(field => field.value.trim());
+    const action = button?.name || !typed.some(Boolean) ? button?.textContent.trim().replace(/\s+/g, " ") : "";
+    return [form.dataset.label, action, ...typed].filter(Boolean).join(" · ");
+  }
+
+  function showPage(html) {
+    const page = new DOMParser().parseFromString(html, "text/html"), main = page.querySelector("main");
+    for (const link of page.querySelectorAll("head [rel=stylesheet]")) {
+      if (!document.querySelector(`link[href="${link.getAttribute("href")}"]`)) document.head.append(link);
+    }
+    document.title = page.title;
+    document.querySelector(".saved-copy")?.remove();
+    document.querySelector("main").replaceWith(main);
+    main.focus();
+    window.scrollTo(0, 0);
+  }
+
+  function goTo(url) {
+    const target = new URL(url, location.href);
+    const isAnchor = target.hash && target.pathname + target.search === location.pathname + location.search;
+    location.assign(target);
+    if (isAnchor) location.reload();
+  }
+
+  // A refusal is asked for again as a page, which shows each error beside its field.
+  function submitAsPage(form, button) {
+    if (button?.name) form.append(Object.assign(document.createElement("input"), { type: "hidden", name: button.name, value: button.value }));
+    HTMLFormElement.prototype.submit.call(form);
+  }
+
+  async function submitInForeground(form, button) {
+    const key = outboxStore.makeUuid();
+    busy.add(form);
+    const delayed = new Promise(done => document.addEventListener("outbox:change", function check() {
+      if (!outbox.listPending().some(item => item.key === key && item.isDelayed)) return;
+      document.removeEventListener("outbox:change", check);
+      done();
+    }));
+    const answer = await Promise.race([outbox.send(form, describe(form, button), button, { key, isForeground: true }), delayed]);
+    if (!answer) {
+      busy.delete(form);
+      // An incomplete form is queued all the same, since the server takes a call for help as it is.
+      if (form.reportValidity()) clear(form);
+      else replaced.set(form, key);
+    } else if (answer.error) submitAsPage(form, button);
+    else if (answer.html) showPage(answer.html);
+    else goTo(answer.location || location.href);
+  }
+
+  window.addEventListener("submit", event => {
+    const form = event.target, button = event.submitter;
+    if (replaced.has(form)) outbox.remove(replaced.get(form));
+    replaced.delete(form);
+    if (event.defaultPrevented || form.getAttribute("method") !== "post") return;
+    if (!form.matches("[data-outbox]") || button?.matches("[data-online]")) {
+      if (navigator.onLine || !document.querySelector("#stale:not([hidden]), .saved-copy")) return;
+      event.preventDefault(); // the browser's error page would replace this one, and its input
+      document.dispatchEvent(new Event("outbox:blocked"));
+      return;
+    }
+    event.preventDefault();
+    if (busy.has(form)) return;
+    if (form.dataset.outbox !== "background") submitInForeground(form, button);
+    else {
+      outbox.send(form, describe(form, button), button);
+      clear(form);
+    }
+  });
+
+  // Puts a refused item back into its form, on this page or on its own.
+  function correct(item) {
+    const hasField = (form, [name]) => form.elements.namedItem(name);
+    const score = form => item.fields.filter(field => hasField(form, field)).length;
+    const [form] = listForms(item.url).sort((one, other) => score(other) - score(one));
+    if (!form) return goTo(`${item.page}#correct-${item.key}`);
+    const isOffered = (name, value) => form.querySelector(`[type=checkbox][name="${name}"][value="${CSS.escape(value)}"]`);
+    for (const field of form.querySelectorAll("[name]:is(input, select, textarea):not([type=file], [name=csrfmiddlewaretoken], [name=seen])")) {
+      const values = item.fields.filter(([name]) => name === field.name).map(([, value]) => String(value));
+      if (["radio", "checkbox"].includes(field.type)) field.checked = values.includes(field.value);
+      else if (values.length) field.value = values.find(value => !isOffered(field.name, value)) || "";
+    }
+    for (const field of form.querySelectorAll("[type=file]")) {
+      const transfer = new DataTransfer();
+      for (const [name, file] of item.files) if (name === field.name) transfer.items.add(file);
+      field.files = transfer.files;
+    }
+    replaced.set(form, item.key);
+    form.closest("details")?.setAttribute("open", "");
+    form.dispatchEvent(new Event("change"));
+    return form.querySelector(TEXT_FIELDS)?.focus();
+  }
+
+  function markPendingForms() {
+    const urls = outbox.listPending().filter(item => item.isDelayed || !item.isForeground).map(item => item.url);
+    for (const form of listForms()) {
+      // Without a field, nothing else shows that the button was pressed.
+      const isOwn = !form.querySelector(TEXT_FIELDS) && listForms(outbox.getUrl(form)).length === 1;
+      if (isOwn && urls.includes(outbox.getUrl(form))) form.dataset.pending = settings.pending;
+      else delete form.dataset.pending;
+    }
+  }
+
+  // Once the last delayed form of this page has arrived, the page shows what it changed.
+  document.addEventListener("outbox:settled", ({ detail: { item, answer } }) => {
+    const isHere = item.page === location.pathname + location.search;
+    if (!item.isForeground || !item.isDelayed || !isHere || answer.error || outbox.listPending().length || isEditing()) return;
+    if (!answer.html) goTo(answer.isImmediate && answer.location || location.href);
+    else {
+      showPage(answer.html);
+      outbox.remove(item.key);
+    }
+  });
+
+  document.addEventListener("outbox:change", markPendingForms);
+  document.addEventListener("live:refreshed", markPendingForms, true);
+  window.addEventListener("pageshow", () => listForms().forEach(form => busy.delete(form)));
+  if (document.querySelector(".saved-copy")) document.querySelectorAll("form").forEach(renewKeys);
+  outbox.loaded.then(() => {
+    const item = outbox.state.items.find(one => location.hash === `#correct-${one.key}`);
+    if (item && listForms(item.url).length) correct(item);
+  });
+
+  return { correct, showPage, renewKeys };
+})();

@@ -1,0 +1,169 @@
+// The outbox: a form is stored on the device, then sent until the server has answered. The package docstring explains
+// the markup. An item is pending until it has an `answer`; it stays afterwards only if there is something to read.
+"use strict";
+const outbox = (() => {
+  const settings = document.querySelector("#outbox").dataset;
+  // Milliseconds
+  const SLOW = 4000; // a request that hangs for this long counts as an outage, but may still succeed
+  const TIMEOUT = 15000, UPLOAD_TIMEOUT = 120000, MIN_PAUSE = 2000, MAX_PAUSE = 15000;
+
+  const waiters = new Map(); // by key: resolves the promise that `send` returned
+  const unstored = new Set(); // keys of items that the device could not store
+  const attempted = new Set(), removed = new Set();
+  const state = { items: [], others: 0, problem: "" };
+  let pause = MIN_PAUSE, timer = 0, isSending = false, isRequested = false, lastAt = 0, storing = Promise.resolve();
+
+  const announce = (name, detail) => document.dispatchEvent(new CustomEvent(`outbox:${name}`, { detail }));
+  const listPending = () => state.items.filter(item => !item.answer);
+  const inTurn = task => (storing = storing.then(task).catch(() => {})); // a read must not undo a later write
+
+  function setProblem(problem) {
+    state.problem = problem;
+    if (problem) for (const item of listPending()) item.isDelayed = true;
+    announce("change");
+  }
+
+  function save(item) {
+    unstored.add(item.key);
+    state.items = [...state.items.filter(one => one.key !== item.key), item].sort((one, other) => one.at - other.at);
+    announce("change");
+    return inTurn(() => outboxStore.put(item).then(() => unstored.delete(item.key)));
+  }
+
+  function remove(key) {
+    removed.add(key);
+    state.items = state.items.filter(item => item.key !== key);
+    announce("change");
+    return inTurn(() => outboxStore.delete(key));
+  }
+
+  // Other tabs share the store. If one of them sends an item awaited here, sending it again fetches the same answer.
+  const load = () => inTurn(async () => {
+    const { own, others } = await outboxStore.list();
+    const local = state.items.filter(item => unstored.has(item.key) || waiters.has(item.key));
+    const stored = own.filter(item => !removed.has(item.key) && !local.some(one => one.key === item.key));
+    state.items = [...local, ...stored.map(item => ({ ...item, isDelayed: true }))].sort((one, other) => one.at - other.at);
+    state.others = others;
+    announce("change");
+  });
+
+  // Resolves with `{ status }` and whatever JSON came with it; the status is 0 without a response.
+  async function request(url, options, timeout = TIMEOUT) {
+    const controller = new AbortController();
+    const timers = [setTimeout(() => controller.abort(), timeout), setTimeout(() => setProblem("network"), SLOW)];
+    try {
+      const response = await fetch(url, { ...options, cache: "no-store", signal: controller.signal });
+      return { status: response.status, ...await response.json().catch(() => ({})) };
+    } catch {
+      return { status: 0 };
+    } finally {
+      timers.forEach(clearTimeout);
+    }
+  }
+
+  // Resolves with the server's answer, or with a status of 0 if something else answered.
+  async function post(item) {
+    const isFirst = waiters.has(item.key) && !attempted.has(item.key) && !item.isDelayed;
+    attempted.add(item.key);
+    const body = item.files.length ? new FormData() : new URLSearchParams();
+    for (const [name, value] of [...item.fields, ...item.files]) body.append(name, value);
+    if (!isFirst || document.querySelector(".saved-copy")) { // the CSRF token may have changed since
+      const { token } = await request(settings.token);
+      if (!token) return { status: 0 };
+      body.set("csrfmiddlewaretoken", token);
+    }
+    const headers = { "Outbox-Key": item.key, "Outbox-Age": Math.max(0, Date.now() - item.at), "Outbox-User": item.user };
+    if (isFirst && item.isForeground) headers["Outbox-Foreground"] = "1";
+    else headers.Accept = "application/json";
+    const answer = await request(item.url, { method: "POST", body, headers }, item.files.length ? UPLOAD_TIMEOUT : TIMEOUT);
+    if (answer.status === 403 && isFirst) return post(item);
+    if (answer.key !== item.key && ![400, 413].includes(answer.status)) return { status: 0 }; // a proxy, or a captive portal
+    return { ...answer, isImmediate: isFirst };
+  }
+
+  const parse = html => new DOMParser().parseFromString(html || "", "text/html");
+
+  function readRefusal({ error, warning, html }) {
+    const page = parse(html);
+    const reasons = [...page.querySelectorAll("main .alarm p:not(.small), main p[role=alert]")].map(one => one.textContent.trim());
+    return [error || reasons.join(" ") || page.querySelector("main h1")?.textContent || settings.rejected, warning].filter(Boolean).join(" ");
+  }
+
+  async function settle(item, answer) {
+    if (answer.status >= 400) answer.error = readRefusal(answer);
+    if (removed.has(item.key)) return;
+    const { status, error, html } = answer, warning = answer.warning || parse(html).querySelector("main h1")?.textContent;
+    const isHandled = item.isForeground && answer.isImmediate && !item.isDelayed; // forms.js shows the answer as a page
+    if (!isHandled && (error || warning || html)) await save({ ...item, answer: { status, error, warning, html: error ? "" : html } });
+    else await remove(item.key);
+    waiters.get(item.key)?.(answer);
+    waiters.delete(item.key);
+    announce("settled", { item, answer });
+  }
+
+  // In order, requests for help first. Returns the problem that left items behind, if any.
+  async function sendPending() {
+    const blockedUrls = new Set();
+    let problem = "";
+    for (;;) {
+      const ready = listPending().filter(one => !blockedUrls.has(one.url));
+      const item = ready.find(one => one.help !== undefined) || ready[0];
+      if (!item) return problem;
+      const answer = await post(item);
+      if ([0, 408, 502, 503, 504].includes(answer.status)) return "network";
+      if (answer.status >= 500 || [401, 429].includes(answer.status)) {
+        blockedUrls.add(item.url); // the other forms may still get through
+        problem = answer.status === 401 ? "signedOut" : problem || "network";
+      } else await settle(item, answer);
+    }
+  }
+
+  async function flush() {
+    isRequested = true;
+    if (isSending) return;
+    isSending = true;
+    clearTimeout(timer);
+    while (isRequested) {
+      isRequested = false;
+      await load();
+      setProblem(await sendPending());
+    }
+    isSending = false;
+    pause = state.problem ? Math.min(pause * 1.5, MAX_PAUSE) : MIN_PAUSE;
+    if (state.problem) timer = setTimeout(flush, pause * (0.5 + Math.random() / 2)); // jitter: phones do not all come back at once
+  }
+
+  // Queues a form's current values. Resolves with the server's answer, whose `error` is the reason for a refusal.
+  function send(form, label, submitter, { key = outboxStore.makeUuid(), isForeground = false } = {}) {
+    const entries = [...new FormData(form), ...(submitter?.name ? [[submitter.name, submitter.value]] : [])];
+    const item = {
+      key, label, isForeground, user: settings.user, at: lastAt = Math.max(Date.now(), lastAt + 1),
+      url: getUrl(form), page: location.pathname + location.search, help: form.dataset.help, isDelayed: Boolean(state.problem),
+      isEditable: Boolean(form.querySelector("textarea, input:not([type=hidden])")),
+      fields: entries.filter(([, value]) => typeof value === "string"), files: entries.filter(([, value]) => value.size),
+    };
+    const isRepeated = one => one.url === item.url && JSON.stringify(one.fields) === JSON.stringify(item.fields);
+    if (!isForeground) for (const twin of state.items.filter(isRepeated)) remove(twin.key);
+    const answer = new Promise(done => waiters.set(key, done));
+    save(item).then(flush);
+    return answer;
+  }
+
+  function getUrl(form) {
+    const url = new URL(form.getAttribute("action") || "", location.href);
+    return url.pathname + url.search;
+  }
+
+  // After a conflict, the item goes without `seen`, the version that its author was looking at.
+  function retry({ answer, ...item }) {
+    save({ ...item, fields: item.fields.filter(([name]) => answer?.status !== 409 || name !== "seen") }).then(flush);
+  }
+
+  for (const name of ["online", "visibilitychange", "live:status"]) window.addEventListener(name, flush, true);
+  window.addEventListener("beforeunload", event => {
+    if (listPending().some(item => item.isDelayed && unstored.has(item.key))) event.preventDefault();
+  });
+  flush();
+
+  return { state, send, retry, remove, flush, listPending, getUrl, loaded: storing };
+})();

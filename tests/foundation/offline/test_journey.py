@@ -1,0 +1,196 @@
+"""Outages in a real browser."""
+
+from collections.abc import Callable
+from datetime import timedelta
+
+import pytest
+from playwright.sync_api import Page, expect
+from pytest_django.live_server_helper import LiveServer
+
+from boucle.during.exchange.models import Need
+from boucle.during.watch.log.offline import importer
+from boucle.during.watch.models import LogEntry
+from boucle.foundation.core import clock
+from boucle.foundation.offline import queries
+from boucle.foundation.tasks import actions as tasks_actions
+from tests.before.plans.test_entries_journey import sign_in
+from tests.factories import watch
+from tests.factories.watch import Crew
+from tests.outages import Proxy
+from tests.site import axe
+
+PLAIN_HTTP = (
+    "for (const [type, name] of [[Crypto, 'subtle'], [Navigator, 'serviceWorker']]) delete type.prototype[name]"
+)
+STORED = """() => new Promise(done => { indexedDB.open("boucle-outbox").onsuccess = ({ target: { result } }) => {
+    result.transaction("items").objectStore("items").getAll().onsuccess = ({ target }) => {
+        result.close(); done(JSON.stringify(target.result)); }; }; })"""
+# A line as the previous release stored it.
+STORE_OLD_LINE = """async ([reader, key, log]) => {
+    const bytes = Uint8Array.from(atob(key), one => one.charCodeAt(0)), iv = new Uint8Array(12);
+    const secret = await crypto.subtle.importKey("raw", bytes, "AES-GCM", false, ["encrypt"]);
+    const line = new TextEncoder().encode(JSON.stringify({ text: "Ancienne ligne", asked_roles: ["mayor"] }));
+    const hidden = await crypto.subtle.encrypt({ name: "AES-GCM", iv }, secret, line);
+    const uid = "0198a1b2-0000-7000-8000-000000000001", request = indexedDB.open("boucle-log", 1);
+    request.onupgradeneeded = () => request.result.createObjectStore("lines", { keyPath: "uid" })
+        .put({ uid, order: Date.now() - 3600000, reader, log, iv, hidden });
+    await new Promise(done => { request.onsuccess = done; });
+    localStorage.setItem("boucle:unsent", log); }"""
+
+
+@pytest.fixture
+def phone(page_with_worker: Page) -> Page:
+    return page_with_worker
+
+
+@pytest.fixture
+def crew(transactional_db: None) -> Crew:
+    return watch.crew()
+
+
+def wait_for(page: Page, check: Callable[[], object]) -> None:
+    for _turn in range(400):
+        if check():
+            return
+        page.wait_for_timeout(100)
+    pytest.fail(page.locator("body").inner_text())
+
+
+def wait_for_banner(page: Page, text: str) -> None:
+    expect(page.locator("#outbox")).to_contain_text(text, timeout=30_000, use_inner_text=True)
+
+
+def wait_until_saved(page: Page, *paths: str) -> None:
+    saved = "paths => Promise.all(paths.map(path => caches.match(path))).then(all => all.every(Boolean))"
+    wait_for(page, lambda: page.evaluate(saved, paths))
+
+
+def write(page: Page, text: str) -> None:
+    page.locator("#text").fill(text)
+    page.keyboard.press("Enter")
+    expect(page.locator("[data-unsent]").first).to_contain_text(text)
+    page.evaluate("outboxStore.list()")
+
+
+def restore(page: Page, proxy: Proxy) -> None:
+    proxy.fault = ""
+    page.evaluate("window.dispatchEvent(new Event('online'))")
+
+
+def test_lines_survive_a_502_a_lost_response_and_a_reload_and_arrive_once(
+    phone: Page, live_server: LiveServer, proxy: Proxy, crew: Crew
+) -> None:
+    began, log = clock.now(), f"/room/{crew.room.pk}/log/"
+    phone.add_init_script("{ const now = Date.now; Date.now = () => now() - 3 * 3600 * 1000; }")
+    sign_in(phone, live_server, crew.phone)
+    phone.goto(log)
+    wait_until_saved(phone, log, "/tasks/", "/offline/")
+    proxy.fault = "502"
+    write(phone, "=Le pont ; « il » est coupé")
+    wait_for(phone, lambda: phone.evaluate(STORED) != "[]")
+    phone.reload()
+    expect(phone.locator(".saved-copy")).to_contain_text("Hors ligne. Copie du")
+    write(phone, "La rue aussi")
+    wait_for_banner(phone, "En attente d’envoi : 2")
+    assert phone.locator("#outbox").bounding_box()["height"] < 667 * 0.1
+    axe.assert_accessible(phone)
+    with phone.expect_download() as download:
+        phone.get_by_role("button", name="dans un fichier").click()
+    proxy.fault = "lost"
+    phone.evaluate("window.dispatchEvent(new Event('online'))")
+    wait_for(phone, LogEntry.objects.exists)
+    restore(phone, proxy)
+    wait_for(phone, lambda: phone.evaluate(STORED) == "[]")
+    with download.value.path().open("rb") as file:
+        imported = importer.import_entries(room=crew.room, file=file, name="a.csv", user=crew.mayor, role="")
+    assert [row.is_duplicate for row in imported] == [True, True]
+    entries = LogEntry.objects.order_by("number")
+    assert [entry.text for entry in entries] == ["=Le pont ; « il » est coupé", "La rue aussi"]
+    assert all(began < entry.happened_at and entry.written_by == crew.phone for entry in entries)
+
+
+def test_a_resident_reads_dated_pages_and_is_told_that_nobody_has_their_request(
+    phone: Page, proxy: Proxy, crew: Crew
+) -> None:
+    phone.goto("/t/bron/")
+    wait_until_saved(phone, "/t/bron/alerts/", "/t/bron/neighbours/ask/", "/offline/")
+    proxy.fault = "hang"
+    phone.goto("/t/bron/alerts/")
+    expect(phone.locator(".saved-copy")).to_contain_text(str(clock.today().year))
+    proxy.fault = "redirect"
+    proxy.released.set()
+    phone.goto("/about/")
+    phone.get_by_role("link", name="coup de main").click()
+    phone.locator("[name=text]").fill("Il me faut de l’eau")
+    phone.locator("[name=phone]").fill("06 00 00 00 01")
+    phone.locator("[name=theme]").select_option(index=1)
+    phone.locator("main form button.button").click()
+    wait_for_banner(phone, "Personne n’a reçu votre message. En cas de danger, appelez le 112.")
+    phone.goto("/t/bron/")
+    wait_for_banner(phone, "Personne n’a reçu")
+    assert not Need.objects.exists()
+    restore(phone, proxy)
+    wait_for_banner(phone, "Réponse à lire")
+    phone.get_by_role("button", name="Lire la réponse").click()
+    expect(phone.get_by_role("main")).to_contain_text(Need.objects.get().contribution.reference)
+
+
+def test_old_lines_wait_for_their_author_and_signing_out_warns_then_clears(
+    page: Page, live_server: LiveServer, crew: Crew
+) -> None:
+    log = f"/room/{crew.room.pk}/log/"
+    page.goto("/about/")
+    keys = [queries.compute_user_fingerprint(crew.phone), queries.derive_encryption_key(crew.phone)]
+    page.evaluate(STORE_OLD_LINE, [*keys, log])
+    sign_in(page, live_server, crew.checker)
+    page.goto(log)
+    wait_for_banner(page, "En attente de la connexion de leur auteur : 1")
+    sign_in(page, live_server, crew.phone)
+    page.goto(log)
+    wait_for(page, lambda: LogEntry.objects.exists() and page.evaluate(STORED) == "[]")
+    entry = LogEntry.objects.get()
+    assert (entry.text, entry.asked_roles, entry.written_by) == ("Ancienne ligne", ["mayor"], crew.phone)
+    assert entry.written_at - entry.happened_at > timedelta(minutes=59)
+    page.context.clear_cookies()
+    write(page, "Le pont est coupé")
+    wait_for_banner(page, "Votre session a expiré. Se reconnecter")
+    assert "pont" not in page.evaluate(STORED) != "[]"
+    page.goto("about:blank")
+    sign_in(page, live_server, crew.checker)
+    page.goto("/account/")
+    page.get_by_role("button", name="Se déconnecter").click()
+    expect(page.get_by_role("link", name="Attendre leur envoi")).to_be_visible()
+    page.get_by_role("button", name="Se déconnecter").click()
+    page.wait_for_url("/")
+    assert page.evaluate("indexedDB.databases()") == []
+    assert LogEntry.objects.count() == 1
+
+
+def test_over_plain_http_a_hang_queues_and_refusals_can_be_corrected_or_forced(
+    phone: Page, live_server: LiveServer, proxy: Proxy, crew: Crew
+) -> None:
+    draft = tasks_actions.TaskDraft("Fermer le pont", role="voirie")
+    task = tasks_actions.create_task(territory=crew.room.situation.territory, draft=draft, by=crew.mayor)
+    phone.add_init_script(PLAIN_HTTP)
+    sign_in(phone, live_server, crew.phone)
+    phone.goto(f"/tasks/{task.uid}/")
+    proxy.fault = "hang"
+    phone.locator("[name=evidence]").fill("Barrières posées")
+    phone.get_by_role("button", name="C’est fait").click()
+    wait_for_banner(phone, "En attente d’envoi : 1")
+    tasks_actions.assign_task(task=task, by=crew.mayor, to=crew.checker)
+    proxy.released.set()
+    restore(phone, proxy)
+    wait_for_banner(phone, "Mayor a modifié cette tâche entre-temps")
+    with phone.expect_navigation():
+        phone.get_by_role("button", name="Appliquer quand même").click()
+    task.refresh_from_db()
+    assert (task.evidence, task.ended_by) == ("Barrières posées", crew.phone)
+    phone.goto(f"/room/{crew.room.pk}/log/")
+    phone.locator("#settles").evaluate("field => { field.value = 99; }")
+    write(phone, "On évacue")
+    wait_for_banner(phone, "99")
+    phone.get_by_role("button", name="Corriger").click()
+    phone.locator("#settles").fill("")
+    phone.locator("#text").press("Enter")
+    wait_for(phone, lambda: LogEntry.objects.filter(text="On évacue").exists() and phone.evaluate(STORED) == "[]")

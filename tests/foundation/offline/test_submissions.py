@@ -1,0 +1,81 @@
+"""A submission from an outbox is applied once, at its original time and in its author's name."""
+
+import uuid
+from datetime import timedelta
+
+import pytest
+from django.db import OperationalError
+from django.test import Client
+
+from boucle.during.exchange.models import Need
+from boucle.during.watch.models import LogEntry
+from boucle.foundation.core import clock
+from boucle.foundation.offline import actions, queries
+from boucle.foundation.offline.models import Receipt
+from tests import scenes
+from tests.factories import watch
+from tests.factories.watch import Crew
+
+
+@scenes.scene
+def crew() -> Crew:
+    return watch.crew()
+
+
+def send(client: Client, crew: Crew, key: object, text: str = "Le pont est coupé", age: object = 600_000):
+    headers = {
+        "Outbox-Key": str(key),
+        "Outbox-Age": str(age),
+        "Outbox-User": queries.compute_user_fingerprint(crew.phone),
+    }
+    return client.post(f"/room/{crew.room.pk}/log/", {"text": text}, headers=headers)
+
+
+def test_a_submission_waits_for_its_author_and_is_applied_once_at_its_time(client: Client, crew: Crew) -> None:
+    key = uuid.uuid4()
+    assert send(client, crew, key).status_code == 401
+    client.force_login(crew.mayor)
+    assert send(client, crew, key).status_code == 401
+    client.force_login(crew.phone)
+    assert send(client, crew, "no key").status_code == send(client, crew, key, age="soon").status_code == 400
+    assert send(client, crew, key, text="").status_code == 422
+    assert send(client, crew, key).json() == send(client, crew, key).json()
+    entry = LogEntry.objects.get()
+    assert round((entry.written_at - entry.happened_at) / timedelta(minutes=1)) == 10
+    assert actions.purge_receipts() == 0
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        assert actions.purge_receipts() == 1
+
+
+def test_a_server_error_after_the_write_leaves_neither_write_nor_receipt(
+    crew: Crew, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def fail(*arguments: object) -> None:
+        raise OperationalError
+
+    client = Client(raise_request_exception=False)
+    client.force_login(crew.phone)
+    monkeypatch.setattr("boucle.during.watch.log.views.redirect", fail)
+    assert send(client, crew, uuid.uuid4()).status_code == 503
+    assert (LogEntry.objects.count(), Receipt.objects.count()) == (0, 0)
+
+
+def test_an_incomplete_request_for_help_is_accepted_if_it_waited(client: Client, crew: Crew) -> None:
+    def ask(age: int):
+        data = {"text": "Il me faut de l’eau", "phone": "06 00 00 00 01"}
+        return client.post("/t/bron/neighbours/ask/", data, headers={"Outbox-Key": key, "Outbox-Age": str(age)})
+
+    key = str(uuid.uuid4())
+    assert ask(0).status_code == 422
+    receipt = ask(60_000).json()["html"]
+    assert "/neighbours/need/" in receipt == ask(70_000).json()["html"]
+    assert Need.objects.count() == 1
+
+
+def test_the_urls_of_earlier_service_workers_serve_the_only_one(client: Client) -> None:
+    paths = ("/service-worker.js", "/room/offline.js", "/plans/offline.js", "/alerts/push-worker.js")
+    responses = [client.get(path) for path in paths]
+    assert len({response.content for response in responses}) == 1
+    assert {(each["Content-Type"], each["Cache-Control"]) for each in responses} == {
+        ("text/javascript; charset=utf-8", "no-cache")
+    }

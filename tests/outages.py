@@ -1,0 +1,53 @@
+"""Outages made in the live server, because a service worker's requests escape `page.route` and `set_offline`."""
+
+import threading
+from collections.abc import Iterator
+
+import pytest
+from playwright.sync_api import Browser, Page
+from pytest_django.live_server_helper import LiveServer
+
+
+class Proxy:
+    """Wraps the live server. `fault` is "502", "hang", "redirect" (to a static copy) or "lost" (a POST's response)."""
+
+    def __init__(self, application) -> None:
+        self.application, self.fault, self.released = application, "", threading.Event()
+
+    def __call__(self, environ, start):
+        fault = self.fault
+        if not fault or (fault == "lost" and environ["REQUEST_METHOD"] != "POST"):
+            return self.application(environ, start)
+        if fault == "hang":
+            self.released.wait(60)
+        elif fault == "lost":
+            self.application(environ, lambda *arguments: None).close()
+        elif fault == "redirect" and environ["PATH_INFO"].startswith("/t/"):
+            start("302 Found", [("Location", "/static-copy/")])
+            return [b""]
+        start("502 Bad Gateway", [("Content-Type", "text/plain")])
+        return [b"Bad Gateway"]
+
+
+@pytest.fixture
+def proxy(live_server: LiveServer) -> Iterator[Proxy]:
+    server = live_server.thread.httpd
+    wrapped = Proxy(server.get_app())
+    server.set_app(wrapped)
+    yield wrapped
+    wrapped.released.set()
+    server.set_app(wrapped.application)
+
+
+@pytest.fixture
+def page_with_worker(browser: Browser, live_server: LiveServer, proxy: Proxy) -> Iterator[Page]:
+    """Unlike `page`, it runs the service worker and tolerates server errors."""
+    errors: list[str] = []
+    with browser.new_context(
+        base_url=live_server.url, locale="fr-FR", viewport={"width": 375, "height": 667}
+    ) as context:
+        page = context.new_page()
+        page.on("pageerror", lambda error: errors.append(str(error)))
+        yield page
+        proxy.fault = "502"  # the worker may still be saving pages
+    assert errors == []
