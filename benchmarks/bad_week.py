@@ -111,7 +111,7 @@ class Site:
         server = self.server.process.pid
         threads = Path(f"/proc/{server}/task").glob("*/children")
         children = [int(each) for thread in threads for each in thread.read_text().split()]
-        return [server, *sorted(children, key=_is_web_process)]
+        return [server, *sorted(children, key=is_web_process)]
 
     @contextlib.contextmanager
     def mark_fault(self, trouble: str, *, is_database_ill: bool = False) -> Iterator[None]:
@@ -122,7 +122,7 @@ class Site:
         self.clients.fault, self.clients.is_degraded = "nothing", False
 
 
-def _is_web_process(process: int) -> bool:
+def is_web_process(process: int) -> bool:
     """All are forks with the server's name; only web processes have the HTTP server's threads."""
     with contextlib.suppress(OSError):
         names = [each.read_text().strip() for each in Path(f"/proc/{process}/task").glob("*/comm")]

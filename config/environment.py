@@ -26,6 +26,14 @@ TILE_SERVERS = {
 }
 
 
+# Without these, a request waits for minutes on a database machine that has lost power.
+POSTGRESQL_TIMEOUTS = {
+    "connect_timeout": "5",
+    "keepalives_idle": "5",
+    "keepalives_interval": "2",
+    "keepalives_count": "5",
+}
+
 PROCONNECT_DOMAINS = (".agentconnect.gouv.fr", ".dev-agentconnect.fr", ".proconnect.gouv.fr")
 PROCONNECT_SETTINGS = {
     "is_proconnect": True,
@@ -196,18 +204,22 @@ def _build_sqlite_settings(path: str) -> dict[str, Any]:
 
 
 def _build_postgresql_settings(url: str) -> dict[str, Any]:
-    parts = urlsplit(url)
+    """Parse a libpq URL, which may list several hosts: `postgresql://a:5432,b:5432/name`."""
+    scheme, credentials, listed, rest = re.split(r"//([^/?]*@|)([^/?]*)", url, maxsplit=1)
+    parts, servers = urlsplit(f"{scheme}//{credentials}{rest}"), [urlsplit(f"//{each}") for each in listed.split(",")]
     query = dict(parse_qsl(parts.query))
+    hosts = query.pop("host", ",".join(unquote(server.hostname or "") for server in servers))
+    ports = [str(server.port or "") for server in servers]
     return {
         "ENGINE": "django.db.backends.postgresql",
         "NAME": unquote(parts.path[1:]),
         "USER": unquote(parts.username or ""),
         "PASSWORD": unquote(parts.password or ""),
-        "HOST": query.pop("host", parts.hostname or ""),
-        "PORT": str(parts.port or ""),
+        "HOST": hosts,
+        "PORT": ",".join(ports) if any(ports) else "",
         "CONN_MAX_AGE": None,
         "CONN_HEALTH_CHECKS": True,
-        "OPTIONS": query,
+        "OPTIONS": {**POSTGRESQL_TIMEOUTS, **({"target_session_attrs": "read-write"} if "," in hosts else {}), **query},
     }
 
 
@@ -218,12 +230,10 @@ def build_cache_settings(folder: Path, database: dict[str, Any]) -> dict[str, An
     every machine can reach.
     """
     if database["ENGINE"].endswith("postgresql"):
-        return {"BACKEND": "django.core.cache.backends.db.DatabaseCache", "LOCATION": "accounts_cache"}
-    return {
-        "BACKEND": "django.core.cache.backends.filebased.FileBasedCache",
-        "LOCATION": str(folder / "cache"),
-        "OPTIONS": {"MAX_ENTRIES": 20000},
-    }
+        backend, location = "db.DatabaseCache", "accounts_cache"
+    else:
+        backend, location = "filebased.FileBasedCache", str(folder / "cache")
+    return {"BACKEND": f"django.core.cache.backends.{backend}", "LOCATION": location, "OPTIONS": {"MAX_ENTRIES": 20000}}
 
 
 def build_oidc_providers() -> dict[str, Any]:

@@ -265,6 +265,8 @@ BOUCLE = {
     "TRUSTED_PROXIES": TRUSTED_PROXIES,
     "READY_BYTES": environment.get_int("BOUCLE_READY_MEGABYTES", 64) * 1024 * 1024,  # page cache size per web process
     "MAINTENANCE": DATA / "maintenance",  # maintenance mode is on while this file exists
+    "IN_MAINTENANCE": "",  # set for every server by `boucle maintenance on`
+    "DASK": environment.get_str("BOUCLE_DASK"),  # a scheduler's address, for large domino runs
     # Nightly backup directory; empty disables backups.
     "COPIES": "" if environment.get_bool("BOUCLE_DEMO") else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),
     "EMERGENCY": environment.get_str("BOUCLE_EMERGENCY", "fr"),

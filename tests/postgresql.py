@@ -80,6 +80,24 @@ def server(*options: str, data_from: Path | None = None, keep_data_in: Path | No
             shutil.copytree(data, keep_data_in)
 
 
+@contextmanager
+def pooler(socket_folder: str, port: int) -> Iterator[int]:
+    """Run PgBouncer in transaction mode in front of the test server."""
+    with tempfile.TemporaryDirectory(prefix="boucle-pooler-") as name:
+        folder = Path(name)
+        (folder / "pooler.ini").write_text(
+            f"[databases]\n* = host={socket_folder} user=boucle\n[pgbouncer]\nlisten_addr = 127.0.0.1\n"
+            f"listen_port = {port}\nunix_socket_dir =\nauth_type = any\npool_mode = transaction\n"
+        )
+        command = as_server_user([str(shutil.which("pgbouncer", path="/usr/sbin:/usr/bin")), "pooler.ini"], folder)
+        with subprocess.Popen(command, cwd=folder, stderr=subprocess.PIPE, text=True) as process:
+            try:
+                assert process.stderr and any("process up" in line for line in process.stderr)
+                yield port
+            finally:
+                process.kill()
+
+
 def migrated_data() -> Path:
     """Return a data folder with the migrated database, rebuilt when the migrations change."""
     from tests import databases

@@ -22,11 +22,11 @@ class LanguageMiddleware(LocaleMiddleware):
 
 
 def maintenance(get_response: GetResponse) -> GetResponse:
-    """Serve the maintenance page, except on `/health`, while the `maintenance` file exists."""
+    """Serve the maintenance page, except on `/health`, while the `maintenance` file or setting exists."""
     flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
 
     def middleware(request: HttpRequest) -> HttpResponseBase:
-        if request.path != "/health" and flag_file.exists():
+        if request.path != "/health" and (settings.BOUCLE["IN_MAINTENANCE"] or flag_file.exists()):
             return errors.service_unavailable(request, is_maintenance=True)
         return get_response(request)
 

@@ -1,4 +1,4 @@
-"""App configuration; disables PostgreSQL's JIT on each connection."""
+"""App configuration; prepares each PostgreSQL connection."""
 
 from typing import Any
 
@@ -12,14 +12,17 @@ class CoreConfig(AppConfig):
     label = "core"
 
     def ready(self) -> None:
-        connection_created.connect(_disable_jit)
+        connection_created.connect(_prepare_connection)
 
 
-def _disable_jit(connection: BaseDatabaseWrapper, **_: Any) -> None:
-    """Turn off PostgreSQL's JIT compiler, which can spend seconds compiling a query that runs in milliseconds.
+def _prepare_connection(connection: BaseDatabaseWrapper, **_: Any) -> None:
+    """Turn off PostgreSQL's JIT compiler, and server-side cursors too behind a pooler such as PgBouncer.
 
-    This is done after connecting, because poolers such as PgBouncer reject startup parameters.
+    The JIT can spend seconds compiling a query that runs in milliseconds, and poolers reject it as a startup parameter.
+    A pooler may send each statement to another session, which lacks the cursor. It gives its clients a made-up pid.
     """
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:
-            cursor.execute("SET jit = off")
+            cursor.execute("SELECT pg_backend_pid(), set_config('jit', 'off', false)")
+            is_pooled = cursor.fetchone()[0] != connection.connection.info.backend_pid
+        connection.settings_dict["DISABLE_SERVER_SIDE_CURSORS"] = is_pooled

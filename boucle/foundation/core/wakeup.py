@@ -1,8 +1,8 @@
 """Wake the worker on commit, so that it need not poll the database.
 
 On SQLite, the worker checks the mtime and size of the `-wal` file five times a second, since every commit changes them.
-On PostgreSQL, it uses `LISTEN` and `NOTIFY`, so it can run on another machine. If a pooler drops a notification, the
-worker's next periodic check finds the work.
+On PostgreSQL, it uses `LISTEN` and `NOTIFY`, so it can run on another machine. A pooler drops notifications, so behind
+one the worker looks for work every second.
 """
 
 import time
@@ -72,7 +72,8 @@ class CommitListener:
 
     def listen(self, listener: BaseDatabaseWrapper, seconds: float) -> bool:
         with listener.wrap_database_errors:
-            return any(True for _ in listener.connection.notifies(timeout=seconds, stop_after=1))
+            is_notified = any(True for _ in listener.connection.notifies(timeout=seconds, stop_after=1))
+        return is_notified or bool(listener.settings_dict["DISABLE_SERVER_SIDE_CURSORS"])
 
     def close(self) -> None:
         if self.listener is not None:

@@ -14,12 +14,13 @@ class RunningConfig(AppConfig):
 
         from boucle.foundation.core import counters
         from boucle.foundation.lifecycle import registry
-        from boucle.foundation.running.actions import failures, statistics
+        from boucle.foundation.running.actions import failures, servers, statistics
         from boucle.foundation.running.backups import retention
 
         registry.register_periodic(
             registry.PeriodicTask("copies", retention.CHECK_INTERVAL_SECONDS, retention.start_if_due)
         )
         registry.register_periodic(registry.PeriodicTask("statistics", HOUR_SECONDS, statistics.refresh_statistics))
+        registry.register_periodic(registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.stay_in_step))
         counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)
         got_request_exception.connect(failures.record_failure, dispatch_uid="failures")

@@ -16,7 +16,7 @@ from boucle.before.dominos.enums import Change
 from boucle.before.dominos.inventory.queries import Town
 from boucle.before.dominos.models import Computed, Measure, Part, Schedule
 from boucle.before.dominos.models.computed import Stage
-from boucle.before.dominos.runs import simulation
+from boucle.before.dominos.runs import cluster, simulation
 from boucle.before.dominos.runs.simulation import Run
 
 MAX_PAIRED_SERVICES = 30  # pairs are formed among this many services, those that cost the most when lost alone
@@ -32,23 +32,23 @@ def compute_results(computation: Computed, done: Callable[[int], object] = lambd
     """Run every step of a computation, calling `done` with each step's number as it finishes."""
     schedule_run = simulation.run_schedule(computation.schedule, is_whole=computation.is_whole)
     result: dict[str, Any] = {}
-    for number, (name, value) in enumerate(_compute_steps(schedule_run, computation), start=1):
-        result[name] = value
-        done(number)
+    with cluster.connect(services=len(schedule_run.town.model), draws=computation.draws) as client:
+        for number, (name, value) in enumerate(_compute_steps(schedule_run, computation, client), start=1):
+            result[name] = value
+            done(number)
     return result
 
 
-def _compute_steps(schedule_run: Run, computation: Computed) -> Iterator[tuple[str, Any]]:
-    samples = draws.draw(
-        schedule_run.town.model, schedule_run.outages, schedule_run.horizon, computation.draws, computation.seed
-    )
+def _compute_steps(schedule_run: Run, computation: Computed, client: Any) -> Iterator[tuple[str, Any]]:
+    model, outages = schedule_run.town.model, schedule_run.outages
+    samples = draws.draw(model, outages, schedule_run.horizon, computation.draws, computation.seed, cluster=client)
     yield "bands", _compute_bands(schedule_run, samples)
-    yield "measures", _compare_measures(schedule_run, computation, samples)
-    alone = ranking.single(schedule_run.town.model, RANKING_HORIZON, length=CONTINGENCY_MINUTES)
+    yield "measures", _compare_measures(schedule_run, computation, samples, client)
+    alone = ranking.single(model, RANKING_HORIZON, length=CONTINGENCY_MINUTES, cluster=client)
     yield "single", [_serialize_case(schedule_run.town, case) for case in alone[:MAX_STORED_ROWS] if case.person_hours]
     among = np.array([case.services[0] for case in alone[:MAX_PAIRED_SERVICES]], np.int64)
     both = (
-        ranking.pairs(schedule_run.town.model, RANKING_HORIZON, length=CONTINGENCY_MINUTES, among=among)
+        ranking.pairs(model, RANKING_HORIZON, length=CONTINGENCY_MINUTES, among=among, cluster=client)
         if len(among) > 1
         else []
     )
@@ -90,7 +90,9 @@ def _compute_bands(schedule_run: Run, samples: draws.Draws) -> dict[str, Any]:
     }
 
 
-def _compare_measures(schedule_run: Run, computation: Computed, before: draws.Draws) -> list[dict[str, Any]]:
+def _compare_measures(
+    schedule_run: Run, computation: Computed, before: draws.Draws, client: Any
+) -> list[dict[str, Any]]:
     """Return the person-hours that each measure saves, with a 90% interval from paired Monte Carlo draws."""
     inventory = computation.schedule.inventory
     given = {measure.name: measure for measure in inventory.measures.prefetch_related("parts")}
@@ -106,7 +108,7 @@ def _compare_measures(schedule_run: Run, computation: Computed, before: draws.Dr
             "id": given[benefit.measure.name].pk,
             "name": benefit.measure.name,
             "spared": benefit.spared,
-            "band": _compute_measure_band(schedule_run, computation, benefit.measure, before),
+            "band": _compute_measure_band(schedule_run, computation, benefit.measure, before, client),
             "vital": _list_saved_services(schedule_run, benefit.measure),
         }
         for benefit in spared
@@ -114,10 +116,12 @@ def _compare_measures(schedule_run: Run, computation: Computed, before: draws.Dr
 
 
 def _compute_measure_band(
-    schedule_run: Run, computation: Computed, measure: measures.Measure, before: draws.Draws
+    schedule_run: Run, computation: Computed, measure: measures.Measure, before: draws.Draws, client: Any
 ) -> list[float]:
     model, outages, later = measures.apply_measure(schedule_run.town.model, schedule_run.outages, measure)
-    after = draws.draw(model, outages, schedule_run.horizon, computation.draws, computation.seed, later=later)
+    after = draws.draw(
+        model, outages, schedule_run.horizon, computation.draws, computation.seed, later=later, cluster=client
+    )
     bounds: list[float] = np.quantile(before.total - after.total, QUANTILES).tolist()
     return bounds
 

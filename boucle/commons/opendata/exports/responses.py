@@ -95,6 +95,9 @@ def _prefetch_first(records: Iterator[Record]) -> Iterator[Record]:
 
 
 def _json_response(request: HttpRequest, search_filter: BaseFilter) -> HttpResponse:
+    if request.GET.get("apres") and search_filter.after is None:  # given page 1 again, a harvester would never end
+        detail = _("This page link is not valid. Start again from the first page.")
+        return HttpResponse(json_page.encode_json({"status": 400, "detail": detail}), status=400)
     return HttpResponse(json_page.encode_json(json_page.serialize_page(request, search_filter)))
 
 

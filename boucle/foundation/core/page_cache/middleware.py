@@ -58,10 +58,10 @@ class PageCache:
         return pages.serve(page, environ, start)
 
     def is_under_maintenance(self) -> bool:
-        """Return whether the maintenance file exists. The result is cached briefly, to avoid disk access."""
+        """Return whether the site is under maintenance. The result is cached briefly, to avoid disk access."""
         now = time.monotonic()
         if now - self.closed[0] > RECHECK_SECONDS:
-            self.closed = (now, self.maintenance.exists())
+            self.closed = (now, bool(settings.BOUCLE["IN_MAINTENANCE"]) or self.maintenance.exists())
         return self.closed[1]
 
     def is_fresh(self, page: CachedPage) -> bool:

@@ -19,7 +19,9 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.running.backups import archive, postgresql, retention, sqlite, staging, tables
 from boucle.foundation.running.backups.archive import BackupError
-from boucle.foundation.running.models import Heartbeat
+from boucle.foundation.running.models import Heartbeat, StoredSetting
+from boucle.foundation.running.queries import servers, stored_settings
+from boucle.foundation.territories.basemap import sharing
 from boucle.foundation.territories.models import Territory
 
 LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", "BOUCLE_COPIES")
@@ -117,12 +119,14 @@ def _restore_basemap(backed_up: Path) -> None:
     if backed_up.exists():
         backed_up.chmod(0o600)
         backed_up.replace(Path(settings.DATA) / archive.BASEMAP_FILE)
+        sharing.publish()
 
 
 def _reset_after_restore(made_at: datetime) -> None:
     """Reset the heartbeats, and invalidate the cached pages of every territory."""
     ContentType.objects.clear_cache()
     now = clock.now()
-    Heartbeat.objects.exclude(name="worker").update(at=now)
+    Heartbeat.objects.exclude(name="worker").exclude(name__startswith=servers.PREFIX).update(at=now)
+    StoredSetting.objects.filter(name=stored_settings.MAINTENANCE).delete()  # on while an upgrade makes its backup
     seconds = max(0, int((now - made_at).total_seconds()))
     Territory.objects.update(revision=F("revision") + seconds + 1)

@@ -6,9 +6,13 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from django.conf import settings
+from django.db import connection
 
 from boucle.foundation.running.backups import atomic_migrate, dump, retention, tables
-from boucle.foundation.running.queries import diagnostics
+from boucle.foundation.running.models import StoredSetting
+from boucle.foundation.running.queries import diagnostics, stored_settings
+
+BY_UPGRADE = "upgrade"
 
 
 class UpgradeError(Exception):
@@ -45,8 +49,14 @@ def _maintenance_mode() -> Iterator[None]:
     flag_file = Path(str(settings.BOUCLE["MAINTENANCE"]))
     was_closed = flag_file.exists()
     flag_file.touch()
+    # Other machines see only the database. An older release has no table for the flag.
+    is_shared = connection.vendor == "postgresql" and StoredSetting._meta.db_table in tables.list_content_tables()
     try:
+        if is_shared:
+            StoredSetting.objects.get_or_create(name=stored_settings.MAINTENANCE, defaults={"value": BY_UPGRADE})
         yield
     finally:
+        if is_shared:
+            StoredSetting.objects.filter(name=stored_settings.MAINTENANCE, value=BY_UPGRADE).delete()
         if not was_closed:
             flag_file.unlink(missing_ok=True)

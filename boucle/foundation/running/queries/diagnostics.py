@@ -24,7 +24,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.running.backups import retention
-from boucle.foundation.running.queries import failures, health
+from boucle.foundation.running.queries import failures, health, servers, stored_settings
 from boucle.foundation.running.queries.email_diagnostics import diagnose_email_queue, diagnose_mail
 from boucle.foundation.running.queries.findings import Finding
 from boucle.foundation.running.queries.sms_diagnostics import diagnose_sms
@@ -72,7 +72,8 @@ def run_diagnostics() -> Iterator[Finding]:
                 diagnose_sms,
                 diagnose_server_errors,
             ]
-            checks += [_diagnose_basemap]
+            checks += [_diagnose_basemap, _diagnose_maintenance]
+            checks += [servers.diagnose_shared_key] if connection.vendor == "postgresql" else []
     for check in checks:
         yield check()
 
@@ -259,6 +260,12 @@ def _diagnose_basemap() -> Finding:
         _("Maps show the borders of communes, without their streets"),
         _("Download the extract of your département (.osm.pbf) from openstreetmap.fr, then: boucle basemap load FILE"),
     )
+
+
+def _diagnose_maintenance() -> Finding:
+    if stored_settings.MAINTENANCE in stored_settings.load():
+        return Finding("problem", _("Visitors get the maintenance page"), _("Run: boucle maintenance off"))
+    return Finding("ok", _("The site is not under maintenance"))
 
 
 def diagnose_territories() -> Finding:

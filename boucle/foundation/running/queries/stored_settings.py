@@ -21,6 +21,7 @@ ORIGIN, HOSTS, PROXY = "BOUCLE_ORIGIN", "BOUCLE_HOSTS", "BOUCLE_BEHIND_PROXY"
 SMTP_PORT, SMTP_TLS = "BOUCLE_SMTP_PORT", "BOUCLE_SMTP_TLS"
 LISTEN_ORIGIN = "listen_origin"  # where `boucle serve` listens, which is the origin until one is set
 LOGO = "logo"
+MAINTENANCE = "maintenance"  # its value says who turned it on
 
 # Variable: the attributes of Django's settings that take its text.
 ATTRIBUTES = {
@@ -32,6 +33,7 @@ ATTRIBUTES = {
 # Variable: its key in `settings.BOUCLE`.
 KEYS = {
     LOGO: "LOGO",
+    MAINTENANCE: "IN_MAINTENANCE",
     "BOUCLE_DATA_PROTECTION_OFFICER": "OFFICER",
     **{
         f"BOUCLE_{key}": key

@@ -7,7 +7,7 @@ import numpy as np
 
 from boucle.foundation.core import clock, tiles
 from boucle.foundation.territories import queries
-from boucle.foundation.territories.basemap import builder, extract, geojson, tilefile
+from boucle.foundation.territories.basemap import builder, extract, geojson, sharing, tilefile
 from boucle.foundation.territories.basemap.traces import Place, Traces, to_world
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -37,6 +37,7 @@ def load_basemap(path: Path, on_progress: ProgressCallback) -> int:
     metadata = {"source": path.name, "attribution": ATTRIBUTION, "made_at": clock.now().isoformat()}
     count = tilefile.write_tiles(rendered, metadata)
     tilefile.clear_basemap_cache()
+    sharing.publish()
     return count
 
 

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from boucle.before.dominos.engine import cases, draws, parallel, ranking
+from boucle.before.dominos.runs import cluster as runs_cluster
 from tests.before.dominos.engine.test_rankings import evening, valley
 
 DAY = 24 * 60
@@ -40,3 +41,15 @@ def test_a_cluster_does_not_change_the_results(cluster: Any, monkeypatch: pytest
     alone = draws.draw(model, evening(), DAY, 60, seed=3)
     assert draws.draw(model, evening(), DAY, 60, seed=3, cluster=cluster).total.tolist() == alone.total.tolist()
     assert ranking.single(model, DAY, cluster=cluster) == ranking.single(model, DAY)
+
+
+def test_only_large_runs_go_to_the_configured_cluster(cluster, settings, closed_port, monkeypatch):
+    settings.BOUCLE = {**settings.BOUCLE, "DASK": cluster.scheduler.address}
+    with runs_cluster.connect(services=10, draws=1000) as client:
+        assert client is None
+    with runs_cluster.connect(services=1000, draws=1000) as client:
+        assert client.submit(times, 6, 7).result() == 42
+    monkeypatch.setattr(runs_cluster, "CONNECT_SECONDS", 0.2)
+    settings.BOUCLE = {**settings.BOUCLE, "DASK": f"tcp://127.0.0.1:{closed_port}"}
+    with runs_cluster.connect(services=1000, draws=1000) as client:
+        assert client is None

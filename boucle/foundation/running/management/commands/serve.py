@@ -9,7 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
-from boucle.foundation.running.actions import preload, static_files, supervisor
+from boucle.foundation.running.actions import preload, servers, static_files, supervisor
 from boucle.foundation.running.actions.settings import save_listen_origin
 from boucle.foundation.running.backups import archive
 from boucle.foundation.running.queries import diagnostics
@@ -33,6 +33,7 @@ class Command(BaseCommand):
             supervisor.wait_for_port(options["host"], options["port"])
         except supervisor.BindError as error:
             raise CommandError(str(error)) from error
+        servers.join_site()
         save_listen_origin(host=options["host"], port=options["port"])
         archive.delete_abandoned_folders(Path(settings.DATA))
         static_files.collect_if_changed()

@@ -4,13 +4,15 @@ import os
 import signal
 import sys
 from argparse import ArgumentParser
+from contextlib import suppress
 from types import FrameType
 from typing import Any
 
 from django.core.management.base import BaseCommand
+from django.db import DatabaseError
 
 from boucle.foundation.core import background, write_pauses
-from boucle.foundation.running.actions import preload, scheduler, worker
+from boucle.foundation.running.actions import preload, scheduler, servers, worker
 
 
 class Command(BaseCommand):
@@ -27,6 +29,9 @@ class Command(BaseCommand):
             while scheduler.run_cycle() or background.join_all():
                 pass
             return
+        if options["parent"] is None:  # otherwise `boucle serve` has done it
+            with suppress(DatabaseError):  # the worker waits for the database
+                servers.join_site()
         running = worker.Worker(parent=options["parent"])
 
         def stop(number: int, frame: FrameType | None) -> None:

@@ -8,7 +8,7 @@ from typing import Any
 from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 
-from boucle.foundation.territories.basemap import extract, loader, tilefile
+from boucle.foundation.territories.basemap import extract, loader, sharing, tilefile
 
 PROGRESS_INTERVAL_SECONDS = 2.0
 
@@ -61,4 +61,5 @@ class Command(BaseCommand):
 
     def remove(self, options: dict[str, Any]) -> None:
         tilefile.get_path().unlink(missing_ok=True)
+        sharing.publish()
         self.stdout.write(_("Maps show the borders of communes alone."))

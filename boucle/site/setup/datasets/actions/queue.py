@@ -5,6 +5,7 @@ import re
 import shutil
 import time
 from dataclasses import dataclass
+from datetime import timedelta
 from http import HTTPStatus
 from pathlib import Path
 from typing import IO, Any
@@ -28,6 +29,7 @@ logger = logging.getLogger("boucle.datasets")
 MAX_FILE_BYTES = 1_000_000_000
 DOWNLOAD_SECONDS = 3600
 PROGRESS_SECONDS = 2
+UPLOAD_WAIT = timedelta(hours=1)
 SUFFIX = re.compile(r"(\.(osm|pbf|geojson|json|csv|gz|bz2|zip))+$")  # the readers of streets rely on it
 
 
@@ -79,7 +81,8 @@ class _Progress:
 def run_next_load() -> bool:
     """Claim and run one queued load; return whether there was one."""
     queued = DatasetLoad.objects.filter(status=LoadStatus.QUEUED)
-    load = min(queued, key=lambda each: Dataset.values.index(each.dataset), default=None)
+    here = (each for each in queued if not each.upload or _is_claimable(each))
+    load = min(here, key=lambda each: Dataset.values.index(each.dataset), default=None)
     if load is None or not queued.filter(pk=load.pk).update(status=LoadStatus.RUNNING, updated_at=clock.now()):
         return False
     dataset, progress = Dataset(load.dataset), _Progress(load.dataset)
@@ -96,6 +99,11 @@ def run_next_load() -> bool:
         progress.save(LoadStatus.FAILED, _("Unexpected error: %(error)s.") % {"error": type(error).__name__})
     _delete_upload(load.upload)
     return True
+
+
+def _is_claimable(load: DatasetLoad) -> bool:
+    """Leave an upload to the server that received it. If none comes for it, let it fail here, with a message."""
+    return (get_upload_folder() / load.upload).exists() or clock.now() - load.updated_at > UPLOAD_WAIT
 
 
 def _download_all(dataset: Dataset, folder: Path, progress: _Progress) -> list[Path]:

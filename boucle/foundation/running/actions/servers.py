@@ -1,0 +1,41 @@
+"""Keep the servers of one PostgreSQL database consistent: same secret key, same basemap."""
+
+from datetime import timedelta
+
+from django.core.management.base import CommandError
+from django.db import connection
+
+from boucle.foundation.core import clock
+from boucle.foundation.running.models import Heartbeat
+from boucle.foundation.running.queries import health, servers
+from boucle.foundation.territories.basemap import sharing
+
+POLL_SECONDS = 20
+FORGET_AFTER = timedelta(days=1)
+
+
+def join_site() -> None:
+    """Announce this server. Raise CommandError if its key would break the others' sessions, forms and links."""
+    if connection.vendor != "postgresql":
+        return
+    finding = servers.diagnose_shared_key()
+    if finding.level != "ok":
+        raise CommandError(f"{finding.what}. {finding.mend}")
+    Heartbeat.objects.filter(name__startswith=servers.get_own_prefix()).delete()
+    Heartbeat.objects.filter(name__startswith=servers.PREFIX, at__lt=clock.now() - FORGET_AFTER).delete()
+    _beat()
+
+
+def stay_in_step() -> bool:
+    """Renew this server's heartbeat and fetch a newer basemap; return whether one was fetched."""
+    if connection.vendor != "postgresql":
+        return False
+    _beat()
+    return sharing.synchronize()
+
+
+def _beat() -> None:
+    now = clock.now()
+    row, _is_new = Heartbeat.objects.get_or_create(name=servers.get_heartbeat_name(), defaults={"at": now})
+    if abs(now - row.at) > health.WORKER_TIMEOUT / 3:
+        Heartbeat.objects.filter(pk=row.pk).update(at=now)
