@@ -92,10 +92,11 @@ def test_finding_a_commune_takes_few_queries(
     country: dict[str, Territory], django_assert_num_queries: DjangoAssertNumQueries
 ) -> None:
     actions.import_outlines(features=[VILLEURBANNE])
-    with django_assert_num_queries(1):
-        queries.find_commune_at(45.77, 4.89)
-    with django_assert_num_queries(3):
-        queries.find_commune_at(45.7344, 4.9117)
+    france = Territory.objects.get(code="FR")
+    for lat, lon in ((45.77, 4.89), (45.7344, 4.9117)):  # by a border, then by a centre
+        found = queries.find_commune_at(lat, lon, inside=france)
+        with django_assert_num_queries(2):  # the surroundings are in memory: one border and one commune, by id
+            assert queries.find_commune_at(lat, lon + 0.0001, inside=france) == found is not None
 
 
 def test_borders_are_matched_by_code_or_by_a_name_that_is_alone(country: dict[str, Territory]) -> None:

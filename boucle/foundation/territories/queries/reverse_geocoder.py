@@ -1,8 +1,7 @@
 """Find the commune of a point, and test whether a territory contains it."""
 
 import math
-
-from django.db.models import Q
+from typing import NamedTuple
 
 from boucle.foundation.core import tiles
 from boucle.foundation.core.fast_select import get_by_unique_field
@@ -10,61 +9,92 @@ from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Outline, Territory
 from boucle.foundation.territories.queries import hierarchy
+from boucle.foundation.territories.queries.revision_cache import cache_by_revision
 
 MAX_CENTRE_METRES = 15_000  # a commune whose centre is farther is never chosen
 BORDER_TOLERANCE_METRES = 300  # quays, beaches and imprecise borders
 MAX_CENTRES = 24
 MIN_RADIUS_METRES = 500
 DEFAULT_RADIUS_METRES = 2000  # the median French commune
+CELLS_PER_DEGREE = 10
+
+
+class Surroundings(NamedTuple):
+    """The communes that a point of one grid cell may belong to. Borders are large, so only their boxes are held."""
+
+    boxes: list[tuple[int, float, float, float, float]]  # id, south, west, north, east
+    centres: list[tuple[int, float, float, int | None]]  # id, latitude, longitude, radius
 
 
 def find_commune_at(lat: float, lon: float, *, inside: Territory | None = None) -> Territory | None:
     """Find the commune whose border contains the point. Failing that, find the nearest commune centre within 15 km."""
-    return _find_by_border(lat, lon, inside) or _find_by_centre(lat, lon, inside)
+    cell = _get_cell(lat, lon)
+    near = _load_surroundings(None, *cell) if inside is None else _get_surroundings(inside, True, *cell)
+    found = _find_by_border(near, lat, lon) or _find_by_centre(near, lat, lon)
+    return get_by_unique_field(Territory, "id", found) if found else None
 
 
 def contains_point(territory: Territory, lat: float, lon: float) -> bool:
     drawn = get_by_unique_field(Outline, "territory", territory.pk)
     if drawn is not None:
         return outlines.distance_to_border(drawn.geometry, lat, lon) <= BORDER_TOLERANCE_METRES
-    commune = find_commune_at(lat, lon)
-    return commune is not None and hierarchy.is_within(commune.pk, territory.pk)
+    near = _get_surroundings(territory, False, *_get_cell(lat, lon))
+    found = _find_by_border(near, lat, lon) or _find_by_centre(near, lat, lon)
+    return found is not None and (found == territory.pk or hierarchy.is_within(found, territory.pk))
 
 
-def _find_by_border(lat: float, lon: float, inside: Territory | None) -> Territory | None:
-    box = Q(south__lte=lat, north__gte=lat, west__lte=lon, east__gte=lon)
-    rows = Outline.objects.filter(box, territory__level=Level.COMMUNE).select_related("territory")
-    if inside is not None:
-        rows = rows.filter(territory__outward__outside=inside)
-    containing = (
-        outline for outline in rows.order_by("territory__code") if outlines.covers(outline.geometry, lat, lon)
+def _get_cell(lat: float, lon: float) -> tuple[int, int]:
+    return math.floor(lat * CELLS_PER_DEGREE), math.floor(lon * CELLS_PER_DEGREE)
+
+
+@cache_by_revision
+def _get_surroundings(territory: Territory, is_limit: bool, row: int, column: int) -> Surroundings:
+    return _load_surroundings(territory if is_limit else None, row, column)
+
+
+def _load_surroundings(inside: Territory | None, row: int, column: int) -> Surroundings:
+    south, west, north, east = (each / CELLS_PER_DEGREE for each in (row, column, row + 1, column + 1))
+    corners = [tiles.box_around(lat, lon, MAX_CENTRE_METRES) for lat in (south, north) for lon in (west, east)]
+    borders = Outline.objects.filter(
+        territory__level=Level.COMMUNE, south__lte=north, north__gte=south, west__lte=east, east__gte=west
     )
-    return next((outline.territory for outline in containing), None)
-
-
-def _find_by_centre(lat: float, lon: float, inside: Territory | None) -> Territory | None:
-    """Find the commune with the nearest centre, skipping those whose known border is far from the point."""
-    box = tiles.box_around(lat, lon, MAX_CENTRE_METRES)
-    territories = Territory.objects.filter(
-        level=Level.COMMUNE, lat__range=(box.south, box.north), lon__range=(box.west, box.east)
+    communes = Territory.objects.filter(
+        level=Level.COMMUNE,
+        lat__range=(corners[0].south, corners[-1].north),
+        lon__range=(min(each.west for each in corners), max(each.east for each in corners)),
     )
     if inside is not None:
-        territories = territories.filter(outward__outside=inside)
-    nearest = sorted(
-        (_compute_weighted_distance(territory, lat, lon), territory.code, territory) for territory in territories
-    )[:MAX_CENTRES]
-    drawn = Outline.objects.in_bulk([territory.pk for _, _, territory in nearest]) if nearest else {}
-    for _, _, territory in nearest:
-        border = drawn.get(territory.pk)
-        if border is None or outlines.distance_to_border(border.geometry, lat, lon) <= BORDER_TOLERANCE_METRES:
-            return territory
+        borders, communes = borders.filter(territory__outward__outside=inside), communes.filter(outward__outside=inside)
+    return Surroundings(
+        list(borders.order_by("territory__code").values_list("territory", "south", "west", "north", "east")),
+        list(communes.order_by("code").values_list("pk", "lat", "lon", "radius")),  # type: ignore[arg-type]  # located
+    )
+
+
+def _find_by_border(near: Surroundings, lat: float, lon: float) -> int | None:
+    for commune, south, west, north, east in near.boxes:
+        if south <= lat <= north and west <= lon <= east:
+            border = get_by_unique_field(Outline, "territory", commune)
+            if border is not None and outlines.covers(border.geometry, lat, lon):
+                return commune
     return None
 
 
-def _compute_weighted_distance(territory: Territory, lat: float, lon: float) -> float:
-    """Return the distance to a commune's centre, divided by the square root of the commune's radius.
+def _find_by_centre(near: Surroundings, lat: float, lon: float) -> int | None:
+    """Find the commune with the nearest centre, skipping those whose known border is far from the point."""
+    box = tiles.box_around(lat, lon, MAX_CENTRE_METRES)
+    distances = {
+        commune: tiles.distance_metres(lat, lon, y, x) / _compute_weight(radius)
+        for commune, y, x, radius in near.centres
+        if box.south <= y <= box.north and box.west <= x <= box.east
+    }
+    for commune in sorted(distances, key=distances.__getitem__)[:MAX_CENTRES]:
+        border = get_by_unique_field(Outline, "territory", commune)
+        if border is None or outlines.distance_to_border(border.geometry, lat, lon) <= BORDER_TOLERANCE_METRES:
+            return commune
+    return None
 
-    This favours large communes, and in France it picks the right commune slightly more often than the plain distance.
-    """
-    metres = tiles.distance_metres(lat, lon, territory.lat or 0.0, territory.lon or 0.0)
-    return metres / math.sqrt(max(territory.radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES))
+
+def _compute_weight(radius: int | None) -> float:
+    """Favour large communes. In France this picks the right one slightly more often than the plain distance."""
+    return math.sqrt(max(radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES))
