@@ -1,10 +1,12 @@
 """Ordinary lists that were once misread without a word."""
 
+import io
 import os
 import subprocess
 import sys
 
 import pytest
+import xlsxwriter
 
 from boucle.commons.moderation.actions import decide
 from boucle.commons.opendata.actions import batches, runs
@@ -216,6 +218,19 @@ def test_hidden_and_struck_rows_wait_for_a_referent(load):
     assert stored("state") == ["published", "proposed", "proposed", "published"]
 
 
+def test_a_hidden_column_is_reported_and_not_published(load):
+    output = io.BytesIO()
+    with xlsxwriter.Workbook(output) as workbook:
+        sheet = workbook.add_worksheet()
+        sheet.write_row("B2", ["Nom", "Thème", "Informations", "Commune", "Accord diffusion"])
+        sheet.write_row("B3", ["Soupe", "manger", "clé sous le pot", "Gex", "oui"])
+        sheet.write_row("B4", ["Pain", "manger", "", "Gex", "en attente"])
+        sheet.set_column("D:D", None, None, {"hidden": True})
+    report = load("liste.xlsx", output.getvalue()).report
+    assert "pot" not in Contribution.objects.get().text
+    assert "«\u00a0Informations\u00a0» est masquée" in report
+
+
 def test_columns_called_personal_are_never_public(load):
     header = "Structure;Thème;Commune;Tél perso;E-mail personnel;Adresse personnelle"
     load("liste.csv", f"{header}\nRelais;manger;Gex;05 65 99 23 01;anne@zamit.example;3 impasse Intime\n")
@@ -235,11 +250,12 @@ def test_what_the_file_keeps_back_is_not_published(load):
 Repas du jeudi;Manger;Oyonnax;;x;oui;
 Soupe du soir;Manger;Oyonnax;;non;non;
 Pain du matin;Manger;Oyonnax;ne souhaite pas être publié;;;
+Thé de midi;Manger;Oyonnax;FERMÉ depuis novembre;;;
 """
     run = load("liste.csv", rows.encode())
     fiche = Contribution.objects.get()
     assert fiche.title == "Épicerie du pont" and "pot" not in fiche.text
-    assert run.report.count("Ligne non importée") == 3
+    assert run.report.count("Ligne non importée") == 4
 
 
 def test_a_second_header_may_swap_the_columns(load):
@@ -260,5 +276,5 @@ def test_a_corrected_list_says_what_changes_and_what_is_missing(load):
 def test_personal_details_are_not_published_in_bulk(load):
     run = load("liste.csv", "Nom;Thème;Commune;Description\nSoupe;Manger;Nantua;Appeler 06 12 34 56 78\n".encode())
     [outcome] = decide.decide_many(contributions=Contribution.objects.all(), seen=[None], verb="publish", user=run.user)
-    assert "données personnelles" in outcome.error
+    assert "avec son accord" in outcome.error
     assert Contribution.objects.get().state == "proposed"

@@ -34,7 +34,8 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "organisation": "organisation|organisme|service|structure|entite|organization",
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
-        "public_phone": f"telephone du service|standard|telephone fixe|fixe|tel fixe|{PHONE_HEADERS}",
+        "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|tel bureau|telephone bureau|tel pro"
+        f"|telephone professionnel|{PHONE_HEADERS}",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
         "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy",
         "deputy_phone": "telephone du suppleant|telephone suppleant|tel suppleant|tel du suppleant|portable suppleant"

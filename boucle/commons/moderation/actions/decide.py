@@ -64,8 +64,8 @@ def _try_decide(contribution: Contribution, *, verb: str, user: User, seen: int 
     try:
         if verb == HOLD:
             return Outcome(lifecycle_actions.claim(contribution=contribution, user=user))
-        if verb == Verb.PUBLISH and imports.awaits_privacy_review(contribution):
-            return Outcome(contribution, _("It may show personal details: open it and read it before publishing."))
+        if verb == Verb.PUBLISH and (warning := imports.get_review_warning(contribution)):
+            return Outcome(contribution, warning + " " + _("Open it to decide."))
         return Outcome(decide_item(contribution=contribution, verb=verb, user=user, seen=seen, reason=reason))
     except (rules.ForbiddenError, rules.NotAllowedError) as error:
         return Outcome(contribution, str(error))

@@ -50,8 +50,8 @@ class Item:
     panels: tuple[registry.Panel, ...]
 
     @property
-    def awaits_privacy_review(self) -> bool:
-        return imports.awaits_privacy_review(self.row)
+    def import_warning(self) -> str:
+        return imports.get_review_warning(self.row)
 
     @property
     def seen(self) -> int:

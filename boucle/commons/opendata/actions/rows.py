@@ -82,7 +82,7 @@ class RowImporter:
             return message % {"status": status[:60]}
         if column := cells.find_excluding_column(row.cells, self.flag_columns):
             # The cell is not quoted: it may be personal, and the report is stored.
-            message = _("Not imported, because of its column “%(column)s”. If it was published earlier, archive it.")
+            message = _("Not imported, because of its column “%(column)s”. If it was imported earlier, remove it.")
             return message % {"column": column[:60]}
         return ""
 

@@ -76,7 +76,8 @@ def create_run(
         created_at=clock.now(),
     )
     run.total = _save_rows(run, table.rows)
-    run.notes = [[note.message, dict(note.values)] for note in table.notes[:MAX_NOTES]]
+    notes = sorted(table.notes, key=lambda note: "hidden_column" not in note.values)  # these must not be cut off
+    run.notes = [[note.message, dict(note.values)] for note in notes[:MAX_NOTES]]
     save_choices(run=run, choices=choices or ImportChoices())
     return run
 
@@ -130,8 +131,8 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     sample = imports.list_privacy_sample_rows(run)
     columns = _guess_columns(run, sample, frozenset(targets))
     run.lists_people = privacy.is_list_of_people(columns, run.columns, sample)
-    run.mapping = choices.columns or (
-        privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
+    run.mapping = choices.columns or _drop_hidden_columns(
+        run, privacy.make_private(columns, run.columns, sample) if run.lists_people else columns
     )
     run.default_theme = choices.default_theme
     run.licence = choices.licence or run.licence
@@ -161,6 +162,13 @@ def _guess_columns(run: ImportRun, sample: list[dict[str, str]], targets: frozen
     resolved = [resolver.resolve("", each) for each in headings]
     target = "commune" if all(each.code and not each.note for each in resolved) else "theme"
     return {**columns, heading: target} if headings and target not in columns.values() else columns
+
+
+def _drop_hidden_columns(run: ImportRun, columns: dict[str, str]) -> dict[str, str]:
+    """Publish nothing from a column that the workbook hides, unless the user maps it."""
+    hidden = {values.get("hidden_column") for _message, values in run.notes}
+    unpublished = (synonyms.ID, *synonyms.CONTACTS)
+    return {column: target for column, target in columns.items() if column not in hidden or target in unpublished}
 
 
 def _guess_source(run: ImportRun) -> str:

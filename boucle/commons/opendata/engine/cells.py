@@ -69,17 +69,22 @@ def find_closed_status(cells: Mapping[str, str], columns: Iterable[str]) -> str:
     return next((value for value in values if synonyms.CLOSED_STATUS.match(files.normalize_header(value))), "")
 
 
-def list_flag_columns(columns: Iterable[str]) -> dict[str, bool]:
-    """Map each yes/no column that can keep a row out, such as "Ne pas publier", to the answer that does."""
+def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ...]]:
+    """Map each yes/no column that can keep a row out, such as "Ne pas publier", to the answers that do."""
     headers = {column: re.sub(" (oui non|o n)$", "", files.normalize_header(column)) for column in columns}
-    patterns = ((synonyms.EXCLUDING_HEADER, True), (synonyms.INCLUDING_HEADER, False))
-    return {column: answer for column, name in headers.items() for each, answer in patterns if each.fullmatch(name)}
+    patterns = {
+        synonyms.EXCLUDING_HEADER: (True,),
+        synonyms.INCLUDING_HEADER: (False,),
+        synonyms.CONSENT_HEADER: (False, None),
+    }
+    return {column: patterns[each] for column, name in headers.items() for each in patterns if each.fullmatch(name)}
 
 
-def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, bool]) -> str:
+def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, tuple[bool | None, ...]]) -> str:
     """Return the column whose cell says that the row must not be published, or ""."""
     for column, value in cells.items():
-        if (column in flags and scalars.parse_boolean(value) is flags[column]) or synonyms.DO_NOT_PUBLISH.search(value):
+        is_flagged = column in flags and scalars.parse_boolean(value) in flags[column]
+        if is_flagged or synonyms.EXCLUDING_REMARK.search(value):
             return column
     return ""
 

@@ -10,6 +10,7 @@ from boucle.foundation.core import text
 Rows = Sequence[Mapping[str, str]]
 MIN_SHARE = 0.7  # of a column's filled cells
 MIN_DESCRIPTION_WORDS = 7
+POSITION = re.compile(r"\d[.,]\d{3}|\d ?°|\d{6}[ ,;]+\d{6}|\d[.,]\d+[,;] ?-?\d")
 # Without a header that says so, a phone number or an email address is not known to be public.
 CONTENT_PATTERNS = {
     "contact_email": re.compile(r"^\S+@\S+\.\w+$"),
@@ -23,8 +24,9 @@ CONTENT_PATTERNS = {
 def complete_mapping(
     mapping: Mapping[str, str], columns: Sequence[str], rows: Rows, targets: Collection[str]
 ) -> dict[str, str]:
-    guessed = dict(mapping)
     cells = {column: [row[column] for row in rows if row.get(column)] for column in columns}
+    # "Coordonnées" holds contact details as often as a position.
+    guessed = {each: target for each, target in mapping.items() if target != "point" or _has_positions(cells[each])}
     headers = {column: files.normalize_header(column) for column in columns}
     guessed |= dict.fromkeys(_find_house_numbers(headers, cells), "address")
     private = {column for column in columns if synonyms.PERSON_WORDS & set(headers[column].split())}
@@ -42,6 +44,10 @@ def complete_mapping(
     if "ends_on" in guessed.values() and "starts_on" not in guessed.values():
         guessed |= {column: "starts_on" for column, target in guessed.items() if target == synonyms.DATES}
     return {column: guessed[column] for column in columns if column in guessed}
+
+
+def _has_positions(cells: Sequence[str]) -> bool:
+    return not cells or any(POSITION.search(cell) for cell in cells)
 
 
 def _list_content_tests() -> list[tuple[str, Callable[[Sequence[str]], bool]]]:

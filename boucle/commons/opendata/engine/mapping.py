@@ -99,6 +99,8 @@ def guess_theme(value: str, themes: Sequence[ThemeNames]) -> str:
             return theme.slug
     if CONTRARY.search(folded):
         return ""
+    if folded in PLAIN_WORDS and (slug := _match_by_synonym(folded, themes)):
+        return slug
     return _match_by_stems(set(_list_stems([value])), themes) or _match_by_synonym(folded, themes)
 
 
@@ -163,6 +165,7 @@ def _list_stems(names: Iterable[str]) -> list[str]:
     return [stem for name in names for stem in text.list_stems(name)]
 
 
+PLAIN_WORDS = frozenset({"sante", "health"})  # by their stems, these would go to mental health
 CONTRARY = re.compile(r"\b(non potable|hors service|interdite?s?)\b")  # “eau non potable” is not drinking water
 # Too vague to identify a theme: an information meeting is not a warning.
 IGNORED_STEMS = frozenset(text.list_stems("aide accueil information reseau soutien urgence lieu activite aid support"))

@@ -71,7 +71,7 @@ HEADER_PATTERNS = {
         r"|siret|rgpd|consent|code (d acces|porte|alarme)|digicode|\bcles?\b"
         r"|naissance|\bnee? le\b|birth|geboorte|anniversaire|\bdeces\b|adhesion|inscription|embauche",
         "postal_code": r"\bcode post|\bcp\b|\bzip\b",
-        "lat": r"\b(lat|latitude|y)\b(?! a)(?!.*\w{9})",
+        "lat": r"(\b(lat|latitude)|^(coord\w* )?y)\b(?! a)(?!.*\w{9})",
         "lon": r"\b(lon|lng|longitude|x)\b(?!.*\w{9})",
         "public_email": r"\b(e?mails?|courriels?|mel)\b",
         "public_phone": r"\b(tel|telephones?|phone|standard)\b",
@@ -156,12 +156,14 @@ EXCLUDING_HEADER = re.compile(
     r"(a )?ne pas (publier|diffuser|afficher)|do not publish|non publi\w+|confidentiel(le)?|masquer?"
     r"|a (supprimer|retirer)|(fermee?|annulee?|supprimee?|closed|cancelled)( definitivement)?"
 )
-INCLUDING_HEADER = re.compile(
-    r"(a )?(publier|diffuser|afficher)|publiable|diffusable|publish|visible|actif|active|en activite|en service"
-    r"|(encore |toujours )?ouverte?|((accord|autorisation|consentement|ok) (\w+ ){0,2})?(publication|diffusion)\b.*"
+INCLUDING_HEADER = re.compile(r"visible|actif|active|en activite|en service|(encore |toujours )?ouverte?")
+CONSENT_HEADER = re.compile(  # anything but a yes, such as "en attente", keeps the row out
+    r"(a )?(publier|diffuser|afficher)|publiable|diffusable|publish|publication|diffusion"
+    r"|(accord|autorisation|consentement|ok) (\w+ ){0,3}(publi|diffus)\w+.*"
 )
-DO_NOT_PUBLISH = re.compile(
-    r"\b(ne|souhaite|veut) (pas|plus) (\w+ ){0,3}?(publi[eé]|diffus|figurer|appara[iî]tre)|do not publish",
+EXCLUDING_REMARK = re.compile(
+    r"\b(ne|souhaite|veut) (pas|plus) (\w+ ){0,3}?(publi[eé]|diffus|figurer|appara[iî]tre)|do not publish|liste rouge"
+    r"|^ferm[eé]e? (depuis|d[eé]finitiv|jusqu.[aà] nouvel)|^(a ferm[eé]|n.existe plus)\b",
     re.IGNORECASE,
 )
 CLOSED_STATUS = re.compile(

@@ -116,14 +116,20 @@ def format_run_notes(run: ImportRun) -> list[str]:
     return notes
 
 
-def awaits_privacy_review(fiche: Contribution) -> bool:
-    """Return whether an import found personal details in what this fiche would publish."""
+def get_review_warning(fiche: Contribution) -> str:
+    """Return why somebody must read this imported fiche before it is published, or ""."""
     is_waiting = fiche.state == State.PROPOSED or fiche.has_waiting_revision
     if fiche.origin != Origin.IMPORT or not is_waiting:
-        return False
-    return bool(
-        ImportRow.objects.filter(contribution=fiche).order_by("pk").values_list("has_personal_data", flat=True).last()
-    )
+        return ""
+    row = ImportRow.objects.filter(contribution=fiche).order_by("pk").last()
+    if row and row.problem == ImportRow.WITHDRAWN:
+        return gettext("Its row was hidden or struck through in the imported file. Check that it still applies.")
+    if row and row.has_personal_data:
+        return gettext(
+            "The import found what may be a person’s name, mobile, email or home address. Publish it only with their"
+            " consent."
+        )
+    return ""
 
 
 def select_missing_fiches(run: ImportRun) -> QuerySet[Contribution]:

@@ -13,6 +13,7 @@ HEADER_SEARCH_LINES = 60
 MAX_FOOTER_LINES = 20
 PREAMBLE_NOTE = _("Read from line %(line)s on: what stands above is no part of the list.")
 FOOTER_NOTE = _("Line %(line)s stands under the list and is no row: “%(said)s”.")
+HIDDEN_COLUMN_NOTE = _("The column “%(hidden_column)s” is hidden in the workbook.")
 NO_HEADER_NOTE = _("The first line holds no names of columns: say what each column is.")
 TOTAL = re.compile(r"(sous[- ]?)?tota(l|ux)( general| generaux)?|grand total|somme|sum")
 REMARK = re.compile(r"\*|source|nb\b|note|remarque|mise a jour|mis a jour|fait |export|edit")
@@ -32,8 +33,13 @@ def normalize_header(name: str) -> str:
     return " ".join(text.tokenize(re.sub(r"\([^)]*\)", " ", name))) or " ".join(text.tokenize(name))
 
 
-def extract_table(lines: Iterable[Line], known: Container[str], notes: list[Note]) -> tuple[list[str], Iterator[Row]]:
-    """Return the column names and the rows, or raise UnreadableFileError. `known` lists likely column names."""
+def extract_table(
+    lines: Iterable[Line], known: Container[str], notes: list[Note], *, hidden: Container[int] = ()
+) -> tuple[list[str], Iterator[Row]]:
+    """Return the column names and the rows, or raise UnreadableFileError.
+
+    `known` lists likely column names, and `hidden` the indexes of the columns that a workbook hides.
+    """
     rest = iter(lines)
     sample = list(islice(rest, HEADER_SEARCH_LINES))
     if not any(line.cells for line in sample):
@@ -54,6 +60,8 @@ def extract_table(lines: Iterable[Line], known: Container[str], notes: list[Note
         )
     filled = {index for line in sample[first_row:] for index, cell in enumerate(line.cells) if cell}
     columns = [name for index, name in enumerate(names) if index in filled or not name.startswith("#")]
+    unseen = [name for index, name in enumerate(names) if index in hidden and name in columns]
+    notes += [Note("hidden", HIDDEN_COLUMN_NOTE, {"hidden_column": name}) for name in unseen]
     return columns, _iter_rows(chain(sample[first_row:], rest), names, header, notes)
 
 

@@ -1,6 +1,7 @@
 """A script that reads an xlsx or ods file on standard input, and prints what a worksheet says besides its values.
 
-Each JSON line is `[line number, "hidden" | "struck" | "comment", text]`. Like `workbook_process`, it runs in its own
+Each JSON line is `[line, "hidden" | "struck" | "comment", text]`; a hidden column has its negated number instead.
+Like `workbook_process`, it runs in its own
 process under a memory limit, and imports nothing from Boucle.
 """
 
@@ -15,6 +16,7 @@ from xml.etree.ElementTree import Element, iterparse
 from zipfile import ZipFile
 
 MAX_MEMORY_BYTES, MAX_MARKS, MAX_COMMENT_LENGTH = 768 << 20, 250_000, 200
+MAX_COLUMNS = 1024
 FALSE = ("0", "false")
 Mark = tuple[int, str, str]
 
@@ -67,6 +69,10 @@ def _find_struck_styles(archive: ZipFile) -> set[str]:
     return set()
 
 
+def _mark_columns(first: int, last: int) -> list[Mark]:
+    return [(-number, "hidden", "") for number in range(first, min(last, MAX_COLUMNS) + 1)]
+
+
 def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
     sheets = _iter_elements(archive, "xl/workbook.xml", "sheet")
     ids = {each.get("name"): _get_attribute(each, "id") for each in sheets}
@@ -75,7 +81,11 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
     strings = _iter_elements(archive, "xl/sharedStrings.xml", "si")
     texts = {str(index) for index, each in enumerate(strings) if _has_strike(each)}
     line = 0
-    for row in _iter_elements(archive, path, "row"):
+    for row in _iter_elements(archive, path, "row", "col"):
+        if row.tag.endswith("}col"):
+            if row.get("hidden", "0") not in FALSE or row.get("width") == "0":
+                yield from _mark_columns(int(row.get("min", 1)), int(row.get("max", 1)))
+            continue
         line = int(row.get("r") or line + 1)
         filled = [cell for cell in row if len(cell)]
         if filled and row.get("hidden", "0") not in FALSE:
@@ -94,11 +104,14 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
 def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
     styles: set[str] = set()
     marks: list[Mark] = []
-    line = 1
-    for element in _iter_elements(archive, "content.xml", "style", "table-row", "table"):
+    line = column = 1
+    for element in _iter_elements(archive, "content.xml", "style", "table-column", "table-row", "table"):
         if element.tag.endswith("}style"):
             if any(_get_attribute(each, "text-line-through-style") not in ("", "none") for each in element):
                 styles.add(_get_attribute(element, "name"))
+        elif element.tag.endswith("}table-column"):
+            first, column = column, column + int(_get_attribute(element, "number-columns-repeated") or 1)
+            marks += _mark_columns(first, column - 1) if _get_attribute(element, "visibility") == "collapse" else []
         elif element.tag.endswith("}table-row"):
             marks += [(line, kind, said) for kind, said in _scan_ods_row(element, styles)]
             line += int(_get_attribute(element, "number-rows-repeated") or 1)
@@ -106,7 +119,7 @@ def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
             yield from marks
             return
         else:
-            marks, line = [], 1
+            marks, line, column = [], 1, 1
 
 
 def _scan_ods_row(row: Element, struck_styles: set[str]) -> Iterator[tuple[str, str]]:

@@ -85,8 +85,10 @@ def _read_workbook(file: BinaryIO, wanted: str, known: Container[str]) -> Table:
     )
     notes = [Note("sheet", WORKSHEET_NOTE, {"sheet": sheet.name, "others": other_names})] if others else []
     notes += [Note("formulas", FORMULAS_NOTE)] if workbooks.has_uncomputed_formulas(file) else []
-    columns, rows = layout.extract_table(sheet.lines, known, notes)
-    rows = marks.report_marks(rows, workbooks.read_marks(file, sheet.name), notes)
+    found = workbooks.read_marks(file, sheet.name)
+    hidden = {index for index, number in enumerate(sheet.column_numbers) if -number in (found or ())}
+    columns, rows = layout.extract_table(sheet.lines, known, notes, hidden=hidden)
+    rows = marks.report_marks(rows, found, notes)
     return Table(columns, rows, notes, worksheet=sheet.name, worksheets=sheet.others)
 
 

@@ -43,7 +43,7 @@ def main() -> None:
 def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
     """Yield a header, which names the worksheet or an error, then a [line number, cells] pair per non-empty row."""
     try:
-        content, line_numbers = _compact_xlsx(content)
+        content, line_numbers, column_numbers = _compact_xlsx(content)
         workbook = calamine.load_workbook(io.BytesIO(content))
         header = _choose_worksheet(workbook, wanted)
         sheet = None if "error" in header else workbook.get_sheet_by_name(header["name"])
@@ -51,15 +51,18 @@ def read_workbook(content: bytes, wanted: str) -> Iterator[Any]:
         header, sheet = {"error": "password"}, None
     except (calamine.CalamineError, OSError, ValueError, zipfile.BadZipFile):
         header, sheet = {"error": "damaged"}, None
+    if sheet and sheet.height:  # each cell's column in the original worksheet, counted from 1
+        span = range((sheet.start or (0, 0))[1], (sheet.end or (0, 0))[1] + 1)
+        header["columns"] = [column_numbers[each] if each < len(column_numbers) else each + 1 for each in span]
     yield header
     for index, cells in _iter_lines(sheet) if sheet else ():
         yield [line_numbers[index] if index < len(line_numbers) else index + 1, cells]
 
 
-def _compact_xlsx(content: bytes) -> tuple[bytes, list[int]]:
-    """Remove the empty rows and columns of a sparse xlsx file. Also return each remaining row's former number."""
+def _compact_xlsx(content: bytes) -> tuple[bytes, list[int], list[int]]:
+    """Remove the empty rows and columns of a sparse xlsx file. Also return the former numbers of those that remain."""
     if not zipfile.is_zipfile(io.BytesIO(content)):
-        return content, []
+        return content, [], []
     archive = zipfile.ZipFile(io.BytesIO(content))
     rows, columns, count = set(), set(), 0
     for name in filter(WORKSHEET.fullmatch, archive.namelist()):
@@ -68,7 +71,7 @@ def _compact_xlsx(content: bytes) -> tuple[bytes, list[int]]:
             rows.add(int(cell[2]))
             count += 1
     if max(rows, default=0) * max(columns, default=0) <= max(MAX_AREA, 4 * count):
-        return content, []
+        return content, [], []
     # The row and column after each filled one stay, because gaps and merged cells have a meaning.
     kept_rows, kept_columns = (sorted({1, *used, *(each + 1 for each in used)}) for used in (rows, columns))
     result = io.BytesIO()
@@ -76,7 +79,7 @@ def _compact_xlsx(content: bytes) -> tuple[bytes, list[int]]:
         for name in archive.namelist():
             data = archive.read(name)
             compacted.writestr(name, _renumber(data, kept_rows, kept_columns) if WORKSHEET.fullmatch(name) else data)
-    return result.getvalue(), kept_rows
+    return result.getvalue(), kept_rows, kept_columns
 
 
 def _renumber(xml: bytes, rows: Sequence[int], columns: Sequence[int]) -> bytes:

@@ -30,6 +30,7 @@ class Worksheet:
     name: str
     others: tuple[str, ...]
     lines: Iterator[Line]
+    column_numbers: tuple[int, ...] = ()  # of the cells of a line, counted from 1
 
 
 def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
@@ -45,11 +46,15 @@ def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
     if code := header.get("error"):
         is_encrypted = code == "damaged" and _is_encrypted(file)
         raise UnreadableFileError("password" if is_encrypted else code, **header.get("values", {}))
-    return Worksheet(header["name"], tuple(header["others"]), (Line(number, cells) for number, cells in records))
+    lines = (Line(number, cells) for number, cells in records)
+    return Worksheet(header["name"], tuple(header["others"]), lines, tuple(header.get("columns", ())))
 
 
 def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
-    """Return the "hidden", "struck" and "comment" marks of an xlsx or ods worksheet by line; None if that fails."""
+    """Return the "hidden", "struck" and "comment" marks of an xlsx or ods worksheet by line; None if that fails.
+
+    A hidden column has its number, negated, as its line.
+    """
     file.seek(0)
     if not zipfile.is_zipfile(file):
         return {}

@@ -1,5 +1,6 @@
 """Parse an uploaded or pasted list of people, and invite them without duplicates."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import BinaryIO
@@ -19,6 +20,8 @@ from boucle.together.consultations.panel import actions
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
 MAX_ROWS, MAX_NAME_LENGTH, MAX_GROUP_LENGTH = 2000, 80, 80
+CONSENT_COLUMN = re.compile(r"\b(particip|accord|accept|consent|reponse|statut|status|inviter)")
+REFUSAL = re.compile(r"(non?|a refuse|refus\w*|declin\w*)\b(?! (recu|repondu|renseigne))")
 COLUMN_ALIASES = {
     "first_name": ("prenom", "first name"),
     "name": ("name", "nom", "nom de famille", "last name", "nom et prenom", "prenom nom", "prenom et nom", "personne"),
@@ -59,6 +62,8 @@ def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedP
         raise InvalidListError(_("The list has a first line and nobody under it."))
     if notes is not None:
         notes += [_(note.message) % note.values for note in table.notes]
+        if unused := [column for column in table.columns if column not in columns.values()]:
+            notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
     return people
 
 
@@ -94,6 +99,9 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
         yield _("This row has more cells than the first line has columns.")
     if row.is_withdrawn:  # there is no preview, and an invitation cannot be taken back
         yield _("This row is hidden or struck through in the workbook.")
+    for column, cell in row.cells.items():
+        if CONSENT_COLUMN.search(files.normalize_header(column)) and REFUSAL.match(text.fold(cell)):
+            yield _("The column “%(column)s” says no.") % {"column": column[:60]}
     if not (person.name or person.email):
         yield _("Neither a name nor an email address.")
     if len(person.name) > MAX_NAME_LENGTH or len(person.group) > MAX_GROUP_LENGTH:
