@@ -17,9 +17,9 @@ def outbox(context: Context, is_anonymous: bool = False) -> str:
     Items wait for their author to be signed in, unless `is_anonymous` is set, as it must be for a request for help.
     """
     page_state = context.render_context.dicts[0]
-    if page_state.get("has_outbox"):
+    if "outbox" in page_state:
         return ""
-    page_state["has_outbox"] = True
+    page_state["outbox"] = "rendered"
     user, values = context.get("user"), {}
     if not is_anonymous and user is not None and user.is_authenticated:
         values = {
