@@ -183,10 +183,13 @@ def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
         return
     answers: list[Response] = []
     page.on("response", lambda each: answers.append(each) if each.request.is_navigation_request() else None)
-    if button.evaluate("button => button.form?.matches('[data-outbox]')"):  # sent in the background
+    if button.evaluate("button => button.form?.matches('[data-outbox=background]:valid')"):
         with page.expect_response(lambda each: each.request.method == "POST") as sent:
             button.click()
         answers.append(sent.value)
+    elif button.evaluate("button => button.form?.matches('[data-outbox]:is(:valid, [novalidate])')"):
+        with page.expect_navigation():  # which starts only once the outbox has the answer
+            button.click()
     else:
         button.click()
     page.wait_for_load_state()
