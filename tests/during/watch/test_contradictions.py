@@ -1,5 +1,6 @@
 """The site never says both that something is true and that it is false, and corrects what it has emailed."""
 
+from dataclasses import replace
 from datetime import timedelta
 from uuid import uuid4
 
@@ -147,7 +148,7 @@ def test_a_denial_that_comes_true_after_closing_is_taken_back(crew, client, is_d
     assert len(list_open_items(user=crew.mayor, kind="disputed_denial")) == is_disputed_at_closing
     actions.confirm_signal(signal=signal or receive(crew, witness), user=crew.mayor, evidence=SEEN)
     page = client.get(reverse("watch:notice", args=[denial.contribution.reference]))
-    assert page.context["is_wrong"] or "maintenant confirmé" in page.text
+    assert page.context["is_wrong"] or "au moins en partie" in page.text
     assert "encore valable" not in page.text + client.get("/t/bron/checked/").text
 
 
@@ -167,7 +168,7 @@ def test_a_confirmed_rumour_keeps_a_public_warning_until_its_new_notice(crew, cl
     receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
     actions.confirm_signal(signal=signal, user=crew.checker, evidence=SEEN)
     home = Client().get("/t/bron/").text
-    assert "maintenant confirmé" in home and "Le barrage tient" not in home
+    assert "au moins en partie" in home and "Le barrage tient" not in home
     assert len(list_open_items(situation=crew.room.situation, kind="disputed_denial")) == 1
     client.force_login(crew.mayor)
     url = reverse("watch:write_notice", args=[crew.room.pk, signal.pk])
@@ -176,3 +177,12 @@ def test_a_confirmed_rumour_keeps_a_public_warning_until_its_new_notice(crew, cl
     assert [(each.contribution.title, each.is_denial) for each in Notice.objects.published()] == [
         ("Le barrage a débordé", False)
     ]
+
+
+def test_a_partly_true_rumour_is_published_as_staff_established_it(crew, client):
+    signal, fact = publish_denial(crew).signal, "Seul le déversoir du barrage coule"
+    receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
+    actions.confirm_signal(signal=signal, user=crew.checker, evidence=replace(SEEN, fact=fact))
+    client.force_login(crew.mayor)
+    page = client.get(reverse("watch:write_notice", args=[crew.room.pk, signal.pk]))
+    assert page.context["form"]["title"].value() == fact

@@ -216,7 +216,9 @@ class Notice(models.Model):
     def warning(self) -> str:
         """The text that the public reads instead of a disputed denial."""
         if self.signal is not None and self.signal.rung == VerificationLevel.CONFIRMED:
-            return gettext("We denied this, but it is now confirmed. Stay careful and follow the instructions.")
+            return gettext(
+                "We denied this, but it has proved at least partly true. Stay careful and follow the instructions."
+            )
         return gettext(
             "We denied this, but it may now be true: new reports have come in. Stay careful while we check again."
         )

@@ -5,9 +5,11 @@ from typing import Any
 
 from django import template
 from django.forms import BaseForm
+from django.utils.translation import gettext as _
 
 from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.watch import actions
+from boucle.during.watch.alerts import approvers
 from boucle.during.watch.models import FieldMember, Household, PublicAlert, Room
 from boucle.during.watch.shelters import vulnerable
 from boucle.during.watch.workspace import queries
@@ -88,7 +90,8 @@ def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> d
 def last_override_reason(room: Room, user: User) -> str:
     """Return the user's latest reason, in this crisis, for publishing an alert without a second approver.
 
-    The form is prefilled with this reason.
+    The form is prefilled with this reason, or else with the fact that nobody else could approve.
     """
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
-    return alerts.values_list("override_reason", flat=True).first() or ""
+    last = alerts.values_list("override_reason", flat=True).first()
+    return last or ("" if approvers.select_users(room, user.pk).exists() else _("No other member can approve"))

@@ -6,7 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import FirstHand
-from boucle.during.watch.verification import engine, notifications
+from boucle.during.watch.verification import notifications
 from boucle.during.watch.verification.actions import MAX_NOTE_LENGTH, Evidence
 from boucle.during.watch.verification.queries import MessageOption
 from boucle.foundation.core.fields import LineField, TextField, textarea
@@ -31,7 +31,9 @@ class DecisionForm(forms.Form):
     )
     fact = LineField(
         label=_("What is established"),
-        help_text=_("The signal is worded as a rumour. This sentence becomes its title."),
+        help_text=_(
+            "If it is not quite what was reported. This sentence becomes the title, and is offered for the notice."
+        ),
         max_length=160,
         required=False,
     )
@@ -45,7 +47,13 @@ class DecisionForm(forms.Form):
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 
     def __init__(
-        self, *args: Any, said: list[MessageOption], has_reporters: bool, is_denial: bool, title: str, **options: Any
+        self,
+        *args: Any,
+        said: list[MessageOption],
+        has_reporters: bool,
+        is_denial: bool,
+        is_rumour: bool,
+        **options: Any,
     ) -> None:
         super().__init__(*args, **options)
         self.fields["note"].is_conditional = is_denial  # type: ignore[attr-defined]  # read by site/field.html
@@ -55,7 +63,7 @@ class DecisionForm(forms.Form):
         messages.choices = [(str(option.message.pk), "") for option in said]
         if not has_reporters:
             del self.fields["answer"]
-        if is_denial or not engine.is_hearsay(title):
+        if is_denial or not is_rumour:
             del self.fields["fact"]
 
     def build_evidence(self) -> Evidence:

@@ -13,7 +13,7 @@ from boucle.during.watch.enums import VerificationLevel
 from boucle.during.watch.models import Signal
 from boucle.during.watch.signals import queue
 from boucle.during.watch.signals.views.pages import get_signal_or_404
-from boucle.during.watch.verification import actions, notifications, queries, rules
+from boucle.during.watch.verification import actions, engine, notifications, queries, rules
 from boucle.during.watch.verification.forms import DecisionForm
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.during.watch.verification.notices import contradictions
@@ -75,7 +75,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         form_actions.get_post_data(request),
         said=message_options,
         is_denial=rung == VerificationLevel.DENIED,
-        title=found.title,
+        is_rumour=engine.is_hearsay(found.title) or found.checks.filter(target=VerificationLevel.DENIED).exists(),
         has_reporters=notifications.has_reporters(found),
         initial={"seen": last},
     )

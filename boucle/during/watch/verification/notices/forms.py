@@ -7,9 +7,10 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.watch.enums import Topic, VerificationLevel
+from boucle.during.watch.enums import MessageCategory, Topic, VerificationLevel
 from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.reports import privacy
+from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.verification import engine
 from boucle.during.watch.verification.notices import personal_data
 from boucle.during.watch.verification.notices.actions import DECIMALS
@@ -153,13 +154,21 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
         if not named and (street := privacy.get_shareable_street(signal)):
             initial["address"] = street
         if signal.rung == VerificationLevel.CONFIRMED:
-            denial = signal.notices.filter(is_denial=True).order_by("-pk").first()
-            return {**initial, "title": denial.said if denial and not engine.is_hearsay(denial.said) else ""}
+            return {**initial, "title": _suggest_fact(signal)}
         return {**initial, "since": None, "said": signal.title if privacy.can_share_title(signal) else ""}
     row, place = notice.contribution, notice.contribution.territory
     own = {name: getattr(notice, name) for name in ("said", "seen", "topic", "since", "until")}
     shared = {"title": row.title, "text": row.text, "address": row.address, "point": _format_point(row.lat, row.lon)}
     return {**own, **shared, "commune": _get_commune_name(place, signal.room.situation.territory)}
+
+
+def _suggest_fact(signal: Signal) -> str:
+    """Return what staff established when they confirmed a rumour, or else the rumour as its denial quoted it."""
+    texts = signal.messages.values_list("text", flat=True)
+    if not any(similarity_index.build_title(text) == signal.title for text in texts):
+        return signal.title if signal.reading != MessageCategory.REQUEST else ""
+    denial = signal.notices.filter(is_denial=True).order_by("-pk").first()
+    return denial.said if denial and not engine.is_hearsay(denial.said) else ""
 
 
 def _get_commune_name(place: Territory, home: Territory) -> str:
