@@ -6,8 +6,8 @@ python -m benchmarks [number of fiches]
 import subprocess
 import sys
 
-BENCHMARKS = ("start", "propose", "lists", "datasette", "export", "coordinators")
-STANDALONE = ("start", "propose")  # these use their own database
+BENCHMARKS = ("start", "propose", "lists", "datasette", "export", "coordinators", "room", "after_alert")
+STANDALONE = ("start", "propose", "after_alert")  # these use their own database
 
 
 def main() -> None:

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 
 from benchmarks import ground, lists, web
 
-MIN_LIST_SPEEDUP, MIN_CSV_SPEEDUP = 3, 4
+MIN_LIST_SPEEDUP, MIN_JSON_SPEEDUP, MIN_CSV_SPEEDUP = 3, 7, 4
 REPEATS = 3
 MAX_FIRST_BYTE_MS = 100
 
@@ -24,9 +24,12 @@ MAX_FIRST_BYTE_MS = 100
 def main() -> None:
     ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
     rng = random.Random(4)
-    pages = [url.replace("format=json&", "") for url in lists.build_theme_urls(rng)]
+    ours, theirs = lists.build_theme_urls(rng), _list_datasette_pages(rng)
     with web.run_server("config.wsgi:application", web.PORT) as boucle, _serve_datasette(web.PORT + 1) as datasette:
-        is_list_fast = _compare_lists((boucle, datasette), pages, _list_datasette_pages(rng))
+        pages = [url.replace("format=json&", "") for url in ours]
+        is_list_fast = _compare_lists("a page", (boucle, datasette), pages, theirs, MIN_LIST_SPEEDUP)
+        as_json = [url.replace("?", ".json?", 1) for url in theirs]
+        is_list_fast &= _compare_lists("JSON", (boucle, datasette), ours, as_json, MIN_JSON_SPEEDUP)
         is_csv_fast = _compare_csv(
             f"http://127.0.0.1:{boucle}/t/france/list/?format=csv",
             f"http://127.0.0.1:{datasette}/boucle/everything.csv?_stream=on",
@@ -35,7 +38,7 @@ def main() -> None:
         raise SystemExit("Under its floor.")
 
 
-def _compare_lists(ports: tuple[int, int], ours: list[str], theirs: list[str]) -> bool:
+def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: list[str], target: int) -> bool:
     all_requests = [[web.build_request(url) for url in urls] for urls in (ours, theirs)]
     is_fast = True
     for connections in (1, 16):
@@ -45,10 +48,10 @@ def _compare_lists(ports: tuple[int, int], ours: list[str], theirs: list[str]) -
             web.run_load(port, requests, connections) for port, requests in zip(ports, all_requests, strict=True)
         )
         ratio = boucle.rate / datasette.rate
-        is_fast = is_fast and ratio >= MIN_LIST_SPEEDUP and not boucle.failures
+        is_fast = is_fast and ratio >= target and not boucle.failures
         print(
-            f"list as a page, {connections:2} conn.  {boucle.rate:6.0f}/s  datasette {datasette.rate:6.0f}/s"
-            f"  ratio {ratio:4.2f} (floor {MIN_LIST_SPEEDUP})",
+            f"list as {name}, {connections:2} conn.  {boucle.rate:6.0f}/s  datasette {datasette.rate:6.0f}/s"
+            f"  ratio {ratio:4.2f} (target {target}): {'met' if ratio >= target else 'MISSED'}",
             flush=True,
         )
     return is_fast
@@ -72,7 +75,8 @@ def _compare_csv(ours: str, theirs: str) -> bool:
     ratio = datasette / boucle
     print(
         f"everything as CSV  {boucle:5.2f} s, first byte {first * 1000:.0f} ms (< {MAX_FIRST_BYTE_MS})"
-        f"  datasette {datasette:5.2f} s  ratio {ratio:4.2f} (floor {MIN_CSV_SPEEDUP})"
+        f"  datasette {datasette:5.2f} s  ratio {ratio:4.2f} (target {MIN_CSV_SPEEDUP}):"
+        f" {'met' if ratio >= MIN_CSV_SPEEDUP else 'MISSED'}"
     )
     return ratio >= MIN_CSV_SPEEDUP and first * 1000 < MAX_FIRST_BYTE_MS
 

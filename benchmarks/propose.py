@@ -21,7 +21,7 @@ from benchmarks import ground, raw, web
 from tests import postgresql
 from tests.journeys import servers
 
-MIN_RATIO = 1 / 20
+TARGET_RATIO, MIN_RATIO = 1 / 4, 1 / 20
 WRITERS = 16
 ROUNDS = 3  # alternating, so that other load affects both
 PROPOSED = int(os.environ.get("BENCH_PROPOSED", "600"))  # per round
@@ -49,7 +49,7 @@ def measure() -> None:
 
 
 def _prepare_database() -> str:
-    """Create an empty database with one open town, and return an API key that may write there."""
+    """Create a database with every French commune and one open town, and return an API key that may write there."""
     shutil.rmtree(ground.DATA_DIR / "propose", ignore_errors=True)
     ground.setup_database("propose")
     from boucle.commons.opendata.actions import keys
@@ -57,7 +57,7 @@ def _prepare_database() -> str:
     from boucle.foundation.territories import actions, data
     from boucle.foundation.territories.models import Territory
 
-    actions.load_territories(places=data.list_places(countries=["FR"], departments=["69"]))
+    actions.load_territories(places=data.list_places(countries=["FR"]))
     situations_actions.load_themes()
     actions.open_territory(territory=Territory.objects.get(code=TOWN))
     return keys.create_key(name="benchmark", per_hour=1_000_000)
@@ -91,8 +91,8 @@ def _report_results(ours: float, baseline: float, failures: int) -> None:
     ratio = ours / baseline
     print(
         f"propose, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s"
-        f"  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
-        f"  {failures} failed, none lost of {ROUNDS * PROPOSED}"
+        f"  ratio {ratio:.3f} (target {TARGET_RATIO}: {'met' if ratio >= TARGET_RATIO else 'MISSED'}; "
+        f"floor {MIN_RATIO})  {failures} failed, none lost of {ROUNDS * PROPOSED}"
     )
     if ratio < MIN_RATIO or failures:
         raise SystemExit("Proposals failed." if failures else "Under the floor.")

@@ -36,7 +36,7 @@ def main() -> None:
 
     crew = watch.crew()
     reverse("watch:rooms")  # loads the URLs, as a web process has before anybody approves an alert
-    _seed_subscribers(crew, count)
+    seed_subscribers(crew, count)
     with gateways.serve("brevo") as gateway:
         gateway.rate, gateway.latency = RATE, LATENCY_SECONDS
         os.environ.update({f"BOUCLE_{name}": str(value) for name, value in gateway.settings.items()})
@@ -48,7 +48,7 @@ def main() -> None:
         raise SystemExit("A target is missed.")
 
 
-def _seed_subscribers(crew: Any, count: int) -> None:
+def seed_subscribers(crew: Any, count: int) -> None:
     from boucle.during.watch.models import AlertSubscriber
     from boucle.foundation.core import clock
 
@@ -67,7 +67,7 @@ def _run_worker() -> Iterator["subprocess.Popen[bytes]"]:
             process.kill()
 
 
-def _publish_alert(crew: Any) -> Any:
+def publish_alert(crew: Any) -> Any:
     from boucle.during.watch.alerts.actions import publication
     from boucle.foundation.core import clock, ids
 
@@ -104,7 +104,7 @@ def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, b
     with _run_worker() as worker:
         _wait_until_idle(worker.pid)
         before, started = _read_mib(worker.pid, "VmRSS"), time.monotonic()
-        alert = _publish_alert(crew)
+        alert = publish_alert(crew)
         _wait_for(AlertDispatch.objects.filter(finished_at__isnull=False).exists)
         queued = time.monotonic() - started
         yield f"{count} subscribers queued in {queued:.1f} s, limit {MAX_QUEUE_SECONDS}", queued < MAX_QUEUE_SECONDS
@@ -131,7 +131,7 @@ def _measure_killed_worker(crew: Any, gateway: Any) -> tuple[str, bool]:
     AlertSubscriber.objects.filter(pk__gt=kept[-1][0]).update(confirmed_at=None)
     time.sleep(1)  # requests of the previous worker
     gateway.sent.clear()
-    _publish_alert(crew)
+    publish_alert(crew)
     with _run_worker():
         _wait_for(lambda: len(gateway.sent) > 20)
     with _run_worker():
