@@ -70,6 +70,7 @@ INSTALLED_APPS = [
     "boucle.together.directory",
     "boucle.together.workshops",
     "boucle.site",
+    "boucle.standby",
     "boucle.demo",
 ]
 
@@ -87,6 +88,7 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
+    "boucle.standby.middleware.standby_laptop",  # before the outbox, whose transaction a hand-back must wait for
     "boucle.foundation.offline.middleware.outbox",
     "django.middleware.clickjacking.XFrameOptionsMiddleware",
     "django_htmx.middleware.HtmxMiddleware",

@@ -33,6 +33,7 @@ urlpatterns = [
     path("", include("boucle.together.consultations.urls")),
     path("", include("boucle.together.directory.urls")),
     path("", include("boucle.together.workshops.urls")),
+    path("", include("boucle.standby.urls")),
     path("", include("boucle.demo.urls")),
     path("", include("boucle.site.open_data.urls")),
     path("", include("boucle.site.urls")),

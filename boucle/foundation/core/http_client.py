@@ -208,7 +208,8 @@ class _Fetcher:
     def read_body(self, response: urllib3.BaseHTTPResponse) -> bytes:
         content = b""
         if self.on_chunk is not None:
-            for chunk in response.stream(CHUNK_BYTES) if response.status == HTTPStatus.OK else ():
+            # urllib3 decompresses a chunked body only if it is asked to.
+            for chunk in response.stream(CHUNK_BYTES, decode_content=True) if response.status == HTTPStatus.OK else ():
                 self.max_bytes -= len(chunk)
                 if self.max_bytes < 0:
                     raise FetchError("heavy")

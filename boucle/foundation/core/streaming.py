@@ -43,6 +43,7 @@ def _wrap_stream(request: HttpRequest, response: StreamingHttpResponse) -> None:
     if "gzip" in request.headers.get("Accept-Encoding", "") and not is_cacheable:
         response.streaming_content = _gzip_chunks(chunks)
         response["Content-Encoding"] = "gzip"
+        del response["Content-Length"]  # a file's length, before compression
     else:
         response.streaming_content = _append_trailer_on_error(chunks, _build_error_trailer(response["Content-Type"]))
     patch_vary_headers(response, ("Accept-Encoding",))

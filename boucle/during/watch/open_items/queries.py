@@ -1,6 +1,6 @@
 """Query the open items for the dashboard, the handover, the staff home and the closing page."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from itertools import compress
 from typing import Any
@@ -33,6 +33,7 @@ from boucle.foundation.territories import queries as territories_queries
 
 MAX_URGENT_SHOWN = 50  # emergencies are shown beyond the limit of their group, up to this many
 NO_ROWS = Q(pk=None)
+SOURCE_PROVIDERS: list[Callable[[], list[ItemSource]]] = []  # registered by the packages above this one
 
 
 @dataclass(frozen=True)
@@ -94,6 +95,7 @@ def _list_sources() -> list[ItemSource]:
         *shelters_queries.list_item_sources(),
         *resources_queries.list_item_sources(),
         *neighbour_sites_queries.list_item_sources(),
+        *(source for provider in SOURCE_PROVIDERS for source in provider()),
     ]
 
 

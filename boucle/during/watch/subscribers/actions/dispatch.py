@@ -35,12 +35,16 @@ from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
 
 def start_dispatch(alert: PublicAlert) -> None:
     """Start sending an alert, in the transaction that approves it. An exercise's alert is sent to nobody."""
-    if not alert.is_silent or alert.type == CapMessageType.CANCEL:  # a silent renewal lets the sending go on
-        for previous in alerts_queries.list_predecessors(alert):
-            _cancel_unsent(previous.pk)
+    cancel_replaced(alert)
     if alert.status == CapStatus.ACTUAL and alert.room.situation.nature in PUBLIC_NATURES and not alert.is_silent:
         AlertDispatch.objects.create(alert=alert)
         wakeup.wake_workers()
+
+
+def cancel_replaced(alert: PublicAlert) -> None:
+    if not alert.is_silent or alert.type == CapMessageType.CANCEL:  # a silent renewal lets the sending go on
+        for previous in alerts_queries.list_predecessors(alert):
+            _cancel_unsent(previous.pk)
 
 
 @transaction.atomic

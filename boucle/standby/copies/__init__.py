@@ -1,0 +1,1 @@
+"""The laptop's copy of the site's database."""

@@ -1,0 +1,74 @@
+"""Keep the laptop's copy in an SQLite file. An update is one transaction, so a power cut leaves the previous copy."""
+
+import sqlite3
+from collections.abc import Iterable
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+import orjson
+from django.apps import apps
+from django.utils.translation import gettext as _
+
+from boucle.foundation.running.actions import schema
+from boucle.standby.copies import tables
+from boucle.standby.models import StandbyError
+
+APPEND_ONLY_SQL = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND sql LIKE '%RAISE(%'"
+
+
+def create_empty_copy(*, path: Path) -> None:
+    """Create the schema. The append-only triggers are set aside, because an update replaces whole parts."""
+    script = schema.SCHEMA_SCRIPT.read_text(encoding="utf-8")
+    with closing(sqlite3.connect(path, isolation_level=None)) as copy:
+        copy.executescript(f"PRAGMA journal_mode=WAL; BEGIN; {script}")
+        copy.execute("CREATE TABLE copy_part (name TEXT PRIMARY KEY, digest TEXT)")
+        copy.execute(f"CREATE TABLE copy_trigger AS {APPEND_ONLY_SQL}")
+        for name, _sql in copy.execute(APPEND_ONLY_SQL).fetchall():
+            copy.execute(f'DROP TRIGGER "{name}"')
+        copy.execute("COMMIT")
+
+
+def load_digests(*, path: Path) -> dict[str, str]:
+    with closing(sqlite3.connect(path)) as copy:
+        return dict(copy.execute("SELECT name, digest FROM copy_part"))
+
+
+def update_copy(*, path: Path, lines: Iterable[bytes]) -> dict[str, Any]:
+    """Apply the lines of `queries.iter_copy`, and return the site's description."""
+    with closing(sqlite3.connect(path, isolation_level=None)) as copy:
+        copy.executescript("PRAGMA cache_size=-131072; PRAGMA temp_store=MEMORY; BEGIN IMMEDIATE")
+        for line in map(orjson.loads, lines):
+            if "part" in line:
+                _replace_part(copy, line["part"], line["rows"])
+                copy.execute("INSERT INTO copy_part VALUES (?, ?)", [line["part"], line["digest"]])
+                continue
+            for name in line["removed"]:
+                _replace_part(copy, name, [])
+            copy.execute("COMMIT")
+            return dict(line["site"])
+    raise StandbyError(_("The download was cut short. The previous copy is kept."))
+
+
+def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) -> None:
+    label, number = name.split(":")
+    model = apps.get_model(label)
+    table, size = model._meta.db_table, tables.get_part_size(model)
+    inside = f'"{model._meta.pk.column}" BETWEEN {int(number) * size} AND {(int(number) + 1) * size - 1}' if size else 1
+    copy.execute(f'DELETE FROM "{table}" WHERE {inside}')
+    copy.execute("DELETE FROM copy_part WHERE name = ?", [name])
+    columns = [f'"{field.column}"' for field in model._meta.concrete_fields]
+    # REPLACE, because a unique value may have moved here from a part that comes later.
+    statement = f'INSERT OR REPLACE INTO "{table}" ({", ".join(columns)}) VALUES ({", ".join("?" * len(columns))})'
+    copy.executemany(
+        statement, rows if size == tables.PART_SIZE else [list(map(tables.decode_bytes, row)) for row in rows]
+    )
+
+
+def build_database(*, path: Path, target: Path) -> None:
+    """Write the copy to `target` as an ordinary database of the site."""
+    with closing(sqlite3.connect(path)) as copy, closing(sqlite3.connect(target)) as database:
+        copy.backup(database)
+        triggers = [sql for (sql,) in database.execute("SELECT sql FROM copy_trigger")]
+        database.executescript(f"BEGIN; {'; '.join(triggers)}; DROP TABLE copy_trigger; DROP TABLE copy_part; COMMIT")
+        database.execute("PRAGMA journal_mode=DELETE")

@@ -1,0 +1,77 @@
+"""Read the site's database at one instant, as parts that the laptop does not have yet."""
+
+import hashlib
+from collections.abc import Iterator, Mapping
+from contextlib import closing
+from itertools import groupby
+from typing import Any
+
+from django.conf import settings
+from django.db import connection, models
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.running.models import StoredSetting
+from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.territories.basemap import tilefile
+from boucle.standby.copies import tables
+
+PUBLIC_SETTINGS = ("NAME", "PUBLISHER", "CONTACT", "OFFICER", "AUDIT")
+PARTS_PER_QUERY = 16
+
+
+def iter_copy(known: Mapping[str, str]) -> Iterator[bytes]:
+    """Yield JSON lines: each part whose digest is not the known one, then a summary that marks the end."""
+    summary, present = _describe_site(), set()
+    # A connection of its own, because Django's transactions take SQLite's write lock.
+    with closing(connection.copy()) as reader, reader.cursor() as cursor:
+        reader.inc_thread_sharing()  # the web server may resume this generator in another thread
+        cursor.execute("BEGIN" if reader.vendor == "sqlite" else "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY")
+        for model in tables.list_copied_models():
+            for number, rows in _iter_parts(cursor, model):
+                name, content = f"{model._meta.label}:{number}", tables.serialize(rows)
+                digest = hashlib.sha256(content).hexdigest()[:20]
+                present.add(name)
+                if known.get(name) != digest:
+                    yield b'{"part":"%s","digest":"%s","rows":%s}\n' % (name.encode(), digest.encode(), content)
+    yield tables.serialize({"site": summary, "removed": sorted(set(known) - present)}) + b"\n"
+
+
+def _describe_site() -> dict[str, Any]:
+    basemap, logo = tilefile.get_path(), StoredSetting.objects.filter(name=stored_settings.LOGO)
+    shown = {name: settings.BOUCLE[key] for name, key in stored_settings.KEYS.items() if key in PUBLIC_SETTINGS}
+    return {
+        "copied_at": clock.now().isoformat(),
+        "secret_key": settings.SECRET_KEY,  # private links and digests must be the same on both sides
+        "time_zone": settings.TIME_ZONE,
+        "settings": [*([name, value, None] for name, value in shown.items()), *logo.values_list()],
+        "basemap": str(basemap.stat().st_mtime_ns) if basemap.exists() else "",
+    }
+
+
+def _iter_parts(cursor: Any, model: tables.Model) -> Iterator[tuple[int, list[Any]]]:
+    fields, key, size = model._meta.concrete_fields, model._meta.pk, tables.get_part_size(model)
+    select = f'SELECT {", ".join(map(_build_column, fields))} FROM "{model._meta.db_table}"'
+    if size is None:
+        cursor.execute(f'{select} ORDER BY "{key.column}"')
+        yield 0, cursor.fetchall()
+        return
+    position, start = fields.index(key), 0
+    while True:
+        cursor.execute(f'SELECT min("{key.column}") FROM "{model._meta.db_table}" WHERE "{key.column}" >= {start}')
+        if (first := cursor.fetchone()[0]) is None:
+            return
+        start = (first // size + PARTS_PER_QUERY) * size
+        cursor.execute(f'{select} WHERE "{key.column}" BETWEEN {first} AND {start - 1} ORDER BY "{key.column}"')
+        for number, rows in groupby(cursor.fetchall(), lambda row: row[position] // size):
+            yield number, list(rows)
+
+
+def _build_column(field: Any) -> str:
+    if field.model is User and field.name == "password":
+        return "'!'"  # Django's mark of an unusable password
+    if connection.vendor == "sqlite":
+        return f'+"{field.column}"'  # an expression is returned as stored, without parsing dates
+    if isinstance(field.target_field if field.is_relation else field, models.UUIDField):
+        return f"replace(\"{field.column}\"::text, '-', '')"
+    return f'"{field.column}"'

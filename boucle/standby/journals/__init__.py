@@ -1,0 +1,1 @@
+"""The changes made on the laptop, and their merge into the site."""

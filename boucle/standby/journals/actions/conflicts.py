@@ -1,0 +1,71 @@
+"""Settle a conflict by keeping the site's version or taking the laptop's."""
+
+from datetime import timedelta
+
+from django.conf import settings
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Room
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.tasks.models import Step, Task
+from boucle.standby.journals import changes, comparison
+from boucle.standby.journals.actions import repair, rows
+from boucle.standby.journals.changes import Change
+from boucle.standby.models import Conflict, Receipt, StandbyError
+
+RETENTION = timedelta(days=30)
+
+
+@transaction.atomic
+def settle_conflict(*, conflict: Conflict, user: User, use_laptop: bool, seen: str) -> None:
+    """Settle a conflict. `seen` is the digest of the comparison that the user's page showed."""
+    locked = Conflict.objects.select_for_update().get(pk=conflict.pk)
+    if locked.settled_at is not None:
+        raise StandbyError(_("Somebody has already settled this conflict."))
+    group = [changes.parse_change(each) for each in locked.changes]
+    if comparison.compute_digest(group[0]) != seen:
+        raise StandbyError(_("The site’s version has changed since you opened the page. Compare them again."))
+    if use_laptop:
+        _apply_laptop_version(locked, group)
+    locked.settled_at, locked.settled_by, locked.is_laptop_chosen = clock.now(), user, use_laptop
+    locked.save()
+    with translation.override(settings.LANGUAGE_CODE):
+        _record_choice(locked, group[0], user)
+
+
+def _apply_laptop_version(conflict: Conflict, group: list[Change]) -> None:
+    receipt = Receipt.objects.filter(takeover=conflict.receipt.takeover).latest("number")
+    held = {f"{label}:{pk}" for label, pk in (change.key for change in group if change.old is None)}
+    mapping = {key: value for key, value in receipt.mapping.items() if key not in held}
+    merge, current = rows.Merge(mapping, chosen=group[0].key), comparison.load_site_row(group[0])
+    if (current and current.get("erased_at")) or merge.apply_all(group):
+        raise StandbyError(
+            _("The laptop’s version cannot be applied. Enter by hand what you need from it, and keep the site’s.")
+        )
+    repair.repair_derived_data(merge)
+    receipt.mapping = merge.mapping
+    receipt.save(update_fields=["mapping"])
+
+
+def _record_choice(conflict: Conflict, change: Change, user: User) -> None:
+    text = (
+        _("Conflict with the standby laptop settled (%(what)s): the laptop’s version is kept.")
+        if conflict.is_laptop_chosen
+        else _("Conflict with the standby laptop settled (%(what)s): the site’s version is kept.")
+    )
+    text %= {"what": comparison.describe_row(change, with_name=change.model is Task)}
+    if change.model is Task and (task := Task.objects.filter(pk=change.pk).first()):
+        last = task.steps.latest("number")
+        step = {"number": last.number + 1, "source": last.target, "target": task.standing, "note": text}
+        Step.objects.create(task=task, at=clock.now(), by=user, role=task.role, owner=task.owner, **step)
+    if room := Room.objects.filter(pk=conflict.situation_id or 0).first():
+        draft = entries.EntryDraft(text, sender=user.name, is_follow_up=True)
+        entries.create_entry(room=room, draft=draft)
+
+
+def purge_settled() -> int:
+    return Conflict.objects.filter(settled_at__lt=clock.now() - RETENTION).delete()[0]

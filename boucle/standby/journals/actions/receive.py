@@ -1,0 +1,124 @@
+"""Merge the laptop's journals into the site, each once, all or nothing."""
+
+import hashlib
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from typing import Any
+
+import orjson
+from django.conf import settings
+from django.db import OperationalError, transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.log.actions import entries
+from boucle.during.watch.models import Room
+from boucle.foundation.core import clock, ids
+from boucle.foundation.situations.models import Situation
+from boucle.standby.copies import tables
+from boucle.standby.journals import changes, envelope, queries
+from boucle.standby.journals.actions import repair, rows
+from boucle.standby.journals.changes import Change, Key
+from boucle.standby.models import Conflict, Laptop, Receipt, StandbyError
+
+
+def receive_file(*, file: bytes) -> tuple[int, int]:
+    """Merge a hand-back file; return how many changes were new, and how many conflicts of its takeover are open."""
+    lines, count, takeover = envelope.unseal(file), 0, ""
+    with _transaction():
+        laptops = list(Laptop.objects.select_for_update())  # so that two hand-backs run one after the other
+        # Either is enough: the secret key may have been changed, or the site restored to before the pairing.
+        own = {ids.hash_secret(secret) for secret in (settings.SECRET_KEY, *(laptop.key for laptop in laptops))}
+        for line in lines:
+            journal = orjson.loads(line)
+            if own.isdisjoint(journal["site"]):
+                raise StandbyError(_("The laptop’s data comes from another site. Nothing was changed."))
+            takeover = journal["takeover"]
+            count += _receive_journal(journal, hashlib.sha256(line).hexdigest())
+    return count, Conflict.objects.filter(receipt__takeover=takeover, settled_at=None).count()
+
+
+def format_outcome(count: int, conflicts: int) -> str:
+    received = (
+        _("The site has received the laptop’s data.")
+        if count
+        else _("The site already has all the laptop’s data. Nothing was added twice.")
+    )
+    return f"{received} {_('Conflicts to settle: %(count)d.') % {'count': conflicts}}"
+
+
+@contextmanager
+def _transaction() -> Iterator[None]:
+    try:
+        with transaction.atomic():
+            yield
+    except OperationalError as error:
+        message = _("The site cannot save the data: its disk may be full (%(error)s). Nothing was changed. Try again.")
+        raise StandbyError(message % {"error": str(error).partition("\n")[0]}) from error
+
+
+def _receive_journal(journal: dict[str, Any], digest: str) -> int:
+    receipts = {each.number: each for each in Receipt.objects.filter(takeover=journal["takeover"])}
+    number = journal["number"]
+    if number in receipts and receipts[number].digest == digest:
+        return 0
+    if number != len(receipts) + 1:
+        raise StandbyError(_("This file does not follow those that the site has received. Nothing was changed."))
+    parsed = _parse_changes(journal)
+    merge = rows.Merge(receipts[number - 1].mapping if receipts else {})
+    last_ids = {change.model: change.pk for change in parsed if change.old is None and change.model._meta.auto_field}
+    refused = merge.apply_all(parsed)
+    for model, last in last_ids.items():
+        rows.advance_sequence(model, at_least=last)
+    with translation.override(settings.LANGUAGE_CODE):
+        repair.repair_derived_data(merge)
+        _log_hand_back(merge)
+    receipt = Receipt.objects.create(
+        takeover=journal["takeover"],
+        number=number,
+        digest=digest,
+        received_at=clock.now(),
+        changes=len(parsed),
+        mapping=merge.mapping,
+    )
+    _save_conflicts(receipt, merge, refused)
+    return len(parsed)
+
+
+def _parse_changes(journal: dict[str, Any]) -> list[Change]:
+    """Accept an earlier version's journal if all its columns still exist, and never a later version's."""
+    if set(journal["migrations"]) <= set(tables.list_migrations()):
+        with suppress(LookupError):
+            return [changes.parse_change(each) for each in journal["changes"]]
+    raise StandbyError(envelope.format_version_error())
+
+
+def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) -> None:
+    """Save one conflict for each refused change, together with the changes that were waiting for it."""
+    groups: list[list[Change]] = []
+    group_of: dict[Key, list[Change]] = {}
+    for change in refused:
+        group = next((group_of[key] for _field, key in change.list_references() if key in group_of), None)
+        if group is None:
+            if change.old is None and change.policy.is_bookkeeping:
+                continue  # the site has deleted what it was about
+            groups.append(group := [])
+        group.append(change)
+        if change.old is None:
+            group_of[change.key] = group
+    for group in groups:
+        Conflict.objects.create(
+            receipt=receipt,
+            territory_id=queries.find_ancestor_id(group[0], "territory_id"),
+            situation=Situation.objects.filter(pk=queries.find_ancestor_id(group[0], "situation_id") or 0).first(),
+            changes=[changes.format_change(change) for change in group],
+        )
+
+
+def _log_hand_back(merge: rows.Merge) -> None:
+    for room_id, numbers in merge.renumbered.items():
+        (old_first, first), (old_last, last) = min(numbers), max(numbers)
+        text = _("Lines %(first)d to %(last)d were entered on the standby laptop.") % {"first": first, "last": last}
+        if (old_first, old_last) != (first, last):
+            text += " " + _("There they were numbered %(first)d to %(last)d.") % {"first": old_first, "last": old_last}
+        entries.create_entry(room=Room.objects.get(pk=room_id), draft=entries.EntryDraft(text, is_follow_up=True))

@@ -1,0 +1,106 @@
+"""After a merge, recompute what the actions would have kept in step: counters, histories, indexes and caches."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.db.models import F, Max, Q, Sum
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.classification.classifier import Classification
+from boucle.during.watch.enums import MessageCategory, Topic, Urgency
+from boucle.during.watch.models import Household, LogEntry, Message, PublicAlert, Room, Shelter, Signal, SituationReport
+from boucle.during.watch.shelters.actions import publication
+from boucle.during.watch.signals.actions import attention, source_counts
+from boucle.during.watch.subscribers.actions import dispatch
+from boucle.foundation.core import clock, wakeup
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle import rules as lifecycle_rules
+from boucle.foundation.lifecycle.actions import record
+from boucle.foundation.lifecycle.enums import Role, State, Verb
+from boucle.foundation.lifecycle.models import Contribution, Delivery, Revision, Transition
+from boucle.foundation.territories.models import Territory
+from boucle.standby.journals.actions.rows import Merge
+
+INDEX_JOB = "index"  # the other jobs notify people, which the laptop has done
+
+
+def repair_derived_data(merge: Merge) -> None:
+    rooms = {LogEntry: "room_id", SituationReport: "room_id", Room: "situation_id"}
+    for room in _load(merge, Room, rooms):
+        room.last_line = room.entries.aggregate(last=Max("number"))["last"] or 0
+        room.last_report = room.reports.aggregate(last=Max("number"))["last"] or 0
+        room.save(update_fields=["last_line", "last_report"])
+    sources = {Contribution: "id", Transition: "contribution_id", Revision: "contribution_id"}
+    for contribution in _load(merge, Contribution, sources):
+        _repair_contribution(contribution)
+    for signal in _load(merge, Signal, {Signal: "id", Message: "signal_id"}):
+        if (before := merge.contested.get(("watch.Signal", signal.pk))) is not None:
+            _repair_signal(signal, before["messages_count"])
+    for shelter in _load(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
+        _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
+    for alert in _load(merge, PublicAlert, {PublicAlert: "id"}):
+        if alert.sent_at:
+            dispatch.cancel_replaced(alert)
+    Territory.objects.filter(Q(is_open=True) | Q(revision__gt=0)).update(
+        revision=F("revision") + 1
+    )  # invalidates the cached pages
+    wakeup.wake_workers()
+
+
+def _load(merge: Merge, model: Any, sources: dict[Any, str]) -> Iterable[Any]:
+    ids = {change.row[sources[change.model]] for change in merge.applied if change.model in sources}
+    return list(model.objects.in_bulk(sorted(ids)).values())
+
+
+def _repair_contribution(contribution: Contribution) -> None:
+    if contribution.erased_at:  # an erasure on the site wins over what the laptop added
+        contribution.revisions.all().delete()
+        contribution.contacts.all().delete()
+    last = lifecycle_queries.get_last_transition(contribution)
+    if last is not None and last.target != contribution.state:
+        verbs = {State.PUBLISHED: Verb.RESTORE, State.ARCHIVED: Verb.ARCHIVE}
+        last = record.build_transition(
+            contribution,
+            last,
+            lifecycle_rules.SYSTEM,
+            verb=verbs.get(State(contribution.state), Verb.REVISE),
+            source=last.target,
+            target=contribution.state,
+            role=Role.SYSTEM,
+            note=_("State kept after the standby laptop’s hand-back"),
+        )
+        last.save(force_insert=True)
+    if last is not None:
+        Delivery.objects.get_or_create(transition=last, job=INDEX_JOB, defaults={"next_at": clock.now()})
+
+
+def _repair_signal(signal: Signal, known_messages: int) -> None:
+    """Reopen a signal that one side closed or merged while a message reached it on the other side."""
+    has_news, latest = signal.messages.count() != known_messages, signal.messages.order_by("id").last()
+    merged, signal = signal, _find_survivor(signal)
+    if latest is not None and (signal != merged or (has_news and not signal.is_open)):
+        Message.objects.filter(signal=merged).update(signal=signal)
+        suggested = Classification(MessageCategory.RUMOUR, Topic(signal.topic), Urgency(merged.urgency), 0.0)
+        attention.mark_message_as_new(latest, signal, suggested)
+    source_counts.recount_sources({merged.pk: merged, signal.pk: signal})
+    attention.recompute_unread_since(signal)
+
+
+def _find_survivor(signal: Signal) -> Signal:
+    """Follow a signal's merges to the end. If each side merged one signal into the other, undo one merge."""
+    seen = {signal.pk}
+    while signal.merged_into is not None and signal.merged_into_id not in seen:
+        signal = signal.merged_into
+        seen.add(signal.pk)
+    if signal.merged_into is not None:
+        signal.merged_into = None
+        signal.save(update_fields=["merged_into"])
+    return signal
+
+
+def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
+    occupancy = shelter.households.filter(left_at=None).aggregate(people=Sum("size"))["people"] or 0
+    if is_contested or occupancy != shelter.occupancy:
+        shelter.occupancy, shelter.peak = occupancy, max(shelter.peak, occupancy)
+        shelter.save(update_fields=["occupancy", "peak"])
+        publication.sync_fiche(shelter)

@@ -1,0 +1,246 @@
+"""Write the laptop's rows into the site's tables, by a three-way comparison."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import Any
+
+from django.db import IntegrityError, InternalError, ProgrammingError, connection, models, transaction
+from django.db.models import Max
+
+from boucle.during.watch.models import LogEntry, SituationReport
+from boucle.during.watch.reports.sections import CITATION
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle import engine as lifecycle_engine
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
+from boucle.foundation.situations.models import Situation
+from boucle.standby.journals import changes, policies
+from boucle.standby.journals.changes import Change, Key, Row
+
+# A constraint, or an append-only trigger, which PostgreSQL reports under another class.
+REFUSALS = (IntegrityError, InternalError, ProgrammingError)
+
+
+class NotAppliedError(Exception):
+    """A change cannot be applied, at least before the others are."""
+
+
+class Merge:
+    """The state of one journal's merge. Use it in a transaction.
+
+    `mapping` lasts for the whole takeover. It gives the site's id of a duplicate (None if the row was not written), and
+    the site's number of a renumbered row.
+    """
+
+    def __init__(self, mapping: dict[str, Any], *, chosen: Key | None = None) -> None:
+        self.mapping = dict(mapping)
+        self.chosen = chosen  # the row for which a coordinator has preferred the laptop's version
+        self.applied: list[Change] = []
+        self.contested: dict[Key, Row] = {}  # rows that both sides changed, as they were before
+        self.renumbered: dict[int, list[tuple[int, int]]] = defaultdict(list)  # by room: laptop's and site's numbers
+        self.waiting: set[Key] = set()  # new rows that are not written yet
+        self.present: set[Key] = set()
+
+    def apply_all(self, journal: Iterable[Change]) -> list[Change]:
+        """Apply what can be, and return the rest. Changes are retried, because one may make room for another."""
+        # Reports come after the log, because they cite its new numbers.
+        pending = sorted(journal, key=lambda change: (change.new is None, change.model is SituationReport))
+        self.waiting = {change.key for change in pending if change.old is None}
+        for accepts_duplicates in (False, True):
+            count = len(pending) + 1
+            while len(pending) < count:
+                count, pending = len(pending), [each for each in pending if not self._attempt(each, accepts_duplicates)]
+        for change in pending:
+            if change.old is None and change.model._meta.auto_field:
+                self.mapping[_format_key(change.key)] = None
+            elif change.key in self.contested and change.new:
+                self._combine_despite_conflict(change)
+        return pending
+
+    def _attempt(self, change: Change, accepts_duplicates: bool) -> bool:
+        try:
+            translated = self.translate(change)
+        except NotAppliedError:
+            return False
+        try:
+            with transaction.atomic():
+                self._write(translated)
+        except (NotAppliedError, *REFUSALS):
+            if not (accepts_duplicates and change.old is None and self._adopt_duplicate(translated)):
+                return False
+        self.waiting.discard(change.key)
+        return True
+
+    def translate(self, change: Change) -> Change:
+        """Return the change with the site's ids and numbers. Raise NotAppliedError if a row it needs is missing."""
+        old, new = (row and self._translate_row(change.model, row) for row in (change.old, change.new))
+        if old and self.mapping.get(_format_key(change.key), 0) is None:
+            raise NotAppliedError  # its creation is in conflict, and the site may use its id for something else
+        for field, key in Change(change.model, None, new).list_references():
+            if new and not (old and old[field.attname] == key[1]) and not self._exists(field.related_model, key):
+                is_optional = field.remote_field.on_delete is models.SET_NULL or field.related_model is User
+                if key in self.waiting or not (field.null and is_optional):
+                    raise NotAppliedError
+                new[field.attname] = None
+        return Change(change.model, old, new)
+
+    def _translate_row(self, model: Any, row: Row) -> Row:
+        change = Change(model, None, dict(row))
+        for field, key in [(model._meta.pk, change.key), *change.list_references()]:
+            change.row[field.attname] = self.mapping.get(_format_key(key)) or key[1]
+        if model is Contribution:
+            change.row["number"] = self._get_number(Revision, row["id"], row["number"])
+        if model is SituationReport:
+            change.row["sentences"] = {
+                name: {**section, "text": self._renumber_citations(row["room_id"], section.get("text", ""))}
+                for name, section in row["sentences"].items()
+            }
+        if parent := change.policy.numbered_within:
+            change.row["number"] = self._get_number(model, row[f"{parent}_id"], row["number"])
+        return change.row
+
+    def _get_number(self, model: Any, parent: int, number: int | None) -> Any:
+        return self.mapping.get(f"{model._meta.label}:{parent}#{number}", number)
+
+    def _renumber_citations(self, room: int, text: str) -> str:
+        return CITATION.sub(
+            lambda found: found[0].replace(
+                found["number"], str(self._get_number(LogEntry, room, int(found["number"])))
+            ),
+            text,
+        )
+
+    def _exists(self, model: Any, key: Key) -> bool:
+        if key in self.waiting or self.mapping.get(_format_key(key), 0) is None:
+            return False
+        if key not in self.present and model._base_manager.filter(pk=key[1]).exists():
+            self.present.add(key)
+        return key in self.present
+
+    def _write(self, change: Change) -> None:
+        current = changes.load_row(change.model, change.pk, lock=True)
+        if current is None and change.old is None:
+            self._insert(change)
+        elif current is None:
+            if change.new and not (change.policy.is_deletion_final or change.policy.is_bookkeeping):
+                raise NotAppliedError
+        elif change.old is None and change.model._meta.auto_field:
+            raise NotAppliedError  # the site has used this id meanwhile
+        elif change.new is None:
+            self._delete(change, current)
+        else:
+            self._update(change, current)
+
+    def _insert(self, change: Change) -> None:
+        instance = change.model(**{**change.row, **change.policy.forced})
+        if change.model is Situation and changes.find_duplicate(change):
+            instance.slug = f"{instance.slug[:40]}-{instance.pk}"  # both sides started a crisis of that name
+        last = None
+        if change.policy.numbered_within and instance.number is not None:
+            instance.number = _get_next_number(last := _lock_last_of_series(change))
+        if change.model is Transition:
+            instance.previous_hash = last.hash if last else ""
+            entry = lifecycle_queries.build_chain_entry(instance, str(instance.contribution.uid))
+            instance.hash = lifecycle_engine.compute_hash(entry, instance.previous_hash)
+        change.model._base_manager.bulk_create([instance])
+        self.present.add(change.key)
+        self._record(change, getattr(instance, "number", None))
+
+    def _record(self, change: Change, number: int | None) -> None:
+        self.applied.append(change)
+        if (parent := change.policy.numbered_within) and number != change.row["number"]:
+            parent_id = change.row[f"{parent}_id"]
+            self.mapping[f"{change.key[0]}:{parent_id}#{change.row['number']}"] = number
+        if change.model is LogEntry and number:
+            self.renumbered[change.row["room_id"]].append((change.row["number"], number))
+
+    def _update(self, change: Change, current: Row) -> None:
+        policy, old, new = change.policy, change.old or {}, change.row
+        ours, theirs = _list_changed(old, new, new), _list_changed(old, current, new)
+        if theirs:
+            self.contested[change.key] = old
+        if theirs and policy.is_bookkeeping:
+            return
+        values = {name: new[name] for name in ours if current[name] != new[name]}
+        site_edits = {name for name in theirs if current[name] != new[name]}
+        if change.key == self.chosen:
+            values |= {name: new[name] for name in site_edits} | _combine(change, current)
+        elif site_edits - set(policy.combined) and set(values) - set(policy.combined):
+            raise NotAppliedError
+        else:
+            values |= {name: policy.combined[name](current[name], new[name]) for name in site_edits & set(values)}
+        if policy.numbered_within and "number" in values:  # a draft that the laptop has signed
+            values["number"] = _get_next_number(_lock_last_of_series(change))
+        if values:
+            change.model._base_manager.filter(pk=change.pk).update(**{**values, **policy.forced})
+        self._record(change, values.get("number", current.get("number")))
+
+    def _combine_despite_conflict(self, change: Change) -> None:
+        """Apply what needs no decision, so that a conflict never holds back a higher urgency."""
+        current = changes.load_row(change.model, change.pk)
+        with suppress(*REFUSALS), transaction.atomic():
+            if current and (values := _combine(change, current)):
+                change.model._base_manager.filter(pk=change.pk).update(**values)
+                self.applied.append(change)
+
+    def _delete(self, change: Change, current: Row) -> None:
+        is_edited = _list_changed(change.row, current, change.row) - set(change.policy.combined)
+        is_final = change.policy.is_deletion_final or change.policy.is_bookkeeping or change.key == self.chosen
+        if is_edited and not is_final:
+            raise NotAppliedError
+        change.model._base_manager.filter(pk=change.pk).delete()
+        self.present.clear()  # the deletion may cascade
+        self.applied.append(change)
+
+    def _adopt_duplicate(self, change: Change) -> bool:
+        """Let the site's row stand for the laptop's, if the table's policy says that they are the same thing."""
+        is_same = change.policy.is_duplicate_same or change.policy.is_bookkeeping
+        duplicate = changes.find_duplicate(change) if is_same else None
+        if duplicate is not None:
+            self.mapping[_format_key(change.key)] = duplicate.pk
+        return duplicate is not None
+
+
+def _format_key(key: Key) -> str:
+    return f"{key[0]}:{key[1]}"
+
+
+def _list_changed(old: Row, new: Row, names: Iterable[str]) -> set[str]:
+    return {name for name in names if name not in old or old[name] != new[name]}
+
+
+def _combine(change: Change, current: Row) -> Row:
+    """Return the combined value of each column that the laptop changed and that has a rule other than `keep_site`."""
+    return {
+        name: combine(current[name], change.row[name])
+        for name, combine in change.policy.combined.items()
+        if combine is not policies.keep_site and _list_changed(change.old or {}, change.row, [name])
+    }
+
+
+def _lock_last_of_series(change: Change) -> Any:
+    """Return the last numbered row of the change's parent, which is locked as the actions do."""
+    parent = change.policy.numbered_within
+    parent_id = change.row[f"{parent}_id"]
+    changes.load_row(change.model._meta.get_field(parent).related_model, parent_id, lock=True)
+    return change.model._base_manager.filter(**{parent: parent_id}, number__isnull=False).order_by("-number").first()
+
+
+def _get_next_number(last: Any) -> int:
+    return last.number + 1 if last else 1
+
+
+def advance_sequence(model: Any, *, at_least: int = 0, gap: int = 0) -> None:
+    """Make the table's next id follow both `at_least` and every id used so far, after a gap."""
+    table = model._meta.db_table
+    last = max(at_least, model._base_manager.aggregate(last=Max("pk"))["last"] or 0)
+    with connection.cursor() as cursor:
+        if connection.vendor == "postgresql":
+            sequence = "pg_get_serial_sequence(%(table)s, %(column)s)"
+            parameters = {"table": f'"{table}"', "column": model._meta.pk.column, "last": last, "gap": gap}
+            cursor.execute(f"SELECT setval({sequence}, greatest(nextval({sequence}), %(last)s) + %(gap)s)", parameters)
+            return
+        cursor.execute("DELETE FROM sqlite_sequence WHERE name = %s RETURNING seq", [table])
+        last = max([last, *(used for (used,) in cursor.fetchall())])
+        cursor.execute("INSERT INTO sqlite_sequence VALUES (%s, %s)", [table, last + gap])

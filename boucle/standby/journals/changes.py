@@ -1,0 +1,132 @@
+"""A journal's unit: one row as it was when the laptop took over, and as the laptop left it."""
+
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import Any
+
+import orjson
+from django.apps import apps
+from django.db import models
+
+from boucle.standby.copies import tables
+from boucle.standby.journals import policies
+
+Row = dict[str, Any]  # by column attribute, such as "room_id"
+Key = tuple[str, Any]  # model label, primary key
+
+
+@dataclass
+class Change:
+    """`old` is None for a new row, and `new` is None for a deleted one."""
+
+    model: Any
+    old: Row | None
+    new: Row | None
+
+    @property
+    def row(self) -> Row:
+        return self.new or self.old or {}
+
+    @property
+    def pk(self) -> Any:
+        return self.row[self.model._meta.pk.attname]
+
+    @property
+    def key(self) -> Key:
+        return self.model._meta.label, self.pk
+
+    @property
+    def policy(self) -> policies.Policy:
+        return policies.get_policy(self.model)
+
+    def list_references(self) -> list[tuple[Any, Key]]:
+        """Return the foreign keys that are set, each with the key of its target."""
+        return [
+            (field, (field.related_model._meta.label, self.row[field.attname]))
+            for field in self.model._meta.concrete_fields
+            if field.is_relation and self.row.get(field.attname) is not None
+        ]
+
+
+def iter_differences(database: Path, base: Path) -> Iterator[list[Any]]:
+    """Yield `[model label, old row, new row]`, as SQLite stores them, for each row that differs from `base`."""
+    with closing(sqlite3.connect(database, isolation_level=None)) as live:
+        live.execute("ATTACH ? AS base", [str(base)])
+        live.execute("BEGIN")
+        for model in policies.list_returned_models():
+            old, new = _select_unmatched(live, model, "base", "main"), _select_unmatched(live, model, "main", "base")
+            for pk in sorted({*old, *new}):
+                yield [model._meta.label, old.get(pk), new.get(pk)]
+
+
+def _select_unmatched(live: sqlite3.Connection, model: tables.Model, here: str, there: str) -> dict[Any, Row]:
+    fields, table, key = model._meta.concrete_fields, model._meta.db_table, model._meta.pk
+    columns = ", ".join(f'a."{field.column}"' for field in fields)
+    same = " AND ".join(f'b."{field.column}" IS a."{field.column}"' for field in fields)
+    found = live.execute(
+        f'SELECT {columns} FROM {here}."{table}" a WHERE NOT EXISTS'
+        f' (SELECT 1 FROM {there}."{table}" b NOT INDEXED WHERE b."{key.column}" = a."{key.column}" AND {same})'
+    )
+    rows = (dict(zip((field.attname for field in fields), values, strict=True)) for values in found)
+    return {row[key.attname]: row for row in rows}
+
+
+def parse_change(stored: list[Any]) -> Change:
+    """Convert a line of a journal. Raise LookupError if this version lacks its table or one of its columns."""
+    label, old, new = stored
+    model = apps.get_model(label)
+    return Change(model, old and _parse_row(model, old), new and _parse_row(model, new))
+
+
+def _parse_row(model: Any, row: Row) -> Row:
+    fields = {field.attname: field for field in model._meta.concrete_fields}
+    return {name: _parse_value(fields[name], tables.decode_bytes(value)) for name, value in row.items()}
+
+
+def _parse_value(field: Any, value: Any) -> Any:
+    if value is None or isinstance(value, bytes):
+        return value
+    if isinstance(field, models.JSONField):
+        return orjson.loads(value)
+    if isinstance(field, models.DateTimeField):
+        return datetime.fromisoformat(value).replace(tzinfo=UTC)
+    # PostgreSQL cannot store the NUL character.
+    return field.to_python(value.replace("\0", "") if isinstance(value, str) else value)
+
+
+def format_change(change: Change) -> Any:
+    """Return a change in the form that `parse_change` reads."""
+    json = {field.attname for field in change.model._meta.concrete_fields if isinstance(field, models.JSONField)}
+    rows = [
+        row and {name: orjson.dumps(value).decode() if name in json else value for name, value in row.items()}
+        for row in (change.old, change.new)
+    ]
+    return orjson.loads(tables.serialize([change.key[0], *rows]))
+
+
+def load_row(model: Any, pk: Any, *, lock: bool = False) -> Row | None:
+    rows = model._base_manager.filter(pk=pk).order_by()
+    row = next(iter((rows.select_for_update(no_key=True) if lock else rows).values()), None)
+    return row and {name: bytes(value) if isinstance(value, memoryview) else value for name, value in row.items()}
+
+
+def find_duplicate(change: Change) -> Any:
+    """Return the site's row that has one of the unique keys of a new row, or None."""
+    options = change.model._meta
+    keys = [
+        *(([field.name], None) for field in options.concrete_fields if field.unique and not field.primary_key),
+        *((names, None) for names in options.unique_together),
+        *((each.fields, each.condition) for each in options.constraints if getattr(each, "fields", None)),
+    ]
+    for names, condition in keys:
+        values = {name: change.row.get(options.get_field(name).attname) for name in names}
+        is_renumbered = change.policy.numbered_within and "number" in names
+        if None in values.values() or is_renumbered:
+            continue
+        if found := change.model._base_manager.filter(condition or models.Q(), **values).first():
+            return found
+    return None

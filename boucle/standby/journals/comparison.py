@@ -1,0 +1,142 @@
+"""Put the site's and the laptop's versions of a row side by side, in words."""
+
+import hashlib
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from django.utils import formats, timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.foundation.accounts.models import User
+from boucle.standby.journals import changes
+from boucle.standby.journals.changes import Change, Row
+
+TABLE_LABELS = {
+    "exchange.Callee": gettext_lazy("Welfare call"),
+    "exchange.HelpRules": gettext_lazy("Help line"),
+    "exchange.Match": gettext_lazy("Match between neighbours"),
+    "exchange.Need": gettext_lazy("Request for help"),
+    "exchange.Offer": gettext_lazy("Offer of help"),
+    "lifecycle.Contact": gettext_lazy("Contact details"),
+    "lifecycle.Contribution": gettext_lazy("Fiche"),
+    "plans.Activation": gettext_lazy("Activation of the crisis team"),
+    "plans.Recipient": gettext_lazy("Call-out of a member"),
+    "situations.Situation": gettext_lazy("Situation"),
+    "tasks.Task": gettext_lazy("Task"),
+    "watch.AlertCall": gettext_lazy("Call about an alert"),
+    "watch.AlertSubscriber": gettext_lazy("Subscription to alerts"),
+    "watch.Commitment": gettext_lazy("Resource in use"),
+    "watch.Household": gettext_lazy("Household in a shelter"),
+    "watch.Message": gettext_lazy("Message"),
+    "watch.PublicAlert": gettext_lazy("Alert"),
+    "watch.Resource": gettext_lazy("Resource"),
+    "watch.Room": gettext_lazy("Crisis room"),
+    "watch.Shelter": gettext_lazy("Shelter"),
+    "watch.Signal": gettext_lazy("Signal"),
+    "watch.SituationReport": gettext_lazy("Situation report"),
+    "watch.Strike": gettext_lazy("Struck log line"),
+    "watch.Zone": gettext_lazy("Zone"),
+}
+COLUMN_LABELS = {
+    name: label
+    for names, label in {
+        "standing state stage status rung phase": gettext_lazy("Status"),
+        "title name": gettext_lazy("Title"),
+        "text texts sentences detail introduction banner instructions": gettext_lazy("Text"),
+        "owner role": gettext_lazy("Assigned to"),
+        "outcome evidence heard answer reply": gettext_lazy("Outcome"),
+        "reason override_reason": gettext_lazy("Reason"),
+        "by written_by created_by started_by proposed_by": gettext_lazy("Author"),
+        "at written_at created_at started_at proposed_at": gettext_lazy("Date"),
+        "ended_at closed_at": gettext_lazy("Ended on"),
+        "ended_by": gettext_lazy("Ended by"),
+        "signed_by approved_by": gettext_lazy("Approved by"),
+        "signed_at sent_at": gettext_lazy("Approved on"),
+        "due_at due_on expires_at": gettext_lazy("Deadline"),
+        "place address": gettext_lazy("Address or place"),
+        "phone field_phone": gettext_lazy("Phone number"),
+        "capacity size quantity": gettext_lazy("Quantity"),
+        "topic reading": gettext_lazy("Category"),
+        "entry correction": gettext_lazy("Log line"),
+    }.items()
+    for name in names.split()
+}
+SECRET_ENDINGS = ("_key", "_keys", "hash")  # the keys of private links are never shown
+
+
+@dataclass(frozen=True)
+class Line:
+    label: str
+    site: str
+    laptop: str
+
+
+def describe_row(change: Change, *, with_name: bool = True) -> str:
+    label = TABLE_LABELS.get(change.key[0], change.model._meta.verbose_name)
+    name = _find_name(change) if with_name else ""
+    return f"{label} · {name}" if name else str(label)
+
+
+def _find_name(change: Change) -> str:
+    if name := change.row.get("title") or change.row.get("name"):
+        return str(name)
+    parents = [each for each in change.list_references() if each[0].name in ("contribution", "contact", "need")]
+    rows = [(field.related_model, changes.load_row(field.related_model, key[1])) for field, key in parents]
+    return next((_find_name(Change(model, None, row)) for model, row in rows if row), "")
+
+
+def list_lines(change: Change) -> list[Line]:
+    """Return the columns that differ. A side that has no such row shows nothing."""
+    site, laptop = load_site_row(change) or {}, change.new or {}
+    lines = [
+        Line(
+            str(COLUMN_LABELS.get(field.name, field.verbose_name)),
+            _format_value(field, site.get(field.attname)),
+            _format_value(field, laptop.get(field.attname)),
+        )
+        for field in change.model._meta.concrete_fields
+        if not (field.primary_key or field.name.endswith(SECRET_ENDINGS) or field.name == "uid")
+        and (field.name in COLUMN_LABELS or field.attname not in change.policy.combined)
+    ]
+    return [line for line in lines if line.site != line.laptop]
+
+
+def load_site_row(change: Change) -> Row | None:
+    """Return the site's version of the row or, for a new row, of its duplicate."""
+    if change.old is not None or not change.model._meta.auto_field:
+        return changes.load_row(change.model, change.pk)
+    duplicate = changes.find_duplicate(change)
+    return duplicate and changes.load_row(change.model, duplicate.pk)
+
+
+def compute_digest(change: Change) -> str:
+    site = load_site_row(change) or {}
+    decisive = {name: value for name, value in site.items() if name not in change.policy.combined}
+    return hashlib.sha256(repr(decisive).encode()).hexdigest()[:16]
+
+
+def _format_value(field: Any, value: Any) -> str:
+    if value is None:
+        return ""
+    if field.is_relation:
+        target = field.related_model._base_manager.filter(pk=value).first()
+        return (target.name or target.email) if isinstance(target, User) else str(target or value)
+    if isinstance(value, datetime):
+        return formats.date_format(timezone.localtime(value), "SHORT_DATETIME_FORMAT")
+    if isinstance(value, bool):
+        return _("yes") if value else _("no")
+    if isinstance(value, bytes):
+        return _("attached file")
+    return (
+        " · ".join(_list_texts(value))
+        if isinstance(value, dict | list)
+        else str(dict(field.flatchoices).get(value, value))
+    )
+
+
+def _list_texts(value: Any) -> list[str]:
+    if isinstance(value, dict | list):
+        return [text for each in (value.values() if isinstance(value, dict) else value) for text in _list_texts(each)]
+    return [value] if isinstance(value, str) and value else []

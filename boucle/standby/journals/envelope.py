@@ -1,0 +1,61 @@
+"""The hand-back file: one header line, then the gzipped journals, one JSON line each, signed with the laptop's key."""
+
+import gzip
+import hmac
+from typing import Any
+
+import orjson
+from django.utils.translation import gettext as _
+
+from boucle.standby.models import Laptop, StandbyError
+
+FORMAT = "boucle-journal-1"
+HEADER_FIELDS = {"format": str, "laptop": int, "size": int, "hmac": str}
+
+
+def seal(content: bytes, *, laptop: int, key: str) -> bytes:
+    header = {"format": FORMAT, "laptop": laptop, "size": len(content), "hmac": _sign(content, key)}
+    return orjson.dumps(header) + b"\n" + content
+
+
+def _sign(content: bytes, key: str) -> str:
+    return hmac.new(key.encode(), content, "sha256").hexdigest()
+
+
+def unseal(file: bytes) -> list[bytes]:
+    """Return the journals of a hand-back file, or raise StandbyError."""
+    line, _newline, content = file.partition(b"\n")
+    header = _parse_header(line)
+    if header["format"] != FORMAT:
+        raise StandbyError(format_version_error())
+    if len(content) < header["size"]:
+        raise StandbyError(_("This file is incomplete. Nothing was changed. Save it again from the laptop."))
+    laptop = Laptop.objects.exclude(key="").filter(pk=header["laptop"]).first()
+    if laptop is None or not hmac.compare_digest(_sign(content, laptop.key).encode(), header["hmac"].encode()):
+        raise StandbyError(
+            _("This file was altered, or is for another site. Nothing was changed. Save it again from the laptop.")
+        )
+    if laptop.revoked_at:
+        raise StandbyError(format_revoked_error())
+    return gzip.decompress(content).splitlines()
+
+
+def _parse_header(line: bytes) -> dict[str, Any]:
+    try:
+        header = orjson.loads(line)
+        return {name: cast(header[name]) for name, cast in HEADER_FIELDS.items()}
+    except (ValueError, KeyError, TypeError):
+        raise StandbyError(
+            _("This is not a hand-back file, or it is damaged. Nothing was changed. Save it again from the laptop.")
+        ) from None
+
+
+def format_revoked_error() -> str:
+    return _("The site has revoked this laptop’s key. Nothing was changed. Pair the laptop again: it keeps its data.")
+
+
+def format_version_error() -> str:
+    return _(
+        "This site’s version of Boucle cannot read the laptop’s data. Nothing was changed. Install the laptop’s version"
+        " on the site, then try again."
+    )

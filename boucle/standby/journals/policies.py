@@ -1,0 +1,128 @@
+"""How each table is merged. A table that is not named here is handed back too, with the default policy."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+from typing import Any
+
+from boucle.standby.copies import tables
+
+Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
+
+# The laptop's changes to these are indexes, counters and sign-in times, which the site keeps for itself.
+LOCAL_APPS, LOCAL_MODELS = {"search", "territories"}, {"accounts.User"}
+
+
+def keep_site(site: Any, laptop: Any) -> Any:
+    return site
+
+
+def _greatest(site: Any, laptop: Any) -> Any:
+    return max((value for value in (site, laptop) if value is not None), default=None)
+
+
+def _least(site: Any, laptop: Any) -> Any:
+    return min((value for value in (site, laptop) if value is not None), default=None)
+
+
+def _union(site: Any, laptop: Any) -> Any:
+    return list(dict.fromkeys([*site, *laptop]))
+
+
+def _site_wins(names: str) -> dict[str, Combine]:
+    return dict.fromkeys(names.split(), keep_site)
+
+
+@dataclass(frozen=True)
+class Policy:
+    """By default, a row that both sides changed in different ways is a conflict, and so is a duplicate."""
+
+    # Columns that never cause a conflict, with how to combine two different changes.
+    combined: Mapping[str, Combine] = field(default_factory=dict)
+    is_bookkeeping: bool = False  # no conflict at all: if the site changed the row or has its duplicate, that stays
+    is_duplicate_same: bool = False  # a row with the same unique key is the same thing, entered on both sides
+    numbered_within: str = (
+        ""  # the parent in which `number` is gapless; the laptop's rows are numbered after the site's
+    )
+    forced: Mapping[str, Any] = field(default_factory=dict)  # set on every row that is written
+    is_deletion_final: bool = False  # personal data: a deletion on either side wins over a change
+
+
+BOOKKEEPING, SAME, PERSONAL = (
+    Policy(is_bookkeeping=True),
+    Policy(is_duplicate_same=True),
+    Policy(is_deletion_final=True),
+)
+OUTBOX = Policy(is_bookkeeping=True, forced={"next_at": None})  # the site never sends what the laptop queued
+
+POLICIES = {
+    "situations.Situation": Policy({"revised_at": _greatest, "reminded_for": _greatest}),
+    "lifecycle.Contribution": Policy(
+        _site_wins("held_by_id held_until asked_territory_id asked_theme_id asked_at due_at climbs")
+        | {"published_at": _least, "verified_at": _greatest, "review_on": _greatest, "is_urgent": _greatest}
+    ),
+    "lifecycle.Transition": Policy(numbered_within="contribution"),
+    "lifecycle.Revision": Policy(numbered_within="contribution", is_deletion_final=True),
+    "lifecycle.Contact": Policy({"keep_until": _greatest}, is_deletion_final=True),
+    "lifecycle.Link": SAME,
+    "tasks.Task": Policy(_site_wins("ended_at ended_by_id")),
+    "tasks.Step": Policy(numbered_within="task"),
+    "tasks.Entrusted": SAME,
+    "offline.Receipt": BOOKKEEPING,
+    "sms.OutgoingSms": OUTBOX,
+    "sms.IncomingSms": BOOKKEEPING,
+    "sms.OptOut": SAME,
+    "outgoing.OutgoingEmail": OUTBOX,
+    "plans.Played": SAME,
+    "plans.Recipient": Policy(_site_wins("email_id call_at called_at took_over_at reached_at reached_by_id")),
+    "exchange.Need": Policy({"attention_at": _least, "acknowledged_at": _least, "urgent_since": _least}),
+    "exchange.Offer": Policy({"times_asked": _greatest, "last_asked_at": _greatest}),
+    "exchange.Callee": Policy(
+        _site_wins("taken_by_id taken_until")
+        | {"calls": _greatest, "unanswered": _greatest, "due_at": _least, "attention_at": _least}
+    ),
+    "exchange.Notification": SAME,
+    "exchange.SuspendedContact": SAME,
+    "watch.Room": Policy({"last_line": _greatest, "last_report": _greatest, "roles": _union, "opened_at": _least}),
+    "watch.Seat": BOOKKEEPING,
+    "watch.Escalation": BOOKKEEPING,
+    "watch.LogEntry": Policy(numbered_within="room", is_duplicate_same=True),
+    "watch.Tick": SAME,
+    "watch.Signal": Policy(
+        _site_wins("holder_id held_until certainty messages_count voices")
+        | dict.fromkeys(("urgency", "last_at", "is_sorted", "is_borderline"), _greatest)
+        | dict.fromkeys(("first_at", "unread_since", "attention_at"), _least)
+    ),
+    "watch.Message": Policy(
+        {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site}, is_duplicate_same=True
+    ),
+    "watch.SimilarityKey": BOOKKEEPING,
+    "watch.SituationReport": Policy({"sent_to": _greatest}, numbered_within="room"),
+    "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
+    "watch.Household": Policy({"left_at": _least, "needs_met_at": _least}, is_deletion_final=True),
+    "watch.Commitment": Policy({"released_at": _least}),
+    "watch.Zone": Policy({"ended_at": _least}),
+    "watch.AlertSubscriber": PERSONAL,
+    "watch.Unsubscription": BOOKKEEPING,
+    "watch.AlertDispatch": Policy({"last_subscriber_id": keep_site, "finished_at": _least, "is_stopped": _greatest}),
+    "watch.AlertPush": OUTBOX,
+    "watch.AlertCall": Policy(_site_wins("unanswered called_at called_by_id") | {"is_reached": _greatest}),
+}
+
+
+def get_policy(model: tables.Model) -> Policy:
+    return BOOKKEEPING if model._meta.auto_created else POLICIES.get(model._meta.label, Policy())
+
+
+def list_returned_models() -> list[tables.Model]:
+    """Return the tables that are handed back, each after those that it requires."""
+    returned = [
+        model
+        for model in tables.list_copied_models()
+        if model._meta.app_label not in LOCAL_APPS and model._meta.label not in LOCAL_MODELS
+    ]
+    return sorted(returned, key=lambda model: _measure_depth(model, ()))
+
+
+def _measure_depth(model: Any, path: tuple[Any, ...]) -> int:
+    parents = {each.related_model for each in model._meta.concrete_fields if each.is_relation} - {model, *path}
+    return 1 + max((_measure_depth(parent, (*path, model)) for parent in parents), default=0)

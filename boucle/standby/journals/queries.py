@@ -1,0 +1,58 @@
+"""Find the conflicts that a member may settle, and where a row belongs."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.standby.journals import changes, comparison
+from boucle.standby.models import Conflict
+
+
+def list_conflicts(user: User) -> QuerySet[Conflict]:
+    """Return the conflicts of the user's territories. Administrators also get those that have no territory."""
+    conflicts = Conflict.objects.select_related("settled_by", "situation")
+    coordinated = conflicts.filter(territory__in=accounts_queries.list_coordinated_territories(user))
+    return coordinated | conflicts.filter(territory=None) if user.is_staff else coordinated
+
+
+def find_ancestor_id(change: changes.Change, column: str) -> Any:
+    """Return the first value of a column, such as "territory_id", in the row or in the rows that it refers to."""
+    queue, seen = [change], {change.key}
+    for each in queue:
+        if each.row.get(column):
+            return each.row[column]
+        for field, key in each.list_references():
+            if key not in seen and (row := changes.load_row(field.related_model, key[1])):
+                seen.add(key)
+                queue.append(changes.Change(field.related_model, None, row))
+    return None
+
+
+def list_item_sources() -> list[ItemSource]:
+    return [
+        ItemSource(
+            kind="standby_conflict",
+            label=_("Conflicts with the standby laptop"),
+            rows=Conflict.objects.filter(settled_at=None, territory__isnull=False).select_related("receipt"),
+            build=_build_item,
+            territory_field="territory",
+            situation_field="situation",
+        )
+    ]
+
+
+def _build_item(conflict: Conflict) -> OpenItem:
+    return OpenItem(
+        key=f"standby_conflict:{conflict.pk}",
+        title=comparison.describe_row(changes.parse_change(conflict.changes[0]), with_name=False),
+        status=_("changed on both the site and the standby laptop"),
+        url=f"{reverse('standby:overview')}#conflict-{conflict.pk}",
+        territory_id=conflict.territory_id or 0,
+        situation_id=conflict.situation_id,
+        since=conflict.receipt.received_at,
+    )

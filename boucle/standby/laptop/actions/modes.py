@@ -1,0 +1,183 @@
+"""Take over, stop and resume. Each step can be interrupted by a power cut and done again."""
+
+import gzip
+import sqlite3
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from django.conf import settings
+from django.core.management import call_command
+from django.db import DatabaseError, connection, transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.models import AlertDispatch, AlertPush
+from boucle.during.watch.subscribers.actions import dispatch
+from boucle.foundation.core import clock, ids
+from boucle.foundation.lifecycle import jobs as lifecycle_jobs
+from boucle.foundation.messages.enums import ErrorType as EmailError
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.running.actions.settings import save_settings
+from boucle.foundation.running.backups import archive, sqlite, staging
+from boucle.foundation.running.models import StoredSetting
+from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.sms import backends
+from boucle.foundation.sms.actions import enqueue, outcome
+from boucle.foundation.sms.backends.base import GatewayError
+from boucle.foundation.sms.enums import ErrorType, Status
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.standby.copies import actions as copies_actions
+from boucle.standby.copies import tables
+from boucle.standby.journals import changes, envelope, policies
+from boucle.standby.journals.actions import rows
+from boucle.standby.laptop import network, state
+from boucle.standby.laptop.state import Mode, State
+from boucle.standby.models import StandbyError
+
+# The laptop's new rows keep their ids on the site, which is assumed to add fewer rows than this to a table meanwhile.
+ID_GAP = 1_000_000
+
+
+@contextmanager
+def report_disk_errors() -> Iterator[None]:
+    try:
+        yield
+    except (OSError, sqlite3.Error, DatabaseError, archive.BackupError) as error:
+        message = _(
+            "The laptop cannot write: its disk may be full (%(error)s). Nothing is lost. Make room and try again."
+        )
+        raise StandbyError(message % {"error": getattr(error, "strerror", None) or error}) from error
+
+
+@report_disk_errors()
+def take_over() -> None:
+    """Load the last copy into the laptop's database and open the crisis workspace."""
+    with state.lock("mode"), archive.temporary_folder(Path(settings.DATA)) as folder:
+        current = state.load()
+        if current.mode != Mode.STANDBY:
+            return
+        if not current.copy:
+            raise StandbyError(_("This laptop has no copy of the site yet."))
+        staged, own_settings = folder / state.BASE_FILE, list(StoredSetting.objects.all())
+        copies_actions.build_database(path=state.get_path(state.COPY_FILE), target=staged)
+        if current.copy_version != tables.get_version():
+            staging.migrate(staged)
+        with staging.use_sqlite_file(staged), transaction.atomic():
+            StoredSetting.objects.bulk_create(own_settings)
+            for name, value, file in current.copy["settings"]:
+                StoredSetting(name, value, tables.decode_bytes(file)).save()
+            _stop_queues()  # the site may have sent these since the copy
+            _reserve_ids()
+        state.replace_durably(staged, state.get_path(state.BASE_FILE))
+        sqlite.replace_database(state.get_path(state.BASE_FILE))
+        save_origin(current)
+        started = {"takeover": str(ids.uuid7()), "base": {**current.copy, "key": current.key}, "number": 1}
+        state.change(mode=Mode.ACTIVE, acknowledged=0, outcome="", error="", **started)
+
+
+def save_origin(current: State) -> None:
+    """Make the links in SMS and QR codes lead to the laptop's current address."""
+    origin = next(iter(network.list_origins(current)), f"http://localhost:{current.port}")
+    save_settings(values={stored_settings.LISTEN_ORIGIN: origin})
+
+
+def connect_gateway() -> str:
+    """Tell the laptop's SMS gateway where to send receipts and replies; return why that failed, if it did."""
+    try:
+        if backends.get_backend_name():
+            outcome.resume_sending()
+            backends.get_backend().register_webhook()
+    except GatewayError as error:
+        return str(error)
+    return ""
+
+
+def _stop_queues() -> None:
+    """Mark every unsent message as failed, so that neither side sends it and staff see whom to phone."""
+    AlertDispatch.objects.filter(finished_at=None).update(finished_at=clock.now())
+    AlertPush.objects.filter(next_at__isnull=False).update(next_at=None, status=Status.FAILED)
+    enqueue.fail_queued(OutgoingSms.objects.all(), ErrorType.EXPIRED)
+    OutgoingEmail.objects.filter(next_at__isnull=False).update(next_at=None, taken_by="", trouble=EmailError.MESSAGE)
+
+
+def _reserve_ids() -> None:
+    for model in policies.list_returned_models():
+        if model._meta.auto_field:
+            rows.advance_sequence(model, gap=ID_GAP)
+
+
+@report_disk_errors()
+def stop_entries() -> None:
+    with state.lock("mode"):
+        if state.load().mode == Mode.ACTIVE:
+            state.change(mode=Mode.RETURNING)
+
+
+@report_disk_errors()
+def seal_journal() -> State:
+    """Write the journal of the closed workspace, unless that is done."""
+    with state.lock("mode"):
+        current = state.load()
+        if current.mode != Mode.RETURNING:
+            raise StandbyError(_("This laptop has nothing to hand back."))
+        if not (path := state.get_journal_path(current, current.number)).exists():
+            with state.lock("writers"):
+                state.adopt_site_settings(current)
+                while lifecycle_jobs.process_outbox() or dispatch.queue_next_chunks():
+                    pass
+                _stop_queues()
+                state.write_atomically(path, _build_journal(current))
+        return current
+
+
+def _build_journal(current: State) -> bytes:
+    differences = changes.iter_differences(Path(connection.settings_dict["NAME"]), state.get_path(state.BASE_FILE))
+    journal = {"takeover": current.takeover, "number": current.number, "migrations": tables.list_migrations()}
+    journal["site"] = [ids.hash_secret(current.base[name]) for name in ("secret_key", "key")]
+    return gzip.compress(tables.serialize({**journal, "changes": list(differences)}) + b"\n", compresslevel=3)
+
+
+def build_file(current: State) -> bytes:
+    """Return the hand-back file. It has every journal of the takeover, so that the latest file is always enough."""
+    paths = [state.get_journal_path(current, number) for number in range(1, current.number + 1)]
+    return envelope.seal(b"".join(path.read_bytes() for path in paths), laptop=current.laptop, key=current.key)
+
+
+@report_disk_errors()
+def resume() -> None:
+    """Reopen the workspace. What follows goes into the next journal, since the site may have received this one."""
+    with state.lock("mode"), archive.temporary_folder(Path(settings.DATA)) as folder:
+        current = state.load()
+        if current.mode != Mode.RETURNING:
+            return
+        is_written = state.get_journal_path(current, current.number).exists()
+        if is_written:
+            with transaction.atomic():
+                _reserve_ids()
+            sqlite.dump_database(folder, [])
+            state.replace_durably(folder / archive.DATABASE_FILE, state.get_path(state.BASE_FILE))
+        state.change(mode=Mode.ACTIVE, number=current.number + is_written, outcome="", error="")
+
+
+def return_to_standby(*, returned: State) -> None:
+    """Stand by again, once the copy includes the given journal, unless the workspace was reopened meanwhile."""
+    with state.lock("mode"):
+        current = state.load()
+        if (current.mode, current.takeover, current.number) == (Mode.RETURNING, returned.takeover, returned.number):
+            state.change(mode=Mode.STANDBY)
+            state.get_path(state.BASE_FILE).unlink()
+            for path in Path(settings.DATA).glob("journal-*"):
+                if current.takeover not in path.name:
+                    path.unlink()
+
+
+def upgrade_database() -> None:
+    """Migrate the laptop's database to the installed version, which is safe only if the site has all its data."""
+    current = state.load()
+    if current.mode == Mode.ACTIVE or (current.mode == Mode.RETURNING and current.acknowledged < current.number):
+        raise StandbyError(
+            _("This laptop holds data entered with another version of Boucle. Reinstall it, hand back, then upgrade.")
+        )
+    if current.mode == Mode.RETURNING:
+        state.change(mode=Mode.STANDBY, copy={})  # that copy is older than the takeover
+    call_command("migrate", verbosity=0, interactive=False)

@@ -1,0 +1,56 @@
+"""The laptop's background work: exchanges with the site, and the tasks that a crisis needs while it is in use."""
+
+import time
+from contextlib import suppress
+from dataclasses import replace
+from functools import partial
+
+from django.conf import settings
+
+from boucle.foundation.lifecycle import registry
+from boucle.standby.laptop import state
+from boucle.standby.laptop.actions import modes, sync
+from boucle.standby.models import StandbyError
+
+# Purges, digests, imports and polling of outside sources are left to the site.
+CRISIS_TASKS = {
+    *("letters", "outgoing SMS", "incoming SMS", "SMS problems", "call-outs", "injects", "neighbours"),
+    *("alert recipients", "alert notifications", "alert call lists", "expired alert messages", "ends of alerts"),
+    *("new emergencies", "unattended items", "danger model", "forgotten checks", "withdrawn reports", "open spans"),
+}
+SYNC_TASK = "standby copy"
+REFRESH_SECONDS, RETRY_SECONDS = 300, 30
+last_attempt = {"at": -float(REFRESH_SECONDS)}
+
+
+def configure_process() -> None:
+    """Replace the site's periodic tasks with the laptop's, and accept any host name."""
+    if SYNC_TASK in registry.PERIODIC_TASKS:
+        return
+    settings.ALLOWED_HOSTS = ["*"]  # the laptop's address changes with the network
+    kept = [task for task in registry.PERIODIC_TASKS.values() if task.name in CRISIS_TASKS]
+    registry.PERIODIC_TASKS.clear()
+    for task in kept:
+        guarded = replace(task, run=partial(_run_if_active, task), next_in=partial(_compute_pause, task))
+        registry.register_periodic(guarded)
+    registry.register_periodic(registry.PeriodicTask(SYNC_TASK, 3, _synchronize_if_due, threads=1, next_in=lambda: 3))
+
+
+def _run_if_active(task: registry.PeriodicTask) -> object:
+    with state.hold_mode() as current:
+        return current.mode == state.Mode.ACTIVE and task.run()
+
+
+def _compute_pause(task: registry.PeriodicTask) -> float:
+    return task.next_in() if state.load().mode == state.Mode.ACTIVE else task.seconds
+
+
+def _synchronize_if_due() -> None:
+    current = state.load()
+    is_settled = current.mode == state.Mode.STANDBY and current.copy and not current.error
+    if current.mode == state.Mode.ACTIVE:
+        modes.save_origin(current)
+    elif current.key and time.monotonic() - last_attempt["at"] >= (REFRESH_SECONDS if is_settled else RETRY_SECONDS):
+        with suppress(StandbyError):  # the laptop's screen shows it
+            sync.synchronize()
+        last_attempt["at"] = time.monotonic()

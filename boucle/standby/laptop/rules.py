@@ -1,0 +1,49 @@
+"""What may be entered on the laptop, and who may use its screen."""
+
+import ipaddress
+
+from django.http import HttpRequest
+from django.http.request import split_domain_port
+from django.urls import Resolver404, resolve
+
+# Views are named by module, so that a new page of the crisis workspace is allowed with its neighbours.
+WRITABLE_MODULES = (
+    *("boucle.during.watch", "boucle.during.exchange", "boucle.during.initiatives"),
+    *("boucle.foundation.tasks", "boucle.foundation.sms", "boucle.foundation.lifecycle", "boucle.foundation.guard"),
+    *("boucle.before.plans.activation", "boucle.commons.moderation", "boucle.standby.laptop"),
+)
+REFUSED_MODULES = (
+    "boucle.during.watch.closure",
+    "boucle.during.watch.sources",
+    "boucle.during.watch.classification",
+    "boucle.during.watch.neighbour_sites",
+)
+WRITABLE_VIEWS = {"account_logout", "site:language"}
+# The private pages of contributions share one module, so their namespace tells what they are about.
+REFUSED_NAMESPACES = {"lessons", "library", "directory", "consultations", "workshops", "dominos"}
+PLAN_VIEWS = {"activate", "board", "reached", "conduct", "play", "seen", "play_alone", "call_out"}
+ALWAYS_OPEN_VIEWS = {"running:health", "site:language", "site:logo", "standby:procedure"}
+LOCAL_HOSTS = {"localhost", "127.0.0.1", "[::1]"}
+
+
+def can_submit(path: str) -> bool:
+    """Return whether a form sent to this path is accepted while the laptop is in use."""
+    try:
+        match = resolve(path)
+    except Resolver404:
+        return False
+    module, name = getattr(match.func, "view_class", match.func).__module__, match.url_name or ""
+    if match.namespace in REFUSED_NAMESPACES or (match.namespace == "plans" and name not in PLAN_VIEWS):
+        return False
+    if module.startswith(REFUSED_MODULES) or name.startswith("erase"):  # an erasure must reach the site's data
+        return False
+    return match.view_name in WRITABLE_VIEWS or module.startswith(WRITABLE_MODULES)
+
+
+def is_own_screen(request: HttpRequest) -> bool:
+    """Return whether the request comes from the laptop's own browser. The host is checked against DNS rebinding."""
+    try:
+        is_local = ipaddress.ip_address(request.META.get("REMOTE_ADDR", "")).is_loopback
+    except ValueError:
+        return False
+    return is_local and split_domain_port(request.get_host())[0] in LOCAL_HOSTS

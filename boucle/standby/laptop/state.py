@@ -1,0 +1,117 @@
+"""The laptop's mode and files, shared by its processes through `laptop.json` and file locks."""
+
+import fcntl
+import json
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import asdict, dataclass, field, replace
+from enum import StrEnum
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.utils import timezone
+
+DEFAULT_PORT = 8100
+STATE_FILE, COPY_FILE, BASE_FILE = "laptop.json", "copy.sqlite3", "base.sqlite3"
+
+
+class Mode(StrEnum):
+    STANDBY = "standby"  # only keeps its copy fresh
+    ACTIVE = "active"  # runs the crisis workspace
+    RETURNING = "returning"  # accepts nothing more, and waits for the site's receipt
+
+
+@dataclass(frozen=True)
+class State:
+    mode: str = Mode.STANDBY
+    site: str = ""  # its URL
+    laptop: int = 0
+    key: str = ""
+    copy: dict[str, Any] = field(default_factory=dict)  # the site's description in the last copy; empty if unusable
+    copy_version: str = ""
+    basemap: str = ""
+    takeover: str = ""
+    base: dict[str, Any] = field(default_factory=dict)  # `copy` and `key`, as they were at the takeover
+    number: int = 0  # of the current journal
+    acknowledged: int = 0  # the last journal that the site has
+    outcome: str = ""  # of the last hand-back
+    error: str = ""  # of the last exchange with the site
+    host: str = ""  # where the server listens
+    port: int = DEFAULT_PORT
+
+
+def get_path(name: str) -> Path:
+    return Path(settings.DATA) / name
+
+
+def get_journal_path(current: State, number: int) -> Path:
+    return get_path(f"journal-{current.takeover}-{number}.json.gz")
+
+
+def is_laptop() -> bool:
+    return get_path(STATE_FILE).exists()
+
+
+def load() -> State:
+    return State(**json.loads(get_path(STATE_FILE).read_bytes())) if is_laptop() else State()
+
+
+def change(**values: Any) -> State:
+    with lock("state"):
+        changed = replace(load(), **values)
+        write_atomically(get_path(STATE_FILE), json.dumps(asdict(changed)).encode())
+    return changed
+
+
+def write_atomically(path: Path, content: bytes) -> None:
+    partial = path.with_name(f"{path.name}.partial")
+    try:
+        partial.touch(mode=0o600)
+        partial.write_bytes(content)
+        replace_durably(partial, path)
+    finally:
+        partial.unlink(missing_ok=True)
+
+
+def replace_durably(source: Path, target: Path) -> None:
+    """Rename a file so that a power cut leaves either the old one or the whole new one."""
+    _sync(source)
+    source.replace(target)
+    _sync(target.parent)
+
+
+def _sync(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+@contextmanager
+def lock(name: str, *, is_shared: bool = False) -> Iterator[None]:
+    with get_path(f"{name}.lock").open("a") as file:
+        fcntl.flock(file, fcntl.LOCK_SH if is_shared else fcntl.LOCK_EX)
+        yield
+
+
+@contextmanager
+def hold_mode() -> Iterator[State]:
+    """Yield the state, and make a hand-back wait for the block to end, so that its journal misses no write."""
+    if (current := load()).mode != Mode.ACTIVE:
+        yield current
+        return
+    with lock("writers", is_shared=True):
+        adopt_site_settings(current := load())
+        yield current
+
+
+def adopt_site_settings(current: State) -> None:
+    """Use the site's secret key and time zone in this process, once they are known."""
+    site = current.base or current.copy
+    settings.SECRET_KEY = site.get("secret_key", settings.SECRET_KEY)
+    if (zone := site.get("time_zone", settings.TIME_ZONE)) != settings.TIME_ZONE:
+        settings.TIME_ZONE = zone
+        timezone.get_default_timezone.cache_clear()  # type: ignore[attr-defined]  # the stubs omit its cache

@@ -1,0 +1,99 @@
+"""On the laptop: close the site unless it is in use, show a banner, and disable the forms that it does not accept."""
+
+import gzip
+import html
+import re
+from collections.abc import Callable
+from datetime import datetime
+from typing import Any
+from urllib.parse import urljoin, urlsplit
+
+from django.core.exceptions import MiddlewareNotUsed
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.template.loader import render_to_string
+from django.templatetags.static import static
+from django.urls import Resolver404, resolve
+from django.utils.text import compress_string
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core.page_cache import cache_control
+from boucle.standby.laptop import rules, state
+
+GetResponse = Callable[[HttpRequest], HttpResponseBase]
+
+POST_FORM = re.compile(r'(<form\b[^>]*\bmethod="post"[^>]*>)(.*?)</form>', re.S)
+ACTION = re.compile(r'\saction="([^"]*)"')
+BODY = re.compile(r'<a class="skip".*?</a>', re.S)
+SCREEN_VIEWS = {"standby:laptop", "standby:laptop_sms"}
+SIGN_IN_VIEWS = {"account_login", "account_request_login_code", "account_reauthenticate", "account_reset_password"}
+
+
+def standby_laptop(get_response: GetResponse) -> GetResponse:
+    if not state.is_laptop():
+        raise MiddlewareNotUsed
+
+    def handle(request: HttpRequest) -> HttpResponseBase:
+        view = _get_view_name(request)
+        if view in SCREEN_VIEWS or view in rules.ALWAYS_OPEN_VIEWS:
+            state.adopt_site_settings(state.load())
+            response = get_response(request)
+        else:
+            with state.hold_mode() as current:
+                response = _refuse(request, view, current) or _annotate(request, get_response(request), current)
+        # The same URL gives another page in another mode, so nothing is cached.
+        response["Cache-Control"] = "private, no-store"
+        del response[cache_control.CACHE_HEADER], response["ETag"]
+        return response
+
+    return handle
+
+
+def _get_view_name(request: HttpRequest) -> str:
+    try:
+        return resolve(request.path_info).view_name
+    except Resolver404:
+        return ""
+
+
+def _refuse(request: HttpRequest, view: str, current: state.State) -> HttpResponse | None:
+    is_submission = request.method not in ("GET", "HEAD")
+    if current.mode != state.Mode.ACTIVE:
+        if rules.is_own_screen(request) and not is_submission and request.path == "/":
+            return redirect("standby:laptop")
+        reason, status = "closed", 200 if view in SIGN_IN_VIEWS and not is_submission else 503
+    elif view in SIGN_IN_VIEWS:
+        reason, status = "sign_in", 403 if is_submission else 200
+    elif is_submission and not rules.can_submit(request.path_info):
+        reason, status = "refused", 403
+    else:
+        return None
+    context = {"reason": reason, "site": current.site, "is_submission": is_submission}
+    return render(
+        request, "standby/unavailable.html", context | {"is_own_screen": rules.is_own_screen(request)}, status=status
+    )
+
+
+def _annotate(request: HttpRequest, response: Any, current: state.State) -> Any:
+    if response.streaming or not response.get("Content-Type", "").startswith("text/html"):
+        return response
+    context = {
+        "copied_at": datetime.fromisoformat(current.base["copied_at"]),
+        "is_own_screen": rules.is_own_screen(request),
+    }
+    is_gzipped = response.get("Content-Encoding") == "gzip"
+    page = (gzip.decompress(response.content) if is_gzipped else response.content).decode()
+    page = POST_FORM.sub(lambda form: _disable_if_refused(request, form), page)
+    page = page.replace("</head>", f'<link rel="stylesheet" href="{static("standby/standby.css")}"></head>', 1)
+    page = BODY.sub(lambda skip: skip[0] + render_to_string("standby/banner.html", context), page, count=1)
+    response.content = compress_string(page.encode(), max_random_bytes=100) if is_gzipped else page
+    del response["Content-Length"]
+    return response
+
+
+def _disable_if_refused(request: HttpRequest, form: re.Match[str]) -> str:
+    action = ACTION.search(form[1])
+    if rules.can_submit(urlsplit(urljoin(request.path_info, html.unescape(action[1]) if action else "")).path):
+        return form[0]
+    reason = html.escape(_("Not available on the standby laptop. Do this on the usual site once it is back."))
+    return f'{form[1]}<p class="call">{reason}</p><fieldset disabled class="unavailable">{form[2]}</fieldset></form>'

@@ -1,0 +1,62 @@
+"""The site's record of its standby laptop, of the journals it received and of their conflicts."""
+
+from django.conf import settings
+from django.db import models
+
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+
+class StandbyError(Exception):
+    """An operation was refused or failed, and changed nothing. The message gives the cause and the remedy."""
+
+
+class Laptop(models.Model):
+    code_hash = models.CharField(max_length=64, blank=True)  # of the pairing code, until it is used
+    key = models.CharField(max_length=64, blank=True)  # stored as it is, because it also signs the journals
+    created_at = models.DateTimeField()
+    paired_at = models.DateTimeField(null=True, blank=True)
+    copied_at = models.DateTimeField(null=True, blank=True)  # as last confirmed by the laptop
+    revoked_at = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["-id"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class Receipt(models.Model):
+    """Proof that a journal was merged, written in the same transaction."""
+
+    takeover = models.UUIDField()
+    number = models.PositiveIntegerField()  # from 1 in each takeover
+    digest = models.CharField(max_length=64)
+    received_at = models.DateTimeField()
+    changes = models.PositiveIntegerField(default=0)
+    mapping = models.JSONField(default=dict)  # ids and numbers that differ here, which the next journal needs
+
+    class Meta:
+        ordering = ["-id"]
+        constraints = [models.UniqueConstraint(fields=["takeover", "number"], name="journal_once")]
+
+    def __str__(self) -> str:
+        return f"{self.takeover} {self.number}"
+
+
+class Conflict(models.Model):
+    """A change made on the laptop that was not applied. It may hold personal data, so it is purged once settled."""
+
+    receipt = models.ForeignKey(Receipt, models.PROTECT, related_name="conflicts")
+    territory = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
+    situation = models.ForeignKey(Situation, models.SET_NULL, null=True, blank=True, related_name="+")
+    changes = models.JSONField()  # the change, then those that depend on it
+    settled_at = models.DateTimeField(null=True, blank=True)
+    settled_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
+    is_laptop_chosen = models.BooleanField(default=False)
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return str(self.pk)

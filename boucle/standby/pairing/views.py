@@ -1,0 +1,91 @@
+"""The site's pages about its standby laptop: pairing, hand-back by file, conflicts and the procedure."""
+
+from typing import Any
+
+from django.conf import settings
+from django.contrib import messages
+from django.core.exceptions import PermissionDenied
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.administrator import administrator_required
+from boucle.foundation.core.params import get_post_int
+from boucle.standby.journals import changes, comparison, queries
+from boucle.standby.journals.actions import conflicts, receive
+from boucle.standby.laptop import state
+from boucle.standby.models import Conflict, StandbyError
+from boucle.standby.pairing import actions
+from boucle.standby.pairing.queries import describe_status
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@current_user.require_sign_in
+def overview(request: HttpRequest) -> HttpResponse:
+    """Show coordinators the standby laptop's state and conflicts. POST settles one, or receives a hand-back file."""
+    user = _get_coordinator(request)
+    if request.method == "POST":
+        try:
+            messages.success(request, _settle(request, user) if "keep" in request.POST else _receive_upload(request))
+        except StandbyError as error:
+            messages.error(request, str(error))
+        return redirect("standby:overview")
+    found = queries.list_conflicts(user)
+    context = {
+        "conflicts": [_describe_conflict(each) for each in found.filter(settled_at=None)],
+        "settled": [_describe_conflict(each) for each in found.exclude(settled_at=None)],
+    }
+    return render(request, "standby/overview.html", context)
+
+
+def _get_coordinator(request: HttpRequest) -> User:
+    user = current_user.get_member(request)
+    if not (user.is_staff or accounts_queries.list_coordinated_territories(user).exists()):
+        raise PermissionDenied(_("This page is for those who coordinate."))
+    return user
+
+
+def _describe_conflict(conflict: Conflict) -> dict[str, Any]:
+    group = [changes.parse_change(each) for each in conflict.changes]
+    return {
+        "row": conflict,
+        "tables": [(comparison.describe_row(each), comparison.list_lines(each)) for each in group],
+        "seen": comparison.compute_digest(group[0]),
+        "is_deleted_on_laptop": group[0].new is None,
+        "is_missing_on_site": comparison.load_site_row(group[0]) is None,
+    }
+
+
+def _settle(request: HttpRequest, user: User) -> str:
+    conflict = get_object_or_404(queries.list_conflicts(user), pk=get_post_int(request, "conflict"))
+    use_laptop, seen = request.POST["keep"] == "laptop", request.POST.get("seen", "")
+    conflicts.settle_conflict(conflict=conflict, user=user, use_laptop=use_laptop, seen=seen)
+    return _("The conflict is settled.")
+
+
+def _receive_upload(request: HttpRequest) -> str:
+    file = request.FILES.get("file")
+    return receive.format_outcome(*receive.receive_file(file=file.read() if file else b""))
+
+
+@administrator_required
+def pairing(request: HttpRequest) -> HttpResponse:
+    """Create a pairing code and show it once, or revoke the laptop."""
+    if "revoke" in request.POST:
+        actions.revoke_laptop()
+        messages.success(request, _("The laptop’s key is revoked."))
+        return redirect("standby:overview")
+    code = actions.create_pairing_code() if request.method == "POST" else ""
+    return render(request, "standby/pairing.html", {"code": code, "origin": settings.ORIGIN, **describe_status()})
+
+
+@require_safe
+def procedure(request: HttpRequest) -> HttpResponse:
+    """Show the one-page procedure to print, on the site and on the laptop."""
+    origin = state.load().site if state.is_laptop() else settings.ORIGIN
+    port = request.get_port() if state.is_laptop() else state.DEFAULT_PORT
+    return render(request, "standby/procedure.html", {"origin": origin, "port": port})

@@ -1,0 +1,304 @@
+"""Work in the crisis room of one side, through the actions. An operation yields what it was told is saved."""
+
+import base64
+import random
+import uuid
+from contextlib import nullcontext
+from dataclasses import replace
+from datetime import timedelta
+
+from django.apps import apps
+from django.conf import settings
+from django.db import connection, transaction
+from django.test import Client
+
+from boucle.during.exchange.calls import actions as calls
+from boucle.during.exchange.enums import Outcome
+from boucle.during.exchange.models import Callee, RegisteredPerson
+from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.enums import Origin, ZoneKind
+from boucle.during.watch.log.actions import annotations, entries
+from boucle.during.watch.models import Message, Room, Shelter, Signal
+from boucle.during.watch.reports import engine, sections
+from boucle.during.watch.reports.actions import drafts, signatures
+from boucle.during.watch.resources import actions as resources
+from boucle.during.watch.resources.queries import list_stocks
+from boucle.during.watch.shelters.actions import opening, register
+from boucle.during.watch.signals.actions import ingest, membership, triage
+from boucle.during.watch.signals.reporting import actions as reporting
+from boucle.during.watch.workspace.actions import start
+from boucle.during.watch.workspace.queries import find_same_crisis
+from boucle.during.watch.zones import actions as zones
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.attachments import Attachment
+from boucle.foundation.lifecycle import actions as lifecycle
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.tasks import actions as tasks
+from boucle.foundation.tasks.models import Task
+from boucle.standby.journals import changes, comparison
+from boucle.standby.journals.actions import conflicts, receive
+from boucle.standby.laptop import state
+from boucle.standby.models import Conflict, StandbyError
+from boucle.standby.pairing import actions as pairing
+from tests.during.watch.subscribers.helpers import subscribe
+from tests.during.watch.test_alerts import draft as alert_draft
+from tests.factories import contributions, exchange, watch
+
+SUBSCRIBERS = ("+33639980001", "+33639980002")
+
+
+class Actor:
+    def __init__(self):
+        self.random = random.Random()
+
+    def set_up(self):
+        contributions.theme(), contributions.theme("hebergement")
+        crew = watch.crew()
+        User.objects.filter(pk=crew.mayor.pk).update(is_staff=True, password="a hash that stays at home")
+        for number in SUBSCRIBERS:
+            subscribe(crew, number)
+        contact = Contact.objects.create(
+            purpose="directory", name="Odile", consent_at=clock.now(), keep_until="2999-01-01"
+        )
+        place = crew.room.situation.territory
+        RegisteredPerson.objects.create(
+            territory=place, contact=contact, phones=["0465710001"], confirmed_on=clock.today()
+        )
+        return crew.mayor.pk
+
+    def create_code(self):
+        return pairing.create_pairing_code()
+
+    def create_session(self):
+        client = Client()
+        client.force_login(User.objects.get(name="Mayor"))
+        return client.cookies[settings.SESSION_COOKIE_NAME].value
+
+    def select(self, label, column, filters):
+        return list(apps.get_model(label).objects.filter(**filters).values_list(column, flat=True))
+
+    def operate(self, name, room, mark, minutes):
+        """Run an operation with a clock that is wrong by `minutes`; no fact is returned if it is refused."""
+        self.random.seed(mark)
+        with state.hold_mode() if state.is_laptop() else nullcontext() as laptop:
+            if laptop and laptop.mode != state.Mode.ACTIVE:
+                return []
+            self.room = Room.objects.filter(pk=room).first() or Room.objects.last()
+            self.place, self.user = self.room.situation.territory, User.objects.get(name="Mayor")
+            self.now, self.common = clock.now() + timedelta(minutes=minutes), {"room": self.room, "user": self.user}
+            try:
+                with clock.freeze(self.now), transaction.atomic():
+                    return [[mark, *fact] for fact in getattr(self, name)(mark)]
+            except NotAllowedError:
+                return []
+
+    def pick(self, rows):
+        if not (rows := list(rows.order_by("pk"))):
+            raise NotAllowedError("nothing to act on")
+        return self.random.choice(rows)
+
+    def start_crisis(self, mark):
+        same = find_same_crisis(self.place, Nature.REAL, None)
+        draft = start.CrisisDraft(mark.partition(" ")[0], Nature.REAL, uuid.uuid4(), distinct_from=same and same.pk)
+        situation = start.start_crisis(territory=self.place, user=self.user, draft=draft)
+        yield "situations.Situation", {"pk": situation.pk, "form_key": draft.form_key, "activated_by": self.user.pk}
+
+    def write_line(self, mark):
+        draft = entries.EntryDraft(mark, files=[Attachment(f"{mark}.txt", "text/plain", b"\x00\xff" + mark.encode())])
+        entries.create_entry(draft=draft, **self.common)
+        yield "watch.LogEntry", {"text": mark, "written_by": self.user.pk, "written_at": self.now}
+        yield "watch.LogFile", {"name": f"{mark}.txt", "entry__text": mark}
+
+    def strike_line(self, mark):
+        entry = self.pick(self.room.entries.filter(strike=None, files__isnull=False))
+        annotations.strike_entry(entry=entry, user=self.user, role="", reason=mark)
+        yield "watch.Strike", {"reason": mark, "entry__uid": entry.uid, "by": self.user.pk, "at": self.now}
+
+    def create_task(self, mark):
+        draft = tasks.TaskDraft(title=mark, role="Logistique")
+        tasks.create_task(territory=self.place, draft=draft, by=self.user, situation=self.room.situation)
+        yield "tasks.Task", {"title": mark, "created_by": self.user.pk, "created_at": self.now}
+
+    def finish_task(self, mark):
+        tasks.finish_task(task=self.pick_task(), by=self.user, evidence=mark)
+        yield "tasks.Task", {"evidence": mark, "standing": "done"}
+
+    def drop_task(self, mark):
+        tasks.drop_task(task=self.pick_task(), by=self.user, reason=mark)
+        yield "tasks.Task", {"reason": mark, "standing": "dropped"}
+
+    def pick_task(self):
+        return self.pick(Task.objects.filter(situation=self.room.pk, ended_at=None))
+
+    def take_call(self, mark):
+        text = f"La cave est inondée au 12 rue des Tanneurs, près de la boulangerie, {mark}"
+        ingest.ingest_messages(room=self.room, drafts=[ingest.MessageDraft(text, Origin.RESIDENT)])
+        yield "watch.Message", {"text": text, "received_at": self.now}
+
+    def end_signal(self, mark):
+        signal = self.pick(self.room.signals.filter(ended_at=None, merged_into=None))
+        triage.end_signal(signal=signal, user=self.user, outcome=mark)
+        yield "watch.LogEntry", {"text__contains": mark, "written_by": self.user.pk}
+
+    def merge_signals(self, mark):
+        signals = self.room.signals.filter(merged_into=None)
+        membership.merge_signals(signal=self.pick(signals), other=self.pick(signals), user=self.user)
+        return []
+
+    def report_as_resident(self, mark):
+        content = {"title": "Pont", "text": f"Le pont bouge {mark}", "territory": self.place.code}
+        details = {"photo": None, "contact": lifecycle.ContactDetails(name=mark), "author": "", "follow": str}
+        made = reporting.submit_observation(territory=self.place, content=content, **details).contribution
+        yield (
+            "watch.Message",
+            {"contribution__reference": made.reference, "contribution__secret_hash": made.secret_hash},
+        )
+
+    def ask_for_help(self, mark):
+        exchange.need(self.place, mark)
+        yield "exchange.Need", {"contribution__text": mark, "contribution__contacts__name": "Odile"}
+
+    def open_shelter(self, mark):
+        opening.open_shelter(draft=opening.ShelterDraft(mark, capacity=4), form_key=uuid.uuid4(), **self.common)
+        yield "watch.Shelter", {"name": mark, "opened_at": self.now, "fiche__state": "published"}
+
+    def check_in(self, mark):
+        households = [register.HouseholdDraft(mark, 2)]
+        register.check_in(
+            shelter=self.pick(self.room.shelters), user=self.user, drafts=households, form_key=uuid.uuid4()
+        )
+        yield "watch.Household", {"name": mark, "arrived_at": self.now}
+
+    def commit_resource(self, mark):
+        resources.add_resource(name=mark, quantity=2, is_team=False, form_key=uuid.uuid4(), **self.common)
+        draft = resources.CommitmentDraft(1, uuid.uuid4(), place=mark)
+        resources.commit(stock=self.random.choice(list_stocks(self.room)), draft=draft, **self.common)
+        yield "watch.Commitment", {"place": mark, "since": self.now}
+
+    def close_road(self, mark):
+        zones.create_zone(
+            draft=zones.ZoneDraft(uuid.uuid4(), ZoneKind.ROAD, mark, [mark]), is_public=True, **self.common
+        )
+        yield "watch.Zone", {"title__contains": mark, "notice__contribution__published_at": self.now}
+
+    def end_zone(self, mark):
+        zone = self.pick(self.room.zones.filter(ended_at=None))
+        zones.end_zone(zone=zone, user=self.user)
+        yield "watch.Zone", {"uid": zone.uid, "ended_at__isnull": False}
+
+    def start_calls(self, mark):
+        people, situation = RegisteredPerson.objects.all(), self.room.situation
+        calls.start_campaign(
+            territory=self.place, user=self.user, name=mark, script="", people=people, situation=situation
+        )
+        yield "exchange.Callee", {"campaign__name": mark}
+
+    def record_call(self, mark):
+        callee = self.pick(Callee.objects.filter(campaign__situation=self.room.pk, outcome=Outcome.WAITING))
+        calls.record_call(
+            callee=callee, outcome=self.random.choice([Outcome.FINE, Outcome.VISIT]), heard=mark, user=self.user
+        )
+        yield "exchange.CallAttempt", {"note": mark, "user": self.user.pk, "at": self.now}
+
+    def send_alert(self, mark):
+        draft = replace(alert_draft(hours=6, headline=mark), begins_at=self.now - timedelta(hours=3))
+        alert = publication.create_alert(draft=draft, **self.common)
+        publication.approve_alert(alert=alert, user=self.user, override_reason=mark)
+        yield "watch.PublicAlert", {"override_reason": mark, "approved_by": self.user.pk, "sent_at__isnull": False}
+
+    def sign_report(self, mark):
+        line = entries.create_entry(draft=entries.EntryDraft(f"Cité {mark}"), **self.common)
+        report = drafts.get_or_create_draft(**self.common)
+        name, section = next(iter(sections.load_texts(report).items()))
+        edit = drafts.SectionEdit(f"{mark} (ligne {line.number})", engine.hash_text(section.text))
+        drafts.update_draft(report=report, user=self.user, draft=drafts.ReportDraft({name: edit}, is_ready=True))
+        report.refresh_from_db()
+        signatures.sign_report(report=report, user=self.user, version=report.version, override_reason=mark)
+        yield "watch.SituationReport", {"override_reason": mark, "signed_at": self.now}
+
+    def write_lines(self, mark):
+        for number in range(int(mark.split()[-1])):
+            entries.create_entry(draft=entries.EntryDraft(f"{mark} {number}"), **self.common)
+        yield "watch.LogEntry", {"text": f"{mark} {number}"}
+
+    def list_violations(self, facts, first_room):
+        """Return what is neither on the site exactly once nor in a conflict, and every broken invariant."""
+        held = str(list(Conflict.objects.filter(settled_at=None).values_list("changes", flat=True)))
+        counts = [
+            (mark, label, apps.get_model(label).objects.filter(**filters).count()) for mark, label, filters in facts
+        ]
+        wrong = [each for each in counts if each[2] != 1 and not (each[2] == 0 and each[0] in held)]
+        wrong += lifecycle_queries.iter_broken_histories(Contribution.objects.filter(situation__gte=first_room))
+        for room in Room.objects.filter(pk__gte=first_room):
+            wrong += self.list_room_violations(room)
+        return wrong
+
+    def list_room_violations(self, room):
+        if sorted(room.entries.values_list("number", flat=True)) != list(range(1, room.last_line + 1)):
+            yield "gap in the log", room.pk
+        reports = room.reports.exclude(number=None).order_by("number")
+        if [report.number for report in reports] != list(range(1, room.last_report + 1)):
+            yield "gap in the reports", room.pk
+        for report in reports:
+            number = room.entries.get(text=f"Cité {report.override_reason}").number
+            if f"{report.override_reason} (ligne {number})" not in str(report.sentences):
+                yield "wrong citation", report.override_reason
+        for shelter in Shelter.objects.filter(room=room):
+            if shelter.occupancy != 2 * shelter.households.count() or shelter.is_full != (
+                "complet" in shelter.fiche.title
+            ):
+                yield "wrong occupancy", shelter.name, shelter.fiche.title
+        for signal in Signal.objects.filter(room=room, merged_into=None):
+            if signal.messages_count != signal.messages.count():
+                yield "wrong count of messages", signal.pk
+        hidden = Message.objects.filter(room=room, is_unread=True).exclude(
+            signal__ended_at=None, signal__merged_into=None
+        )
+        yield from (("buried", text) for text in hidden.values_list("text", flat=True))
+
+    def settle_conflicts(self, seed):
+        """Settle each conflict at random, and return how many there were."""
+        self.random.seed(seed)
+        found = list(Conflict.objects.filter(settled_at=None))
+        for conflict in found:
+            seen = comparison.compute_digest(changes.parse_change(conflict.changes[0]))
+            choice = {"conflict": conflict, "user": User.objects.get(name="Mayor"), "seen": seen}
+            try:
+                conflicts.settle_conflict(use_laptop=self.random.random() < 0.5, **choice)
+            except StandbyError:
+                conflicts.settle_conflict(use_laptop=False, **choice)
+        return [conflict.changes[0][0] for conflict in found]
+
+    def end_night(self):
+        """Close the crises without ceremony, so that a long run does not slow down."""
+        closed = {"closed_at": clock.now(), "closed_by": User.objects.get(name="Mayor"), "settled_at": clock.now()}
+        Situation.objects.filter(closed_at=None).exclude(pk=Room.objects.last().pk).update(**closed)
+
+    def count_unsent(self):
+        dispatches = apps.get_model("watch.AlertDispatch").objects.filter(finished_at=None)
+        return dispatches.count() + OutgoingSms.objects.filter(batch__startswith="alert", status="queued").count()
+
+    def receive_on_full_disk(self, file):
+        """Return the error. SQLite is given no room to grow; PostgreSQL raises what it does when its disk is full."""
+
+        def fill(execute, sql, parameters, many, context):
+            if sql.startswith('INSERT INTO "standby_receipt"') and connection.vendor == "postgresql":
+                execute("DO $$ BEGIN RAISE disk_full; END $$", None, False, context)
+            elif sql.startswith('INSERT INTO "standby_receipt"'):
+                execute("PRAGMA max_page_count = 1", None, False, context)
+                execute("CREATE TABLE filler AS SELECT zeroblob(50000000)", None, False, context)
+            return execute(sql, parameters, many, context)
+
+        try:
+            with connection.execute_wrapper(fill):
+                return receive.receive_file(file=base64.b64decode(file))
+        except StandbyError as error:
+            return str(error)
+        finally:
+            connection.close()

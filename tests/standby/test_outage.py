@@ -1,0 +1,130 @@
+"""The standby laptop, with a real server and a real laptop process."""
+
+import gzip
+import json
+import os
+import re
+from pathlib import Path
+
+import pytest
+
+from boucle.standby.journals import envelope
+from tests.journeys import servers
+from tests.standby import simulation
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def town(tmp_path):
+    (tmp_path / "site").mkdir()
+    with servers.own_database(tmp_path / "site") as environment:
+        environment["DJANGO_SETTINGS_MODULE"] = "config.settings_test"  # does not compress the static files
+        with simulation.run_town(tmp_path, environment) as town:
+            assert "wrong, already used" in town.press("pair", site=town.site.server.address, code="AAAA")
+            town.pair()
+            yield town
+
+
+def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
+    """One test, because starting the processes takes most of its time."""
+    town.open_crisis()
+    basemaps = [Path(side.environment["BOUCLE_DATA"]) / "basemap.sqlite3" for side in (town.site, town.laptop)]
+    basemaps[0].write_bytes(b"tiles" * 1000)
+    assert "On standby" in town.press("synchronize")
+    assert basemaps[1].read_bytes() == b"tiles" * 1000
+    for path in basemaps:
+        path.unlink()
+    town.link.fault = "truncated"
+    assert "The previous copy is kept" in town.press("synchronize")
+    assert town.laptop.request("/rooms/").status == 503
+    town.link.fault = "502"
+    town.press("take_over")
+    assert town.laptop.call("select", "accounts.User", "password", {"name": "Mayor"}) == ["!"]
+    check_sign_in_and_refusals(town)
+    work_on_both_sides(town)
+    check_full_disk_on_the_laptop(town)
+    check_refused_files(town)
+    assert "revoked" in town.press("synchronize")
+    town.pair()
+    file = town.download()
+    assert "has received the laptop’s data. Conflicts to settle: 1." in town.upload(file)
+    assert "Nothing was added twice" in town.upload(file)
+    town.link.fault = "other version"
+    assert "Install the same version" in town.press("synchronize")
+    town.link.fault = ""
+    assert "On standby" in town.press("synchronize")
+    assert town.list_violations() == []
+    assert town.site.call("select", "watch.Signal", "ended_at", {"pk": 1}) == [None], "the laptop had news of it"
+    assert [len(gateway.sent) for gateway in town.gateways] == [0, 2]
+    settle_the_task(town)
+    assert town.run_outage(seed=0, steps=8) == []
+
+
+def check_sign_in_and_refusals(town):
+    laptop = town.laptop
+    assert laptop.request("/box/", Host="192.168.1.20").status == 403
+    assert "scan the QR code" in laptop.read("/rooms/")
+    link = re.search(r"/box/sign-in/[^<]+", laptop.read(f"/box/?member={town.mayor}"))[0]
+    assert town.site.request(link).status == 404
+    assert "Visible on this network only" in laptop.read(link, {"go": "1"})
+    assert laptop.request(link).status == 410
+    assert "<fieldset disabled" not in laptop.read(f"/room/{town.room}/log/")
+    assert "<fieldset disabled" in laptop.read("/setup/administrators/") + laptop.read("/state/")
+    assert "was not saved" in laptop.read("/state/", {"send": "1"})
+
+
+def work_on_both_sides(town):
+    for side, name in [(town.site, "finish_task"), (town.laptop, "drop_task"), (town.site, "end_signal")]:
+        assert town.operate(side, name)
+    for name in ("check_in", "sign_report", "start_crisis"):
+        assert town.operate(town.site, name)
+    for name in simulation.OPERATIONS:
+        assert name in ("drop_task", "end_signal", "merge_signals") or town.operate(town.laptop, name), name
+    town.wait_for_sms(town.laptop)
+
+
+def check_full_disk_on_the_laptop(town):
+    folder = Path(town.laptop.environment["BOUCLE_DATA"])
+    (folder / f"journal-{town.state['takeover']}-1.json.gz.partial").symlink_to("/dev/full")
+    assert "its disk may be full" in town.press("hand_back")
+    assert "nobody has received it" in town.laptop.read(f"/room/{town.room}/log/", {"text": "Trop tard"})
+
+
+def check_refused_files(town):
+    before, file = town.site.call("select", "watch.LogEntry", "pk", {}), town.download()
+    journal = json.loads(gzip.decompress(file.partition(b"\n")[2]))
+
+    def rewrite(**changes):
+        content = gzip.compress(json.dumps(journal | changes).encode())
+        return envelope.seal(content, laptop=town.state["laptop"], key=town.state["key"])
+
+    assert "is incomplete" in town.upload(file[:-10])
+    assert "was altered" in town.upload(file[:-1] + bytes([file[-1] ^ 1]))
+    assert "not a hand-back file" in town.upload(b"date;text")
+    assert "cannot read the laptop’s data" in town.upload(rewrite(migrations=["watch.9999_later"]))
+    assert "comes from another site" in town.upload(rewrite(site=["elsewhere"]))
+    assert "does not follow" in town.upload(rewrite(number=2))
+    assert "disque est peut-être plein" in town.upload_on_full_disk(file)
+    town.site.read("/standby/pairing/", {"revoke": "1"})
+    assert "revoked" in town.upload(file)
+    assert town.site.call("select", "watch.LogEntry", "pk", {}) == before
+
+
+def settle_the_task(town):
+    page = town.site.read("/standby/")
+    assert "On the site" in page and "Conflicts to settle: 1." in town.site.read("/state/")
+    assert "Conflicts with the standby laptop" in town.site.read("/open-items/")
+    form = dict(re.findall(r'name="(conflict|seen)" value="(\w+)"', page))
+    assert "has changed since" in town.site.read("/standby/", form | {"keep": "laptop", "seen": "older"})
+    assert "The conflict is settled" in town.site.read("/standby/", form | {"keep": "laptop"})
+    assert "already settled" in town.site.read("/standby/", form | {"keep": "site"})
+    steps = town.site.call("select", "tasks.Step", "target", {"task__standing": "dropped", "task__pk__lt": 1000})
+    assert steps[1:] == ["done", "dropped", "dropped"]
+
+
+@pytest.mark.skipif(not os.environ.get("ALL"), reason="in `make test-all`")
+def test_random_outages_lose_nothing_and_send_nothing_twice(town):
+    for seed in range(1, 26):
+        assert town.run_outage(seed, kill_rate=0.25) == [], seed
+    assert town.totals["kills"] and town.totals["conflicts"] and town.totals["alert SMS"]
