@@ -66,10 +66,11 @@ def iter_differences(database: Path, base: Path) -> Iterator[list[Any]]:
 def _select_unmatched(live: sqlite3.Connection, model: tables.Model, here: str, there: str) -> dict[Any, Row]:
     fields, table, key = model._meta.concrete_fields, model._meta.db_table, model._meta.pk
     columns = ", ".join(f'a."{field.column}"' for field in fields)
-    same = " AND ".join(f'b."{field.column}" IS a."{field.column}"' for field in fields)
+    # The unary plus leaves the primary key as the only index that SQLite can choose.
+    same = " AND ".join(f'+b."{field.column}" IS a."{field.column}"' for field in fields)
     found = live.execute(
         f'SELECT {columns} FROM {here}."{table}" a WHERE NOT EXISTS'
-        f' (SELECT 1 FROM {there}."{table}" b NOT INDEXED WHERE b."{key.column}" = a."{key.column}" AND {same})'
+        f' (SELECT 1 FROM {there}."{table}" b WHERE b."{key.column}" = a."{key.column}" AND {same})'
     )
     rows = (dict(zip((field.attname for field in fields), values, strict=True)) for values in found)
     return {row[key.attname]: row for row in rows}
