@@ -230,10 +230,10 @@ def build_cache_settings(folder: Path, database: dict[str, Any]) -> dict[str, An
     every machine can reach.
     """
     if database["ENGINE"].endswith("postgresql"):
-        backend, location = "db.DatabaseCache", "accounts_cache"
+        backend, location = "django.core.cache.backends.db.DatabaseCache", "accounts_cache"
     else:
-        backend, location = "filebased.FileBasedCache", str(folder / "cache")
-    return {"BACKEND": f"django.core.cache.backends.{backend}", "LOCATION": location, "OPTIONS": {"MAX_ENTRIES": 20000}}
+        backend, location = "boucle.foundation.core.file_cache.FileCache", str(folder / "cache")
+    return {"BACKEND": backend, "LOCATION": location, "OPTIONS": {"MAX_ENTRIES": 20000}}
 
 
 def build_oidc_providers() -> dict[str, Any]:

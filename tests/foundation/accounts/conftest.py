@@ -22,7 +22,7 @@ from tests.factories import territories
 def no_attempt_yet(settings: Settings) -> Iterator[None]:
     """Attempts are counted in files on SQLite; on PostgreSQL in a table that each test rolls back."""
     yield
-    if settings.CACHES["default"]["BACKEND"].endswith("FileBasedCache"):
+    if settings.CACHES["default"]["BACKEND"].endswith("FileCache"):
         cache.clear()
 
 
