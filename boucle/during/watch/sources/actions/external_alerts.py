@@ -61,9 +61,17 @@ def save_alerts(*, source: Source, alerts: Sequence[tuple[str, cap.Alert | None]
             count += bool(address) and _save_placeholder(source, address)
         else:
             count += _save_alert(source=source, alert=alert, address=address, footprint=footprint)
+    _detach_reused_urls(source, alerts)
     for address, version in versions.items():
         source.alerts.filter(address=address).update(version=version)
     return count
+
+
+def _detach_reused_urls(source: Source, alerts: Sequence[tuple[str, cap.Alert | None]]) -> None:
+    """Forget a URL that now holds another alert, or the earlier alert would count as still listed."""
+    read = {alert.identifier[:300]: address for address, alert in alerts if address and alert and alert.identifier}
+    if read:
+        source.alerts.filter(address__in=set(read.values())).exclude(identifier__in=read).update(address="", version="")
 
 
 def _save_placeholder(source: Source, address: str) -> bool:
