@@ -311,6 +311,7 @@ class Mark(models.Model):
     x = models.PositiveSmallIntegerField(null=True, blank=True)
     y = models.PositiveSmallIntegerField(null=True, blank=True)
     reason = models.CharField(max_length=500, blank=True)  # the reason for an objection
+    cast_at = models.DateTimeField(null=True, blank=True)  # on the participant's device, which may have been offline
 
     class Meta:
         ordering = ["id"]

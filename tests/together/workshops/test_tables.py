@@ -1,11 +1,13 @@
 """Parallel tables, turns, worksheets and roles; changing device or table; writing together."""
 
 import re
+from datetime import timedelta
 
 import pytest
 from django.test import Client
 
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks.models import Task
 from boucle.together.workshops.cards.actions import cards, marks
 from boucle.together.workshops.engine import merge
@@ -106,6 +108,20 @@ def test_a_paper_objection_needs_a_reason_and_counts_after_the_close(client: Cli
         ballot = {"on": 2, "nickname": "Geai", "cards": key, f"answer_{key}": -1, f"reason_{key}": reason}
         client.post(f"/workshops/{made.contribution.reference}/lead/ballot/", ballot)
         assert workshops.result(made, 2).count.tallies[0].verdict == verdict
+
+
+def test_an_abandoned_phone_does_not_replace_a_later_answer(client: Client) -> None:
+    made = lead(client, "free", 1)
+    press(client, made, "paper", on=1, text="Un SMS")
+    press(client, made, "steps", kind="consent")
+    press(client, made, "go", step=2)
+    join(made, "Héron")
+    vote = {"step": made.steps.get(number=2), "participant": Participant.objects.get()}
+    vote["card_id"] = Card.objects.get().pk
+    marks.answer_proposal(**vote, answer=1)
+    with clock.backdate(clock.now() - timedelta(minutes=1)), pytest.raises(NotAllowedError, match="autre appareil"):
+        marks.answer_proposal(**vote, answer=0)
+    assert vote["step"].marks.get().value == 1
 
 
 def test_somebody_who_changes_device_or_joins_twice_counts_once(client: Client) -> None:

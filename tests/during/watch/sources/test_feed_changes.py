@@ -121,6 +121,15 @@ def test_an_unchanged_or_truncated_feed_withdraws_nothing(bron: Territory, serve
     assert len(list_warnings(bron)) == 1
 
 
+def test_a_withdrawn_alert_stays_withdrawn_when_its_url_is_reused(bron: Territory, server: Web) -> None:
+    publish(server, level="4; red; Extreme")
+    for _time in range(2):
+        read(server, EMPTY)
+    server.pages["/a"] = Reply(sources.alert("b", info=[{"event": "Pluie", "area": sources.BRON}]).encode())
+    read(server, Reply(ATOM.format(ENTRY.format("Pluie", "").replace("<id>a<", "<id>b<")).encode()))
+    assert [headline for headline, _severity in list_warnings(bron)] == ["Pluie"]
+
+
 def test_an_empty_feed_of_alerts_is_recognised(server: Web) -> None:
     server.pages |= {"/feed": EMPTY, "/CapGateway/feed": Reply(b'{"items": []}')}
     assert {discovery.discover_source(server.address(path)).variety for path in server.pages} == {SourceType.ALERTS}

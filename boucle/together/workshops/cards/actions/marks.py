@@ -2,11 +2,13 @@
 
 from collections import Counter
 from collections.abc import Mapping
+from datetime import timedelta
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import text
+from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.engine import ballots
 from boucle.together.workshops import rules
@@ -17,6 +19,7 @@ from boucle.together.workshops.steps.actions import base, topics
 from boucle.together.workshops.steps.board import Board, load_board
 
 MAX_PAPER_VOTES = 10_000
+MAX_NETWORK_DELAY = timedelta(seconds=4)  # by which two answers of one device may seem to be out of order
 
 
 @transaction.atomic
@@ -32,9 +35,9 @@ def place_dots(*, step: Step, participant: Participant, dots: Mapping[int, int])
             _("You have %(dots)d dots, and placed %(placed)d: take some back.")
             % {"dots": step.dots, "placed": ballot.total()}
         )
-    Mark.objects.filter(step=step, participant=participant).delete()
+    _delete_earlier(Mark.objects.filter(step=step, participant=participant))
     Mark.objects.bulk_create(
-        Mark(step=step, card_id=int(card_id), participant=participant, value=number)
+        Mark(step=step, card_id=int(card_id), participant=participant, value=number, cast_at=clock.acted_at())
         for card_id, number in ballot.items()
     )
     base.refresh_counts(step.workshop)
@@ -109,6 +112,13 @@ def _get_ballot_card(board: Board, step: Step, card_id: int) -> Card:
 
 def _replace_mark(board: Board, step: Step, participant: Participant, card_id: int, **fields: object) -> None:
     card = _get_ballot_card(board, step, card_id)
-    Mark.objects.filter(step=step, participant=participant, card__in=[card, *board.list_members(card)]).delete()
-    Mark.objects.create(step=step, card=card, participant=participant, **fields)
+    _delete_earlier(Mark.objects.filter(step=step, participant=participant, card__in=[card, *board.list_members(card)]))
+    Mark.objects.create(step=step, card=card, participant=participant, cast_at=clock.acted_at(), **fields)
     base.refresh_counts(step.workshop)
+
+
+def _delete_earlier(marks: QuerySet[Mark]) -> None:
+    """Make way for a new answer. Raise NotAllowedError if it waited in an outbox and is older than these marks."""
+    if clock.backdated_to.get() and marks.filter(cast_at__gt=clock.acted_at() + MAX_NETWORK_DELAY).exists():
+        raise NotAllowedError(_("You have answered since, on another device. That later answer is the one counted."))
+    marks.delete()
