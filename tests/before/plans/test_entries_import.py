@@ -55,13 +55,27 @@ def test_columns_are_guessed_from_their_names() -> None:
     assert list(guessed.values()) == ["name", "variety", "quantity", "ownership", "holder", "place", "minutes"]
 
 
+def test_a_corrected_list_changes_phones_and_quantities(db: None) -> None:
+    people, head = plan_entries.section(Content.DIRECTORY), "Fonction;Nom;Portable;Courriel\nMédecin;Claire Noël;"
+    run_import(people, f"{head}06 39 98 00 01;claire@example.org")
+    assert outcomes(run_import(people, f"{head}06 39 98 00 99;", is_trial=True)) == ["revised"]
+    assert people.persons.get().contact.phone.endswith("01")
+    run_import(people, f"{head}06 39 98 00 99;")
+    contact = people.persons.get().contact
+    assert (contact.phone[-2:], contact.email) == ("99", "claire@example.org")
+    means = plan_entries.section(Content.MEANS)
+    reports = [run_import(means, f"Nom;Quantité\nLits de camp;{count}") for count in (10, 4, 4)]
+    assert [outcomes(each) for each in reports] == [["taken"], ["revised"], ["known"]]
+    assert Means.objects.get(section=means).quantity == 4
+
+
 def test_a_directory_is_imported_with_its_order_and_its_people(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     report = run_import(section, DIRECTORY)
     assert outcomes(report) == ["taken", "taken", "aside", "aside", "known"]
     assert list(Person.objects.values_list("function", "rank")) == [("Bourgmestre", 1), ("Échevine", 2)]
     assert sorted(Contact.objects.values_list("name", flat=True)) == ["Anne Inventée", "Bob Inventé"]
-    assert [row.sentence != "" for row in report.rows] == [False, False, True, True, False]
+    assert [row.sentence != "" for row in report.rows] == [False, False, True, True, True]
     assert EntryChange.objects.filter(verb="added").count() == 2
 
 

@@ -244,6 +244,13 @@ def test_one_shared_title_at_another_address_does_not_make_the_same_list(load):
     assert again.counts == {"taken": 2}
 
 
+def test_a_list_whose_addresses_are_all_corrected_is_the_same_list(load):
+    for street in ("r. St-Roch", "rue Saint-Roch prolongée"):
+        rows = (f"{name};manger;Gex;{number} {street}\n" for number, name in enumerate(("Pain", "Soupe", "Thé"), 1))
+        again = load("commerces.csv", "Nom;Activité;Commune;Adresse\n" + "".join(rows))
+    assert again.counts == {"revised": 3}
+
+
 def test_what_the_file_keeps_back_is_not_published(load):
     rows = """Nom;Thème;Commune;Commentaire;Ne pas publier;Actif ?;Ouvert le dimanche
 Épicerie du pont;Manger;Oyonnax;clé sous le pot;;oui;non

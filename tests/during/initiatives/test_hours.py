@@ -283,3 +283,8 @@ def test_intervals_computed_differently_before_are_recomputed(db: None) -> None:
         content.refresh_spans()
         assert not Initiative.objects.get().has_varying_hours
         assert list(row.spans.values_list("opens", "closes")) == spans
+
+
+def test_a_public_holiday_is_not_shown_as_a_weekly_closure():
+    friday = initiatives_queries_hours.build_week_table("Mo-Sa 15:00-17:00; PH closed", date(2026, 12, 26))[4]
+    assert friday.words.startswith("15") and friday.words.endswith("(le 25 décembre, jour férié\u00a0: fermé)")

@@ -14,7 +14,7 @@ CONTACT_HEADERS = {
     "contact_first_name": "prenom|first name|prenom du contact",
     "contact_name": "nom du contact|contact|personne|nom et prenom|titulaire|responsable|nom prenom",
     "contact_phone": "portable|mobile|telephone prive|tel portable|telephone portable|tel mobile|telephone du contact"
-    "|gsm",
+    "|gsm|portable perso|portable personnel|tel perso",
     "contact_email": "courriel|email|e-mail|mail|adresse mail",
 }
 
@@ -34,8 +34,8 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "organisation": "organisation|organisme|service|structure|entite|organization",
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
-        "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|tel bureau|telephone bureau|tel pro"
-        f"|telephone professionnel|{PHONE_HEADERS}",
+        "public_phone": "telephone du service|standard|telephone fixe|fixe|tel fixe|tel mairie|tel bureau"
+        f"|telephone bureau|tel pro|telephone professionnel|{PHONE_HEADERS}",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
         "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy",
         "deputy_phone": "telephone du suppleant|telephone suppleant|tel suppleant|tel du suppleant|portable suppleant"

@@ -1,4 +1,4 @@
-"""Import entries from a file, or preview the import. Each row is reported as imported, duplicate or rejected."""
+"""Import entries from a file, or preview the import. Each row is reported as imported, corrected, known or rejected."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -11,8 +11,8 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from boucle.before.plans.entries import actions, directory_import, engine, types
-from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, RowParser
+from boucle.before.plans.entries import actions, corrections, directory_import, engine, types
+from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
 from boucle.before.plans.models import Entry, Means, Person, Section
@@ -52,12 +52,17 @@ class ImportReport:
     def unused_columns(self) -> list[str]:
         return [column for column, name in self.columns.items() if not name]
 
+    @property
+    def saved_count(self) -> int:
+        return self.count(Outcome.IMPORTED) + self.count(Outcome.REVISED)
+
     def counts(self) -> list[tuple[Outcome, int]]:
         counts = Counter(row.outcome for row in self.rows)
-        return [(outcome, counts[outcome]) for outcome in (Outcome.IMPORTED, Outcome.KNOWN, Outcome.SKIPPED)]
+        outcomes = (Outcome.IMPORTED, Outcome.REVISED, Outcome.KNOWN, Outcome.SKIPPED)
+        return [(outcome, counts[outcome]) for outcome in outcomes if counts[outcome] or outcome != Outcome.REVISED]
 
     def count(self, outcome: Outcome) -> int:
-        return dict(self.counts())[outcome]
+        return dict(self.counts()).get(outcome, 0)
 
 
 @transaction.atomic
@@ -88,6 +93,8 @@ def import_entries(
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
+    for each in () if is_trial else row_importer.corrections:
+        actions.update_entry(entry=each.entry, user=user, fields=each.fields, contact=each.contact)
     # A preview also links deputies, to report those who cannot be linked.
     if not is_trial or any(row_importer.deputies):
         created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
@@ -146,7 +153,9 @@ class RowImporter:
         self.deputy_cells: list[str] = []  # who stands in for each imported row
         entries = type_.model._default_manager.filter(section=section)
         related = ("contact",) if type_.has_contact else ()
-        self.seen = {self.get_key(entry) for entry in entries.select_related(*related)}
+        self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
+        self.first_lines: dict[tuple[str, ...], int] = {}
+        self.corrections: list[corrections.Correction] = []
 
     def get_key(self, entry: Entry) -> tuple[str, ...]:
         contact = getattr(entry, "contact", None)
@@ -173,19 +182,31 @@ class RowImporter:
             report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, _format_form_errors(form)))
             return None
         key = self.build_key(form.cleaned_data[name] for name in self.type.key)
-        is_duplicate = key in self.seen
-        self.seen.add(key)
-        outcome = Outcome.KNOWN if is_duplicate else Outcome.IMPORTED
-        sentence, is_altered = (
-            _format_ignored_remark(parsed.remark) if is_duplicate else " ".join(parsed.notes),
-            len(parsed.notes) > parsed.has_inferred_type,
-        )
-        report.rows.append(ImportedRow(row.line, title, outcome, sentence, has_altered_cell=is_altered))
-        if is_duplicate:
+        first = self.first_lines.setdefault(key, row.line)
+        if first != row.line:
+            sentence = _("Same entry as line %(line)s, whose values are kept.") % {"line": first}
+            sentence = f"{sentence} {_format_ignored_remark(parsed.remark)}".strip()
+            report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
             return None
+        if key in self.existing:
+            report.rows.append(ImportedRow(row.line, title, *self.correct(self.existing[key], form, parsed)))
+            return None
+        is_altered = len(parsed.notes) > parsed.has_inferred_type
+        report.rows.append(
+            ImportedRow(row.line, title, Outcome.IMPORTED, " ".join(parsed.notes), has_altered_cell=is_altered)
+        )
         self.deputies.append(parsed.deputy_of)
         self.deputy_cells.append(parsed.deputy)
         return actions.EntryDraft(form.get_entry_values(), form.get_contact_details())
+
+    def correct(self, entry: Entry, form: Any, parsed: ParsedRow) -> tuple[Outcome, str]:
+        """Plan the row's changes to an entry of the list, ignoring what was only guessed."""
+        mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
+        correction = corrections.find_correction(entry, form, {name: parsed.data.get(name, "") for name in mapped})
+        if correction is None:
+            return Outcome.KNOWN, _format_ignored_remark(parsed.remark)
+        self.corrections.append(correction)
+        return Outcome.REVISED, " ".join([correction.note, *parsed.notes])
 
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
         """Return the entry form bound to a row.

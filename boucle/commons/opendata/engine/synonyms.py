@@ -79,6 +79,7 @@ HEADER_PATTERNS = {
         "commune": r"\b(commune|ville|localite|village|town|city|gemeente)\b",
         "address": r"\b(adresse|address|rue|voie|adres|straat|localisation)\b",
         "hours": r"\b(horaires?|hours|permanences?|jours? d ouverture)\b",
+        "details": r"^heures? (de )?(debut|fin)\b|\b(capacite|places|lits|tarifs?|prix|quantite|conditions?|gratuit)\b",
         "starts_on": r"\b(debut|start|date d ouverture|a partir)\b",
         "ends_on": r"\b(fin|end|date de fermeture|jusqu)\b",
         # Only an event's date, because "Date de …" is as often about a person.
@@ -86,7 +87,6 @@ HEADER_PATTERNS = {
         r"|reunion|prevue|rendez vous|horaires?|heures?|event)s?\b",
         "is_full": r"^(est )?(complet|plein|sature)\b",
         "theme": r"\b(themes?|thematiques?|categories?|rubriques?|type d|type de|nature|domaine)\b",
-        "details": r"\b(capacite|places|lits|tarifs?|prix|quantite|conditions?)\b",
         "text": r"\b(descripti\w+|presentation|proposez|proposes?|offres?|precisions?|infos?|informations?)\b",
         "title": r"^(nom|name|naam|intitule|titre|enseigne)\b|^(commerce|magasin|boutique|salle|entreprise|lieu d)\b",
     }.items()

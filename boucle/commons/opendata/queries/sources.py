@@ -4,6 +4,8 @@ from collections import defaultdict
 from collections.abc import Collection
 from itertools import count
 
+from rapidfuzz import fuzz
+
 from boucle.commons.opendata.engine.drafts import Draft
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.core import text
@@ -15,6 +17,8 @@ from boucle.foundation.territories.engine import names
 SAMPLE_ROWS = 500  # rows compared to recognise a list
 MAX_EARLIER_RUNS = 50
 MIN_DESCRIPTION_WORDS = 5
+MIN_NAMESAKES, NAMESAKE_SHARE = 3, 0.7  # of the rows: too many identical titles for another list
+MIN_ADDRESS_SIMILARITY = 85
 
 
 def guess_source(run: ImportRun, name: str, drafts: Collection[Draft]) -> str:
@@ -36,9 +40,14 @@ def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -
     for draft in drafts:
         by_title[draft.data["title"]].append(draft)
     shared: dict[str, set[str]] = defaultdict(set)
+    namesakes: dict[str, set[str]] = defaultdict(set)
     columns = ("source", "title", "territory__name", "address", "text")
     for source, title, *details in fiches.filter(title__in=by_title).values_list(*columns)[: 20 * SAMPLE_ROWS]:
         shared[source] |= {draft.key for draft in by_title[title] if _may_be_same(draft, *details)}
+        namesakes[source] |= {draft.key for draft in by_title[title] if _is_in_commune(draft, details[0])}
+    for source, keys in namesakes.items():  # the addresses may all have been corrected
+        if len(keys) >= max(MIN_NAMESAKES, NAMESAKE_SHARE * len(drafts)):
+            shared[source] |= keys
     by_key = {draft.key: draft for draft in drafts if draft.has_identifier}
     keyed = fiches.filter(source_key__in=by_key).exclude(source_key="")
     for source, key, address, description in keyed.values_list("source", "source_key", "address", "text"):
@@ -54,13 +63,19 @@ def _find_earlier_source(run: ImportRun, name: str, drafts: Collection[Draft]) -
 
 def _may_be_same(draft: Draft, commune: str, address: str, description: str) -> bool:
     """Return whether a row and a fiche with the same title agree on the commune, and on the address or description."""
-    is_same_commune = (
-        not draft.commune
-        or draft.commune.isdecimal()
-        or set(names.fold(commune).split()) <= set(names.fold(draft.commune).split())
-    )
     # A short or generated description, such as “Eau potable”, fits many places.
     is_specific = len(description.split()) >= MIN_DESCRIPTION_WORDS and "text_made" not in draft.fixes
     is_same_text = is_specific and description == draft.data["text"]
     own_address = text.fold(draft.data.get("address", ""))
-    return is_same_commune and (own_address in text.fold(address) or not address or is_same_text)
+    is_same_address = own_address in text.fold(address) or (
+        fuzz.ratio(own_address, text.fold(address)) >= MIN_ADDRESS_SIMILARITY
+    )
+    return _is_in_commune(draft, commune) and (is_same_address or not address or is_same_text)
+
+
+def _is_in_commune(draft: Draft, commune: str) -> bool:
+    return (
+        not draft.commune
+        or draft.commune.isdecimal()
+        or set(names.fold(commune).split()) <= set(names.fold(draft.commune).split())
+    )

@@ -43,7 +43,7 @@ class DaySpan:
 
 
 @lru_cache(maxsize=4096)
-def _parse_expression(expression: str, country: str = "FR") -> OpeningHours:
+def _parse_expression(expression: str, country: str | None = "FR") -> OpeningHours:
     try:
         return OpeningHours(semantics.rewrite_for_evaluation(expression), country=country, max_interval_days=366)
     except ParserError:  # the rewritten expression can be invalid, so fall back on the original
@@ -61,8 +61,8 @@ def list_open_spans_by_day(expression: str, monday: date, country: str = "FR") -
     ]
 
 
-def list_spans_by_day(expression: str, monday: date, country: str = "FR") -> list[list[DaySpan]]:
-    """Return each day's spans for the week of `monday`, including uncertain ones, with their comments."""
+def list_spans_by_day(expression: str, monday: date, country: str | None = "FR") -> list[list[DaySpan]]:
+    """Return each day's spans in the week of `monday`, even uncertain ones. Without a country, no day is a holiday."""
     days: list[list[DaySpan]] = [[] for _ in DAYS]
     if not expression:
         return days

@@ -147,10 +147,16 @@ def _format_span(each: Span) -> str:
 
 def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]:
     """Return seven rows from Monday for the week of `day`, then one for school holidays if the hours mention them."""
-    week = initiatives_hours.list_spans_by_day(hours, day - timedelta(days=day.weekday()), country)
-    rows = [
-        DayRow(capfirst(str(WEEKDAYS[n])), _format_day_spans(spans), n == day.weekday()) for n, spans in enumerate(week)
-    ]
+    monday = day - timedelta(days=day.weekday())
+    week = initiatives_hours.list_spans_by_day(hours, monday, country)
+    usual = initiatives_hours.list_spans_by_day(hours, monday, None) if "PH" in hours else week
+    rows = []
+    for n, spans in enumerate(week):
+        words = _format_day_spans(usual[n])
+        if spans != usual[n]:
+            holiday = {"day": _format_day(monday + timedelta(days=n), day), "hours": _format_day_spans(spans).lower()}
+            words += " " + _("(%(day)s, a public holiday: %(hours)s)") % holiday
+        rows.append(DayRow(capfirst(str(WEEKDAYS[n])), words, n == day.weekday()))
     return rows + [DayRow(_("School holidays"), words, False) for words in _format_school_holidays(hours, day)]
 
 

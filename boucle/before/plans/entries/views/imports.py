@@ -18,7 +18,6 @@ from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Section
-from boucle.commons.opendata.enums import Outcome
 from boucle.commons.opendata.views.wizard import MAX_ROWS_SHOWN, ImportWizard
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -126,7 +125,7 @@ class EntryImport(ImportWizard[str]):
         form = ColumnMappingForm(mapping=report.columns, targets=self.targets)
         return {
             "report": report,
-            "taken": report.count(Outcome.IMPORTED),
+            "taken": report.saved_count,
             "rows": [(row.line, row.title, row.outcome.label, row.sentence) for row in rows[:MAX_ROWS_SHOWN]],
             "row_count": len(rows),
             "elsewhere": sum(row.is_outside_plan for row in report.rows),
@@ -137,7 +136,7 @@ class EntryImport(ImportWizard[str]):
         }
 
     def save(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
-        count = self.run_import(upload, form, is_trial=False).count(Outcome.IMPORTED)
+        count = self.run_import(upload, form, is_trial=False).saved_count
         message = ngettext("%(count)s line came in.", "%(count)s lines came in.", count)
         messages.success(self.request, message % {"count": count})
         return detail.redirect_to_entries(self.section)
