@@ -114,13 +114,13 @@ def _build_task(
 
 
 @transaction.atomic
-def start_task(*, task: Task, by: User) -> Task:
+def start_task(*, task: Task, by: User, note: str = "") -> Task:
     locked = _lock_task(task)
     rules.check_perform(locked, by)
     rules.check_task_open(locked)
-    if locked.standing == TaskStatus.UNDER_WAY:
+    if locked.standing == TaskStatus.UNDER_WAY and not note:
         return locked
-    return _set_status(locked, TaskStatus.UNDER_WAY, by)
+    return _set_status(locked, TaskStatus.UNDER_WAY, by, _clean_field("evidence", note))
 
 
 @transaction.atomic
@@ -182,7 +182,7 @@ def reopen_task(*, task: Task, by: User) -> Task:
 
 
 @transaction.atomic
-def assign_task(*, task: Task, by: User, to: User | None, role: str = "") -> Task:
+def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: str = "") -> Task:
     """Assign an open task to the user `to`, or only to a role if `to` is None. An empty `role` keeps the old role."""
     locked = _lock_task(task)
     rules.check_assign(locked, by, to)
@@ -194,7 +194,7 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "") -> Tas
         raise NotAllowedError(_("Say who does it: a person, or a role."))
     locked.owner, locked.role, locked.is_refused = to, new_role, False
     locked.save(update_fields=["owner", "role", "is_refused"])
-    _append_step(locked, TaskStatus(locked.standing), by, "")
+    _append_step(locked, TaskStatus(locked.standing), by, _clean_field("evidence", note))
     _send_task_assigned(locked, by, locked.steps.count())
     return locked
 
@@ -223,15 +223,16 @@ def assign_to_contact(*, tasks: Sequence[Task], contact: Contact) -> None:
 def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus, evidence: str = "") -> Task:
     """Start or finish a task on behalf of an assigned contact.
 
-    Do nothing if the task is done or already has the status `target`.
+    If the task is done or already has the status `target`, only add a new note to its history.
     """
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)
     if locked.standing == TaskStatus.DROPPED:
         raise NotAllowedError(rules.get_ended_message(locked))
-    if locked.standing in (target, TaskStatus.DONE):
-        return locked
     cleaned_evidence = _clean_field("evidence", evidence)
+    if locked.standing in (target, TaskStatus.DONE):
+        is_new = cleaned_evidence and not locked.steps.filter(note=cleaned_evidence).exists()
+        return _append_step(locked, TaskStatus(locked.standing), None, cleaned_evidence) if is_new else locked
     if target == TaskStatus.DONE:
         locked.evidence, locked.ended_at = cleaned_evidence or locked.evidence, _get_action_time(locked)
     return _set_status(locked, target, None, cleaned_evidence)

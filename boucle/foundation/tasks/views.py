@@ -38,11 +38,11 @@ MAX_LISTED_TASKS = 200
 TaskAction = Callable[[Task, User, dict[str, Any]], object]
 
 TASK_ACTIONS: dict[str, TaskAction] = {
-    "begin": lambda task, user, data: actions.start_task(task=task, by=user),
+    "begin": lambda task, user, data: actions.start_task(task=task, by=user, note=data.get("evidence", "")),
     "finish": lambda task, user, data: actions.finish_task(task=task, by=user, evidence=data.get("evidence", "")),
     "drop": lambda task, user, data: actions.drop_task(task=task, by=user, reason=data["reason"]),
     "reopen": lambda task, user, data: actions.reopen_task(task=task, by=user),
-    "take": lambda task, user, data: actions.assign_task(task=task, by=user, to=user),
+    "take": lambda task, user, data: actions.assign_task(task=task, by=user, to=user, note=data.get("evidence", "")),
     "give": lambda task, user, data: actions.assign_task(task=task, by=user, to=data["to"]),
 }
 
@@ -84,7 +84,7 @@ def update_task(request: HttpRequest, uid: UUID) -> HttpResponseBase:
         return redirect(_get_redirect_url(request, task))
     form = _build_action_form(wanted, task, request.POST)
     if form is not None and not form.is_valid():
-        return _render_task(request, task, form, wanted)
+        return _render_task(request, task, form, "finish" if isinstance(form, EvidenceForm) else wanted)
     user = current_user.get_member(request)
     try:
         with transaction.atomic():
@@ -193,7 +193,7 @@ def _build_action_form(wanted: str, task: Task, data: Any = None) -> Any:
     if wanted == "give":
         return AssignForm(data, people=queries.list_possible_owners(task), initial={"to": task.owner_id})
     has_evidence = data is None or bool(data.get("evidence", "").strip())
-    return EvidenceForm(data) if wanted == "finish" and has_evidence else None
+    return EvidenceForm(data) if wanted in ("finish", "begin", "take") and has_evidence else None
 
 
 def _render_task(request: HttpRequest, task: Task, invalid_form: Any = None, wanted: str = "") -> HttpResponse:

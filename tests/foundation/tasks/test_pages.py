@@ -92,6 +92,13 @@ def test_a_button_never_leads_to_another_site(task: Task, away: str) -> None:
     assert page.url == task_url(task)
 
 
+@pytest.mark.parametrize("button", ["begin", "take"])
+def test_a_note_is_kept_whichever_button_sends_it(task: Task, button: str) -> None:
+    client = client_for(accounts.referent(task.territory))
+    tap(client, task, button, evidence="Standard occupé")
+    assert "Standard occupé" in client.get(task_url(task)).text
+
+
 def test_a_stranger_ticks_nothing(task: Task) -> None:
     assert tap(client_for(accounts.stranger()), task, "finish").status_code == 403
     assert tap(client_for(), task, "finish").status_code == 302
