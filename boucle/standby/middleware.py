@@ -7,9 +7,10 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 from urllib.parse import urljoin, urlsplit
+from uuid import UUID
 
 from django.core.exceptions import MiddlewareNotUsed
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 from django.templatetags.static import static
@@ -19,12 +20,15 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core.page_cache import cache_control
 from boucle.standby.laptop import rules, state
+from boucle.standby.laptop.actions import late_items
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
 
 POST_FORM = re.compile(r'(<form\b[^>]*\bmethod="post"[^>]*>)(.*?)</form>', re.S)
 ACTION = re.compile(r'\saction="([^"]*)"')
 BODY = re.compile(r'<a class="skip".*?</a>', re.S)
+UUID_TEXT = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+TECHNICAL_FIELD = re.compile(r"csrf|key$|^(uid|seen|stamp|proof|next|do)$")
 SCREEN_VIEWS = {"standby:laptop", "standby:laptop_sms"}
 SIGN_IN_VIEWS = {"account_login", "account_request_login_code", "account_reauthenticate", "account_reset_password"}
 
@@ -61,7 +65,10 @@ def _refuse(request: HttpRequest, view: str, current: state.State) -> HttpRespon
     if current.mode != state.Mode.ACTIVE:
         if rules.is_own_screen(request) and not is_submission and request.path == "/":
             return redirect("standby:laptop")
-        reason, status = "closed", 200 if view in SIGN_IN_VIEWS and not is_submission else 503
+        if is_submission and UUID_TEXT.fullmatch(request.headers.get("Outbox-Key", "")):
+            return _refuse_late_item(request)
+        # 410 makes a phone drop its saved page; 503 makes an SMS gateway try again.
+        reason, status = "closed", 503 if is_submission else 200 if view in SIGN_IN_VIEWS else 410
     elif view in SIGN_IN_VIEWS:
         reason, status = "sign_in", 403 if is_submission else 200
     elif is_submission and not rules.can_submit(request.path_info):
@@ -72,6 +79,18 @@ def _refuse(request: HttpRequest, view: str, current: state.State) -> HttpRespon
     return render(
         request, "standby/unavailable.html", context | {"is_own_screen": rules.is_own_screen(request)}, status=status
     )
+
+
+def _refuse_late_item(request: HttpRequest) -> HttpResponse:
+    """Tell a phone's outbox that waiting is useless. The item stays on the phone, with what was typed."""
+    key = UUID(request.headers["Outbox-Key"])
+    late_items.record(key)
+    typed = (value for name, value in request.POST.items() if value.strip() and not TECHNICAL_FIELD.search(name))
+    error = _(
+        "Not saved: the standby laptop is no longer in use. Enter this again on the usual site, or ask for the laptop "
+        "to be reopened and send it again: %(typed)s"
+    ) % {"typed": " · ".join(typed)}
+    return JsonResponse({"key": str(key), "status": 410, "error": error}, status=410)
 
 
 def _annotate(request: HttpRequest, response: Any, current: state.State) -> Any:

@@ -4,6 +4,7 @@ import gzip
 import json
 import os
 import re
+import uuid
 from pathlib import Path
 
 import pytest
@@ -37,7 +38,10 @@ def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
         path.unlink()
     town.link.fault = "truncated"
     assert "The previous copy is kept" in town.press("synchronize")
-    assert town.laptop.request("/rooms/").status == 503
+    assert town.laptop.request("/rooms/").status == 410
+    late = town.laptop.request("/room/1/log/", {"text": "Famille Tardive"}, **{"Outbox-Key": str(uuid.uuid4())})
+    assert late.status == 410 and "Famille Tardive" in late.json()["error"]
+    assert "that were refused: 1" in town.laptop.read("/box/")
     town.link.fault = "502"
     town.press("take_over")
     assert town.laptop.call("select", "accounts.User", "password", {"name": "Mayor"}) == ["!"]

@@ -22,7 +22,7 @@ WRITABLE_VIEWS = {"account_logout", "site:language"}
 # The private pages of contributions share one module, so their namespace tells what they are about.
 REFUSED_NAMESPACES = {"lessons", "library", "directory", "consultations", "workshops", "dominos"}
 PLAN_VIEWS = {"activate", "board", "reached", "conduct", "play", "seen", "play_alone", "call_out"}
-ALWAYS_OPEN_VIEWS = {"running:health", "site:language", "site:logo", "standby:procedure"}
+ALWAYS_OPEN_VIEWS = {"running:health", "site:language", "site:logo", "standby:procedure", "offline:token"}
 LOCAL_HOSTS = {"localhost", "127.0.0.1", "[::1]"}
 
 

@@ -26,7 +26,7 @@ from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.site.setup.forms import SmsForm
 from boucle.standby.laptop import network, rules, state
-from boucle.standby.laptop.actions import modes, sync
+from boucle.standby.laptop.actions import late_items, modes, sync
 from boucle.standby.models import StandbyError
 from boucle.standby.pairing.queries import MAX_COPY_AGE
 
@@ -107,6 +107,7 @@ def _describe_laptop(request: HttpRequest, current: state.State) -> dict[str, An
         "is_stale": copied_at and clock.now() - copied_at > MAX_COPY_AGE,
         "is_clock_behind": copied_at and copied_at - clock.now() > CLOCK_TOLERANCE,
         "is_received": current.acknowledged == current.number,
+        "late_count": len(late_items.list_markers()),
         "has_gateway": sms_queries.has_gateway(),
     }
     return context | _describe_workspace(request, current) if current.mode == state.Mode.ACTIVE else context

@@ -31,6 +31,7 @@ from boucle.standby.copies import tables
 from boucle.standby.journals import changes, envelope, policies
 from boucle.standby.journals.actions import rows
 from boucle.standby.laptop import network, state
+from boucle.standby.laptop.actions import late_items
 from boucle.standby.laptop.state import Mode, State
 from boucle.standby.models import StandbyError
 
@@ -72,6 +73,7 @@ def take_over() -> None:
         sqlite.replace_database(state.get_path(state.BASE_FILE))
         save_origin(current)
         started = {"takeover": str(ids.uuid7()), "base": {**current.copy, "key": current.key}, "number": 1}
+        late_items.forget_all()
         state.change(mode=Mode.ACTIVE, acknowledged=0, outcome="", error="", **started)
 
 
@@ -156,6 +158,7 @@ def resume() -> None:
                 _reserve_ids()
             sqlite.dump_database(folder, [])
             state.replace_durably(folder / archive.DATABASE_FILE, state.get_path(state.BASE_FILE))
+        late_items.forget_all()
         state.change(mode=Mode.ACTIVE, number=current.number + is_written, outcome="", error="")
 
 
