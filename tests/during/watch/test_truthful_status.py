@@ -47,6 +47,10 @@ def test_help_is_announced_only_while_somebody_has_started(crew, client):
     assert "a commencé" not in describe_response(signal)
     tasks_actions.report_failure(task=task, contact=agent, note="")
     assert "ne peut pas intervenir" in describe_response(signal)
+    assert crew.room.signals.count() == 1, "the same emergency must not be counted twice"
+    assert find_item(signal).title.startswith(f"{signal.title} · L’action n’a pas pu être faite")
+    signal.refresh_from_db()
+    attention.mark_read(signal)
     tasks_actions.update_status_as_contact(task=task, contact=agent, target=TaskStatus.DONE)
     assert "avoir terminé" in describe_response(signal) and "a terminé" in find_item(signal).status
 

@@ -8,6 +8,7 @@ from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
+from django.utils import formats
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
@@ -26,6 +27,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import clock
 from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -65,7 +67,8 @@ class CampaignForm(forms.Form):
 def campaign_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's call campaigns, and start one from the register or a file."""
     territory = get_board_territory(request, slug)
-    form = CampaignForm(form_actions.get_post_data(request), request.FILES or None)
+    name = _("Calls of %(day)s") % {"day": formats.date_format(clock.today(), "j F")}
+    form = CampaignForm(form_actions.get_post_data(request), request.FILES or None, initial={"name": name})
     responses: list[HttpResponseBase] = []
     if form_actions.run_form_action(
         form, lambda: responses.append(_start_campaign(request, territory, form.cleaned_data))

@@ -9,7 +9,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.during.watch.enums import OPEN_ENTRY_KINDS, EntryKind, MessageCategory, Priority, Urgency
+from boucle.during.watch.enums import OPEN_ENTRY_KINDS, EntryKind, MessageCategory, Origin, Priority, Urgency
 from boucle.during.watch.models import LogEntry, Message, Room, Signal
 from boucle.during.watch.signals import queue
 from boucle.during.watch.verification import queries as verification_queries
@@ -68,6 +68,8 @@ def _build_signal_item(signal: Any) -> OpenItem:
     else:
         status = _("the team has finished: check, then close") if signal.has_done_task else signal.get_rung_display()
     title = Truncator(signal.unread[0].text if signal.unread else signal.title).chars(MAX_TITLE)
+    if signal.unread and signal.unread[0].origin == Origin.FIELD and signal.has_refused_task:
+        title = f"{signal.title} · {title}"  # the team's note does not say what the emergency is
     place = (signal.unread and signal.unread[0].place) or signal.place
     return OpenItem(
         key=f"signal:{signal.pk}",

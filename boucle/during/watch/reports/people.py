@@ -84,7 +84,10 @@ def _count_requests(room: Room) -> tuple[ScopedCount, ScopedCount]:
     notes = [build_note_id(household) for household in select_open(situation, "shelter_need")]
     is_new = ~Q(pk__in=Message.objects.filter(external_id__in=notes).values("signal"))
     unmet = count_open(situation, "need") + count_open(situation, "shelter_need")
+    # A team's note may be about a missing barrier, so it is a request only once a person has sorted it.
+    from_others = Message.objects.filter(signal=OuterRef("pk")).exclude(external_id__startswith="task:")
+    is_request = IS_REQUEST & (Q(is_sorted=True) | Q(Exists(from_others)))
     return (
-        unmet + count_open(situation, "signal", is_new, IS_REQUEST),
-        count_open(situation, "signal", is_new, MAY_BE_REQUEST, ~IS_REQUEST),
+        unmet + count_open(situation, "signal", is_new, is_request),
+        count_open(situation, "signal", is_new, MAY_BE_REQUEST | IS_REQUEST, ~is_request),
     )

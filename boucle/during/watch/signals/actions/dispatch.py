@@ -57,14 +57,16 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
 
 
 def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
-    """Turn a task note that reports danger into an urgent signal, even if the situation is closed."""
+    """Raise a task note that reports danger, on the task's own signal if it has one, even after closing."""
     assert task.situation is not None
+    own = task.signals.filter(room=task.situation.pk, ended_at=None, merged_into=None)
     draft = ingest.MessageDraft(
         text=f"{note}\n({task.title}, {task.owner or task.role})",
         origin=Origin.FIELD,
         external_id=f"task:{uuid5(task.uid, note)}",  # a phone on a bad network sends it again
         place=task.signals.values_list("place", flat=True).first() or "",
         is_urgent=True,
+        signal_id=own.values_list("pk", flat=True).first(),
     )
     ingest.ingest_messages(room=actions.get_or_create_room(task.situation), drafts=[draft])
 
