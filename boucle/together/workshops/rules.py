@@ -53,7 +53,9 @@ def check_accepts_vote(step: Step, participant: Participant, way: StepType) -> N
     check_accepts_input(step)
     check_step_type(step, way)
     if step.closed_at is not None:
-        raise NotAllowedError(_("This vote is closed: your answer was not counted."))
+        raise NotAllowedError(
+            _("This vote is closed: this answer was not counted. Any that you sent before still counts.")
+        )
     if step.table_id and not Seat.objects.filter(table=step.table_id, participant=participant).exists():
         raise NotAllowedError(_("This vote is for the members of another table."))
 
