@@ -186,3 +186,4 @@ def test_a_partly_true_rumour_is_published_as_staff_established_it(crew, client)
     client.force_login(crew.mayor)
     page = client.get(reverse("watch:write_notice", args=[crew.room.pk, signal.pk]))
     assert page.context["form"]["title"].value() == fact
+    assert page.context["form"]["since"].value() is None, "it was false when it was first reported"

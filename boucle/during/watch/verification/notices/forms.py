@@ -150,12 +150,13 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
         named = Territory.objects.filter(level=Level.COMMUNE, lat__isnull=False, lat=signal.lat, lon=signal.lon).first()
         # If only a commune was named, its centre is not a point for the public map.
         where = {"commune": named.name} if named else {"point": _format_point(signal.lat, signal.lon)}
-        initial = {"topic": signal.topic, "since": signal.first_at, **where}
+        initial = {"topic": signal.topic, **where}
         if not named and (street := privacy.get_shareable_street(signal)):
             initial["address"] = street
         if signal.rung == VerificationLevel.CONFIRMED:
-            return {**initial, "title": _suggest_fact(signal)}
-        return {**initial, "since": None, "said": signal.title if privacy.can_share_title(signal) else ""}
+            was_false = signal.checks.filter(target=VerificationLevel.DENIED).exists()  # so not true since `first_at`
+            return {**initial, "title": _suggest_fact(signal), "since": None if was_false else signal.first_at}
+        return {**initial, "said": signal.title if privacy.can_share_title(signal) else ""}
     row, place = notice.contribution, notice.contribution.territory
     own = {name: getattr(notice, name) for name in ("said", "seen", "topic", "since", "until")}
     shared = {"title": row.title, "text": row.text, "address": row.address, "point": _format_point(row.lat, row.lon)}
