@@ -2,6 +2,8 @@
 
 import re
 import uuid
+from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from django.urls import reverse
@@ -13,9 +15,11 @@ from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.exchange.register.parser import ListedPerson
+from boucle.during.watch.alerts.actions import outdated, publication
 from boucle.during.watch.closure import queries as closure_queries
 from boucle.during.watch.closure.actions import situation as closure_actions
 from boucle.during.watch.models import AlertSubscriber, Notice, PublicAlert, Zone
+from boucle.during.watch.zones import actions as zones_actions
 from boucle.during.watch.zones import engine
 from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.core import clock
@@ -156,6 +160,19 @@ def test_a_service_that_is_down_shows_what_fails_next_and_stays_private(client, 
     pump = dominos.town(crew.room.situation.territory).services.get(code="pump")
     page = post_zone(client, crew, publish=1, **{"outage-service": pump.pk}).text
     assert "Eau du Thier" in page and "Relais du Ry" not in page and not Notice.objects.exists()
+
+
+def test_reopening_a_road_asks_to_update_the_alert_that_names_it(client, crew):
+    post_zone(client, crew, kind="road", streets="rue de Keralvé", publish=1)
+    text = {"language": "fr", "event": "Crue", "headline": "Évitez la rue de Keralvé", "steps": ["Faites un détour."]}
+    draft = publication.AlertDraft(uuid4(), [text], clock.now(), clock.now() + timedelta(hours=3), event="flood")
+    alert = publication.create_alert(room=crew.room, user=crew.press, draft=draft)
+    alert = publication.approve_alert(alert=alert, user=crew.mayor)
+    zones_actions.end_zone(zone=Zone.objects.get(), user=crew.mayor)
+    [question] = outdated.list_open_questions(alert)
+    assert question.priority and "toujours publiée" in question.text
+    publication.cancel_alert(alert=alert, user=crew.mayor, reason="Route rouverte")
+    assert outdated.list_open_questions(alert) == []
 
 
 def test_a_crossing_outline_keeps_both_of_its_parts(client, crew):

@@ -15,6 +15,7 @@ from boucle.during.exchange.models import Callee, Campaign
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.watch import actions, rules
 from boucle.during.watch.alerts import queries as alerts_queries
+from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.enums import Channel, Direction, Topic, ZoneKind
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room, Zone
@@ -124,6 +125,7 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
         entries.create_entry(room=zone.room, draft=draft, user=user, role=role)
     zone.ended_at = clock.now()
     zone.save(update_fields=["ended_at"])
+    outdated.review_after_zone(zone)
 
 
 @transaction.atomic

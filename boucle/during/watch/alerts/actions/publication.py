@@ -17,7 +17,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions, rules
 from boucle.during.watch.alerts import approvers, initial_data, named_shelters, queries
-from boucle.during.watch.alerts.actions import shelter_changes
+from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.enums import (
     CapCertainty,
@@ -208,7 +208,7 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
     )
     entries.create_entry(room=alert.room, draft=draft, user=user, role=role)
     if alert.follows is not None:
-        shelter_changes.settle_questions(alert.follows)
+        outdated.settle_questions(alert.follows)
     if alert.type == CapMessageType.ALERT:
         evidence.note_act(situation_id=alert.room_id, act=Act.ALERT, text=draft.text)
 

@@ -10,7 +10,7 @@ from boucle.commons.moderation.actions import close, reopen
 from boucle.commons.moderation.queries.situation import HandOver
 from boucle.during.watch import actions
 from boucle.during.watch.alerts import queries as alerts_queries
-from boucle.during.watch.alerts.actions import publication, shelter_changes
+from boucle.during.watch.alerts.actions import outdated, publication
 from boucle.during.watch.closure import queries
 from boucle.during.watch.closure.actions import retention
 from boucle.during.watch.log.actions import entries
@@ -71,7 +71,7 @@ def with_matched_offers(situation: Situation, choices: ClosingChoices) -> HandOv
 def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoices) -> queries.Inventory:
     """Leave out the log's urgent questions that ending the chosen alerts will settle."""
     count = sum(
-        len(shelter_changes.list_open_questions(alert)) + (alerts_queries.find_reminder(alert) is not None)
+        len(outdated.list_open_questions(alert)) + (alerts_queries.find_reminder(alert) is not None)
         for alert in inventory.alerts
         if alert.pk in choices.alert_ids
     )

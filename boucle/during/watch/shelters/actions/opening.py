@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.models import Refuge
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.watch import actions, rules
-from boucle.during.watch.alerts.actions import shelter_changes
+from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.models import Room, Shelter
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.shelters import queries
@@ -120,7 +120,7 @@ def _assign_commune(shelter: Shelter) -> None:
 def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
     publication.sync_fiche(shelter)
     register.log(shelter, text, user, is_published=not is_exercise(shelter.room))
-    shelter_changes.review_alerts(shelter)
+    outdated.review_alerts(shelter)
 
 
 @transaction.atomic

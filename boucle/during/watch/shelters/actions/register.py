@@ -13,7 +13,7 @@ from django.db.models import Sum
 from django.utils.translation import gettext as _
 
 from boucle.during.watch import actions
-from boucle.during.watch.alerts.actions import shelter_changes
+from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.enums import Channel, Direction, Origin
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Household, RegisterAccess, Shelter
@@ -81,7 +81,7 @@ def recount(shelter: Shelter, text: str, user: User | None) -> None:
     log(shelter, f"{text} {queries.format_occupancy(shelter)}.{full}", user)
     if shelter.is_full != was_full:
         publication.sync_fiche(shelter)
-        shelter_changes.review_alerts(shelter)
+        outdated.review_alerts(shelter)
     elif not is_exercise(shelter.room):
         invalidate_pages(shelter.room.situation)
 

@@ -1,4 +1,4 @@
-"""Ask staff to update an alert when a shelter that it names fills up or closes."""
+"""Ask staff to update an alert when a shelter that it names fills up or closes, or a closure that it names ends."""
 
 from uuid import UUID, uuid5
 
@@ -7,10 +7,11 @@ from django.utils.translation import gettext as _
 from boucle.during.watch.alerts import named_shelters, queries
 from boucle.during.watch.enums import EntryKind, Priority
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import LogEntry, PublicAlert, Shelter
+from boucle.during.watch.models import LogEntry, PublicAlert, Shelter, Zone
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.core import clock
+from boucle.foundation.core.text import fold
 
 
 def review_alerts(shelter: Shelter) -> None:
@@ -26,18 +27,27 @@ def review_alerts(shelter: Shelter) -> None:
                 _ask_for_update(alert, shelter)
 
 
+def review_after_zone(zone: Zone) -> None:
+    """Ask for an update of the room's alerts that name a zone which has ended, or one of its streets."""
+    names = [fold(name) for name in (zone.title, *zone.streets) if name]
+    for alert in filter(queries.is_in_force, queries.list_room_alerts(zone.room)):
+        text = alert.texts[0]
+        if any(name in fold(" ".join([text["headline"], *text["steps"]])) for name in names):
+            question = _("The alert “%(headline)s” is still public, although “%(title)s” is over: update or end it.")
+            _ask(alert, question % {"headline": text["headline"], "title": zone.title}, _build_zone_uid(alert, zone.pk))
+
+
 def list_open_questions(alert: PublicAlert) -> list[LogEntry]:
     shelters = named_shelters.list_named(alert)
     uids = [_build_uid(alert, each, is_closed=is_closed) for each in shelters for is_closed in (True, False)]
+    uids += [_build_zone_uid(alert, pk) for pk in alert.room.zones.exclude(ended_at=None).values_list("pk", flat=True)]
     return list(LogEntry.objects.filter(uid__in=uids, settled_by=None, strike=None))
 
 
 def settle_questions(alert: PublicAlert) -> None:
-    """Settle the questions about the shelters of an alert that has been updated or ended."""
+    """Settle the questions about an alert that has been updated or ended."""
     for question in list_open_questions(alert):
-        draft = entries.EntryDraft(
-            _("The alert that named this shelter has been updated or ended."), settles=question, is_follow_up=True
-        )
+        draft = entries.EntryDraft(_("That alert has been updated or ended."), settles=question, is_follow_up=True)
         entries.create_entry(room=alert.room, draft=draft)
 
 
@@ -47,15 +57,19 @@ def _ask_for_update(alert: PublicAlert, shelter: Shelter) -> None:
         if shelter.closed_at
         else _("The alert “%(headline)s” still sends people to %(name)s, which is full: update it.")
     )
+    uid = _build_uid(alert, shelter, is_closed=shelter.closed_at is not None)
+    _ask(alert, text % {"headline": alert.texts[0]["headline"], "name": shelter.name}, uid)
+
+
+def _ask(alert: PublicAlert, text: str, uid: UUID) -> None:
     draft = entries.EntryDraft(
-        text % {"headline": alert.texts[0]["headline"], "name": shelter.name},
-        uid=_build_uid(alert, shelter, is_closed=shelter.closed_at is not None),
-        kind=EntryKind.QUESTION,
-        priority=Priority.URGENT,
-        due_at=clock.now(),
-        is_follow_up=True,
+        text, uid=uid, kind=EntryKind.QUESTION, priority=Priority.URGENT, due_at=clock.now(), is_follow_up=True
     )
     entries.create_entry(room=alert.room, draft=draft)
+
+
+def _build_zone_uid(alert: PublicAlert, zone_id: int) -> UUID:
+    return uuid5(alert.uid, f"zone {zone_id} ended")
 
 
 def _build_uid(alert: PublicAlert, shelter: Shelter, *, is_closed: bool) -> UUID:
