@@ -64,6 +64,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if item.get_closest_marker("shared") is not None and not SHARED.exists():
             item.add_marker(LACKING)
+        if item.get_closest_marker("exhaustive") is not None and not os.environ.get("ALL"):
+            item.add_marker(pytest.mark.skip(reason="in `make test-all`"))
         fixtures = set(getattr(item, "fixturenames", ()))
         if "browser" in fixtures:
             item.add_marker(pytest.mark.browser)

@@ -85,7 +85,7 @@ def _refuse_late_item(request: HttpRequest) -> HttpResponse:
     """Tell a phone's outbox that waiting is useless. The item stays on the phone, with what was typed."""
     key = UUID(request.headers["Outbox-Key"])
     late_items.record(key)
-    typed = (value for name, value in request.POST.items() if value.strip() and not TECHNICAL_FIELD.search(name))
+    typed = (str(value) for name, value in request.POST.items() if value and not TECHNICAL_FIELD.search(name))
     error = _(
         "Not saved: the standby laptop is no longer in use. Enter this again on the usual site, or ask for the laptop "
         "to be reopened and send it again: %(typed)s"

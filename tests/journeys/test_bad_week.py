@@ -7,7 +7,7 @@ import pytest
 from benchmarks import bad_week
 from tests.journeys import servers
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.exhaustive]
 
 
 def test_acknowledged_writes_are_stored_and_every_email_arrives(

@@ -128,7 +128,14 @@ def test_the_demo_has_every_situation_to_walk() -> None:
 
 
 @pytest.mark.usefixtures("demo", "db")
-@pytest.mark.parametrize("role", (*ROLES, crisis_room, french_plan, belgian_plan), ids=lambda role: role.__name__)
+@pytest.mark.parametrize(
+    "role",
+    [
+        pytest.param(each, marks=[] if each in (visitor, coordinator, crisis_room) else pytest.mark.exhaustive)
+        for each in (*ROLES, crisis_room, french_plan, belgian_plan)
+    ],
+    ids=lambda role: role.__name__,
+)
 def test_no_link_and_no_button_is_dead(role: Callable[[], Reader]) -> None:
     user, own = role()
     client = Client(headers={"accept-language": "fr"}, raise_request_exception=False)

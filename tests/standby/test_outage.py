@@ -2,7 +2,6 @@
 
 import gzip
 import json
-import os
 import re
 import uuid
 from pathlib import Path
@@ -127,7 +126,7 @@ def settle_the_task(town):
     assert steps[1:] == ["done", "dropped", "dropped"]
 
 
-@pytest.mark.skipif(not os.environ.get("ALL"), reason="in `make test-all`")
+@pytest.mark.exhaustive
 def test_random_outages_lose_nothing_and_send_nothing_twice(town):
     for seed in range(1, 26):
         assert town.run_outage(seed, kill_rate=0.25) == [], seed

@@ -33,7 +33,7 @@ from tests import scenes
 from tests.factories import contributions, exchange, watch
 
 STEPS = 50
-SEEDS = range(40 if os.environ.get("ALL") else 2)
+SEEDS = range(40 if os.environ.get("ALL") else 1)
 TEXTS = (
     "La cave est inondée au 12 rue des Tanneurs",
     "La cave est inondée au 12 rue des Tanneurs, venez",

@@ -6,7 +6,6 @@ adds its own.
 
 import hashlib
 import json
-import os
 import shutil
 import sqlite3
 from contextlib import closing
@@ -119,6 +118,7 @@ def test_a_backup_of_the_first_release_is_restored_row_by_row(monkeypatch: pytes
 
 
 @ONCE
+@pytest.mark.exhaustive
 def test_a_postgresql_backup_is_restored_into_sqlite(tmp_path: Path, settings: Settings) -> None:
     """The same rows were backed up on both engines; they are restored into an SQLite database of that release, and
     into an empty folder."""
@@ -133,7 +133,7 @@ def test_a_postgresql_backup_is_restored_into_sqlite(tmp_path: Path, settings: S
 
 
 @ONCE
-@pytest.mark.skipif(not os.environ.get("ALL"), reason="in `make test-all`; the restores run the same migrations")
+@pytest.mark.exhaustive  # the restores run the same migrations
 def test_a_database_of_the_first_release_is_upgraded(tmp_path: Path, settings: Settings) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "COPIES": str(tmp_path / "copies")}
     archive.extract_files(BY_SQLITE, tmp_path)
