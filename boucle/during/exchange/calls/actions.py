@@ -122,14 +122,13 @@ def record_call(
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
     locked.campaign, note = campaign, text.clean(heard)[:MAX_NOTE_LENGTH]
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
-    is_vital_visit = outcome == Outcome.VISIT and locked.urgent_after == 1  # the person is on life support
     ends_emergency = locked.outcome == Outcome.EMERGENCY and knows_emergency and outcome in SAFE_OUTCOMES
     CallAttempt.objects.create(
         callee=locked, user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now
     )
     if ends_emergency:
         locked.attempts.update(is_reviewed=True)
-    elif outcome == Outcome.EMERGENCY or is_vital_visit or (note and detector.may_be_in_danger(note)):
+    elif _is_alarming(locked, outcome, note):
         flag_callee_as_urgent(callee=locked)
     if locked.outcome != Outcome.EMERGENCY or ends_emergency:
         _apply_outcome(locked, outcome, is_unanswered=is_unanswered)
@@ -223,6 +222,13 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
         }
         action_recorded.send(sender=None, situation=locked.situation, text=entry, user=None)
     return locked
+
+
+def _is_alarming(callee: Callee, outcome: str, note: str) -> bool:
+    is_on_life_support = callee.urgent_after == 1
+    if outcome == Outcome.EMERGENCY or (outcome == Outcome.VISIT and is_on_life_support):
+        return True
+    return bool(note) and detector.may_be_in_danger(note)
 
 
 def count_outcomes(campaign: Campaign) -> dict[str, int]:
