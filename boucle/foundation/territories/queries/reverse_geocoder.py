@@ -65,9 +65,10 @@ def _load_surroundings(inside: Territory | None, row: int, column: int) -> Surro
     )
     if inside is not None:
         borders, communes = borders.filter(territory__outward__outside=inside), communes.filter(outward__outside=inside)
+    centres = communes.order_by("code").values_list("pk", "lat", "lon", "radius")
     return Surroundings(
         list(borders.order_by("territory__code").values_list("territory", "south", "west", "north", "east")),
-        list(communes.order_by("code").values_list("pk", "lat", "lon", "radius")),  # type: ignore[arg-type]  # located
+        list(centres),  # type: ignore[arg-type]  # the range filter leaves no null coordinates
     )
 
 
