@@ -230,6 +230,7 @@ def empty_tables() -> None:
             cursor.execute(sql)
         if connection.vendor == "postgresql":
             cursor.execute("SET session_replication_role = DEFAULT")
+            cursor.execute("SELECT lo_unlink(oid) FROM pg_largeobject_metadata")  # the shared basemap is in no table
 
 
 @cache

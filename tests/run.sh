@@ -6,6 +6,8 @@ BIN=${BIN:-.venv/bin}
 unset DATABASE_URL
 # Tests already run in parallel, so numpy's own threads would only compete with them.
 export OPENBLAS_NUM_THREADS=1
+# A failure in CI must be reproducible, so only `make test-all` draws a new order of tests.
+[ -n "${ALL:-}" ] || export PYTEST_ADDOPTS="--randomly-seed=1 ${PYTEST_ADDOPTS:-}"
 if [ -n "${CHANGED:-}" ]; then
     chosen=$("$BIN/python" -m tests.changed)
     # shellcheck disable=SC2086  # split into one argument per path
