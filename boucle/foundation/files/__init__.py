@@ -4,8 +4,18 @@
 (numbers, dates, opening hours, phone numbers), so that every page and command accepts the same files.
 """
 
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import ROLE_WORDS, is_private_header, normalize_header
 from boucle.foundation.files.engine.readers import read_table
-from boucle.foundation.files.engine.table import Note, Row, Table, UnreadableFileError
+from boucle.foundation.files.engine.table import OTHER_TABLE_ERROR, Note, Row, Table, UnreadableFileError
 
-__all__ = ["Note", "Row", "Table", "UnreadableFileError", "normalize_header", "read_table"]
+__all__ = [
+    "OTHER_TABLE_ERROR",
+    "ROLE_WORDS",
+    "Note",
+    "Row",
+    "Table",
+    "UnreadableFileError",
+    "is_private_header",
+    "normalize_header",
+    "read_table",
+]

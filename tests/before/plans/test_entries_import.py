@@ -110,7 +110,7 @@ def test_means_are_imported_as_private_and_an_unknown_kind_is_guessed_by_name(db
         ("Tonne à eau", "private", 90, False),
         ("Camion", "own", None, False),
     ]
-    assert report.rows[2].sentence == "Type inconnu\u00a0: importé comme «\u00a0transport\u00a0»."
+    assert report.rows[2].sentence == "Type\u00a0: «\u00a0transport\u00a0» est déduit des mots de la ligne, à vérifier."
 
 
 def test_choices_are_parsed_from_everyday_labels() -> None:
@@ -310,7 +310,8 @@ def test_a_deputy_column_adds_entries_and_numbers_beside_a_name_are_private(db: 
 
 def test_an_inventory_keeps_its_packs_and_remarks(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
-    text = "Matériel;Quantité;Observations\nBarrières;2 x 25;\nSacs de sable;3 lots de 50;\nGénérateur;1;en panne\n"
+    text = "Matériel;Quantité;Observations\nBarrières;2 x 25;\nSacs de sable;3 lots de 50;\n"
+    text += "Générateur;1;en panne, voir Paul\n"
     run_import(section, text)
     assert list(Means.objects.order_by("position").values_list("name", "variety", "quantity")) == [
         ("Barrières", "sign", 50),
@@ -331,3 +332,11 @@ def test_the_preview_reports_the_marks_of_a_workbook(client: Client, db: None) -
         {"file": SimpleUploadedFile("moyens.xlsx", workbook)},
     )
     assert len(page.context["report"].notes) == 3 and "Fermé" in page.text
+
+
+def test_personal_or_closed_refuges_are_not_public_and_missing_ones_are_named(db: None) -> None:
+    section = plan_entries.section(Content.REFUGES)
+    header = "Nom;N°;Rue;Accès;Observations\nFoyer;3;rue Haute;;\n"
+    run_import(section, f"{header}Gymnase;;;clé sous le pot;\nSalle;;;;fermée pour travaux\n")
+    assert list(Refuge.objects.values_list("address", "is_open")) == [("3 rue Haute", True), ("", False), ("", False)]
+    assert "Gymnase ; Salle" in run_import(section, header).notes[0]

@@ -23,10 +23,10 @@ def import_cells(bron: Territory, *cells: str) -> tuple[list[Initiative], list[s
 def test_days_and_hours_are_read_as_one_writes_them(bron: Territory) -> None:
     fiches, output = import_cells(
         bron,
-        "3-déc.-26;9h-12h;",
+        "3-déc.-26;tous les jours 9h-12h;",
         "3 décembre 2026;du lundi au vendredi de 9h à 12h;",
         "jeudi 3 décembre 2026;Lundi 9h-12h / Mardi 14h-17h;",
-        "03/12/26;08:30-12:00;",
+        "03/12/26;7j/7 08:30-12:00;",
     )
     assert [(fiche.starts_on, fiche.hours) for fiche in fiches] == [
         (THIRD, EVERY_MORNING),

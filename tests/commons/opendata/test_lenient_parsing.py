@@ -91,7 +91,7 @@ def test_an_identifier_shared_by_several_rows_matches_none_of_them_on_its_own(br
     assert run_import(read(bron, text)) == {"known": 3}
     found = Contribution.objects.order_by("pk").values_list("title", "text", "source_key", "initiative__starts_on")
     assert [(title, output, key, str(day)) for title, output, key, day in found] == [
-        ("masques", "- quantité : 30", "d1 masques", "2026-12-03"),
+        ("masques", "- quantité : 30\n\n- date : 2026-12-03 12:58 PM", "d1 masques", "2026-12-03"),
         ("gants", "- quantité : 12", "d1 gants", "2026-12-03"),
         ("gants", "- quantité : 5", "d2", "2026-12-04"),
     ]

@@ -238,7 +238,7 @@ def test_the_week_table_shows_uncertain_hours_and_school_holiday_changes(express
 @pytest.mark.parametrize(
     ("expression", "sent"),
     [
-        ('"sur rendez-vous"', '24/7 unknown "sur rendez-vous"'),
+        ('"sur rendez-vous"', 'unknown "sur rendez-vous"'),
         (
             'Mo 10:00-12:00 "sur rendez-vous"; We 09:00-12:00',
             'Mo 10:00-12:00 unknown "sur rendez-vous"; We 09:00-12:00',

@@ -74,7 +74,7 @@ def test_a_title_and_export_details_above_the_header_are_skipped() -> None:
 def test_a_row_of_column_groups_above_the_header_is_recognised() -> None:
     text = "Association;;Contact;\nnom;activité;nom;téléphone\nLes Jardins;Potager;Awa;0472000001\n"
     assert cells_of(text) == [
-        {"Association nom": "Les Jardins", "activité": "Potager", "Contact nom": "Awa", "téléphone": "0472000001"}
+        {"nom": "Les Jardins", "activité": "Potager", "Contact nom": "Awa", "Contact téléphone": "0472000001"}
     ]
 
 

@@ -15,7 +15,7 @@ from boucle.foundation.core import errors, text
 from boucle.foundation.core.errors import gettext_noop as _
 from boucle.foundation.files.cells import numbers
 from boucle.foundation.files.engine import encodings
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import normalize_header
 
 BLOCK_ROWS = 10_000
 FAST_PATH_MIN_BYTES = 10_000_000  # too large to come from a spreadsheet
@@ -129,7 +129,7 @@ def _contains(file: BinaryIO, sign: bytes) -> bool:
 
 def _iter_table_blocks(table: files.Table, header: list[str], problems: list[Problem]) -> Iterator[Block]:
     while rows := list(islice(table.rows, BLOCK_ROWS)):
-        broken = {"quote": UNCLOSED_QUOTE, "cells": TOO_MANY_CELLS}
+        broken = {"quote": UNCLOSED_QUOTE, "cells": TOO_MANY_CELLS, "table": files.OTHER_TABLE_ERROR}
         problems += [Problem(row.line, broken[row.problem]) for row in rows if row.problem in broken]
         valid_rows = [row for row in rows if not row.problem]
         cells = [[_tidy_cell(row.cells.get(name, "")) for row in valid_rows] for name in table.columns]

@@ -1,8 +1,9 @@
 """Match the column headers and cell values of imported files to entry fields and choices."""
 
 from collections.abc import Mapping, Sequence
+from itertools import takewhile
 
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
 NAME_HEADERS = "nom|name|intitule|libelle|designation|denomination"
 ADDRESS_HEADERS = "adresse|address|rue|lieu|emplacement"
@@ -10,9 +11,14 @@ POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
 PEOPLE_HEADERS = "personnes|people|effectif|capacite|nombre de personnes"
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
 PHONE_HEADERS = "telephone|tel|phone|numero"  # they do not say whose number it is
+PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
+OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
+ADDRESS_FIELDS = ("address", "place")
+HOUSE_NUMBER_HEADERS, TOWN_HEADERS = ("n", "no", "numero"), ("cp", "code postal", "commune", "ville", "localite")
 CONTACT_HEADERS = {
     "contact_first_name": "prenom|first name|prenom du contact",
-    "contact_name": "nom du contact|contact|personne|nom et prenom|titulaire|responsable|nom prenom",
+    "contact_name": "nom du contact|contact|personne|nom et prenom|titulaire|responsable|nom prenom"
+    "|nom du responsable|referent|nom du referent|gardien|detenteur des cles|personne a contacter",
     "contact_phone": "portable|mobile|telephone prive|tel portable|telephone portable|tel mobile|telephone du contact"
     "|gsm|portable perso|portable personnel|tel perso",
     "contact_email": "courriel|email|e-mail|mail|adresse mail",
@@ -54,15 +60,15 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "place": f"{ADDRESS_HEADERS}|site|depot|place|lieu de stockage|stockage|localisation|lieu de remisage",
         "point": POINT_HEADERS,
         "minutes": "minutes|delai|delai en minutes|delai (min)",
-        "remark": "observations|observation|remarques|remarque|etat|commentaires|commentaire|notes|remarks|condition",
+        "remark": "etat|condition|observations|observation|remarques|remarque|commentaires|commentaire|notes|remarks",
         **CONTACT_HEADERS,
     },
     "refuges": {
         "name": NAME_HEADERS,
         "address": ADDRESS_HEADERS,
         "point": POINT_HEADERS,
-        "seats": "places|places assises|seats|capacite|accueil",
-        "beds": "lits|couchages|beds|lits de camp",
+        "seats": "places|places assises|capacite assis|seats|capacite|accueil",
+        "beds": "lits|couchages|capacite couchage|beds|lits de camp",
         "hours_without_power": "autonomie|heures|autonomie en heures|hours",
         "access": "acces|accessibilite|access",
         **CONTACT_HEADERS,
@@ -71,23 +77,43 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
 
 
 def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]:
-    """Map each column, in file order, to a field or "". A field is used at most once."""
-    folded = {column: normalize_header(column) for column in columns}
+    """Map each column, in file order, to a field or "". Only phones and addresses take several columns."""
+    folded = {column: _list_words(column) for column in columns}
     fields_by_column: dict[str, str] = {}
     for field, headers in HEADERS[content].items():
-        for header in headers.split("|"):
-            column = next(
-                (each for each in columns if folded[each] == normalize_header(header) and each not in fields_by_column),
-                "",
-            )
-            if column:
-                fields_by_column[column] = field
-                break
+        wanted = map(_list_words, headers.split("|"))
+        matches = [
+            each for words in wanted for each in columns if folded[each] == words and each not in fields_by_column
+        ]
+        if not field.startswith(("contact_", "deputy_")):
+            matches = [each for each in matches if not is_private_header(each) or content == "directory"]
+        fields_by_column |= dict.fromkeys(matches if field == "contact_phone" else matches[:1], field)
     fields = set(fields_by_column.values())
     if "contact_name" in fields and "contact_phone" not in fields:
         # A number beside a name is private unless its header says otherwise.
         fields_by_column |= {column: "contact_phone" for column in fields_by_column if is_plain_phone_header(column)}
+    for column in (each for each in columns if each not in fields_by_column):
+        if folded[column] & PHONE_WORDS and not folded[column] & OTHER_PHONE_WORDS:
+            fields_by_column[column] = "contact_phone"
+    fields_by_column |= _find_address_parts(columns, fields_by_column)
     return {column: fields_by_column.get(column, "") for column in columns}
+
+
+def _list_words(header: str) -> frozenset[str]:
+    """Return a header's words in any order, so that “Suppléant Nom” matches “nom du suppléant”."""
+    return frozenset(normalize_header(header).split()) - {"du", "des", "d"}
+
+
+def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> dict[str, str]:
+    """Map the house number just before a street column, and the postal code and town just after an address."""
+    names = [normalize_header(column) for column in columns]
+    parts = {}
+    for index, column in enumerate(columns):
+        if fields.get(column) in ADDRESS_FIELDS:
+            is_numbered = index > 1 and names[index - 1] in HOUSE_NUMBER_HEADERS
+            after = takewhile(lambda each: normalize_header(each) in TOWN_HEADERS, columns[index + 1 :])
+            parts |= dict.fromkeys([*columns[index - is_numbered : index], *after], fields[column])
+    return parts
 
 
 def is_plain_phone_header(column: str) -> bool:

@@ -1,5 +1,6 @@
 """Import entries from a file, or preview the import. Each row is reported as imported, corrected, known or rejected."""
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -17,6 +18,7 @@ from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
 from boucle.before.plans.models import Entry, Means, Person, Section
 from boucle.commons.opendata.actions import rows as opendata_rows
+from boucle.commons.opendata.engine import privacy
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -24,7 +26,8 @@ from boucle.foundation.core import text
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
-MAX_ROWS = 2000
+MAX_ROWS, MAX_MISSING = 2000, 20
+PRIVATE_ACCESS = re.compile(r"\b(cl[ée]f?s?|code|digicode|badge)\b", re.IGNORECASE)
 CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
 
 
@@ -91,6 +94,7 @@ def import_entries(
     row_importer = RowImporter(section, type_, mapping, rows, variety)
     report.variety = row_importer.cells.variety
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
+    report.notes += row_importer.format_missing_note()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
     for each in () if is_trial else row_importer.corrections:
@@ -175,7 +179,7 @@ class RowImporter:
             )
             return None
         parsed = self.cells.parse(row)
-        data = self.apply_default_visibility(parsed.data)
+        data = self.apply_default_visibility(parsed, is_withdrawn=row.is_withdrawn)
         form = self.build_form(data, parsed.notes)
         title = data.get(self.type.key[0], "")[:120]
         if form.errors:
@@ -204,7 +208,9 @@ class RowImporter:
         mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
         correction = corrections.find_correction(entry, form, {name: parsed.data.get(name, "") for name in mapped})
         if correction is None:
-            return Outcome.KNOWN, _format_ignored_remark(parsed.remark)
+            return Outcome.KNOWN, _format_ignored_remark(parsed.remark or parsed.closure)
+        if entry.is_open and self.type.is_public_by_default and "is_open" not in form.data:
+            correction.fields["is_open"] = False
         self.corrections.append(correction)
         return Outcome.REVISED, " ".join([correction.note, *parsed.notes])
 
@@ -222,10 +228,34 @@ class RowImporter:
             kept[name] = data[name] if len(data[name]) <= limit else data[name][: limit + 1].rsplit(",", 1)[0][:limit]
         return self.form_class({**data, **kept}, section=self.section, initial=kept) if kept else form
 
-    def apply_default_visibility(self, data: dict[str, str]) -> dict[str, str]:
-        """Make the entry public by default, unless its type or the law forbids it."""
-        is_public = self.type.is_public_by_default and data.get("variety") not in NEVER_OPEN_STAKES
-        return {**data, "is_open": "on"} if is_public else data
+    def apply_default_visibility(self, parsed: ParsedRow, *, is_withdrawn: bool) -> dict[str, str]:
+        """Make the entry public, unless its type or the law forbids it, or its row is personal or no longer holds."""
+        data = parsed.data
+        if not self.type.is_public_by_default or data.get("variety") in NEVER_OPEN_STAKES:
+            return data
+        shown = [value for name, value in data.items() if not name.startswith("contact_")]
+        is_personal = privacy.find_personal_text(shown, self.section.plan.territory.country) or (
+            privacy.is_person_name(data.get("name", "")) or PRIVATE_ACCESS.search(data.get("access", ""))
+        )
+        if is_personal:
+            parsed.notes.append(_("Not shown to the public: it may hold personal details, a code or a key’s place."))
+        elif is_withdrawn or parsed.closure:
+            parsed.notes.append(_("Not shown to the public, since it may no longer apply."))
+        else:
+            return {**data, "is_open": "on"}
+        return data
+
+    def format_missing_note(self) -> list[str]:
+        """Name the entries that a new version of the list no longer has, since importing removes nothing."""
+        names = [_format_entry(entry) for key, entry in self.existing.items() if key not in self.first_lines]
+        if not names or not {key[0] for key in self.existing} & {key[0] for key in self.first_lines}:
+            return []
+        note = _("In the plan but not in this file, and left unchanged: %(names)s. Remove those that no longer apply.")
+        return [note % {"names": " ; ".join(names[:MAX_MISSING] + ["…"] * (len(names) > MAX_MISSING))}]
+
+
+def _format_entry(entry: Entry) -> str:
+    return f"{entry} ({entry.contact.name})" if isinstance(entry, Person) and entry.contact else str(entry)
 
 
 def _format_ignored_remark(remark: str) -> str:

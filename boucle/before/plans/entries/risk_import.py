@@ -18,7 +18,7 @@ from boucle.commons.opendata.actions import rows as opendata_rows
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
@@ -166,7 +166,7 @@ class RiskImporter:
         return ImportedRow(row.line, title, Outcome.IMPORTED)
 
     def get_rejection_reason(self, row: RiskRow) -> str:
-        if row.problem in ("quote", "cells", "empty"):
+        if row.problem in ("quote", "cells", "table", "empty"):
             return opendata_rows.format_parse_error(row.problem)
         if row.problem == "commune":
             return _("No commune is named.")

@@ -11,16 +11,18 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import engine, keywords, on_call
 from boucle.before.plans.enums import Content
+from boucle.commons.opendata.engine import privacy
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
 from boucle.foundation.files import queries as files_queries
-from boucle.foundation.files.cells import kinds, numbers, scalars
+from boucle.foundation.files.cells import kinds, numbers, scalars, statuses
 from boucle.foundation.files.cells.result import ParsedCell
 
 COUNT_FIELDS = frozenset({"quantity", "people", "minutes", "seats", "beds", "rank"})
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
 ALWAYS_ON_CALL = frozenset({"oui", "x", "yes", "toujours", "permanente", "24h/24", "24/7", "h24"})
 AMOUNT_WITH_UNIT = re.compile(r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}")
+AREA = re.compile(r"\d ?m[2²]")
 REMARK_SEPARATOR, MAX_NAME_LENGTH = " · ", 160
 TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKES, Content.MEANS: keywords.MEANS}
 
@@ -31,10 +33,11 @@ class ParsedRow:
 
     data: dict[str, str]
     notes: list[str] = field(default_factory=list)
-    has_inferred_type: bool = False  # the row gives no type, and one of the notes says which was chosen
+    has_inferred_type: bool = False  # one of the notes only says which type was guessed
     deputy_of: str = ""
     deputy: str = ""  # the name and phone number of the person who replaces this row
     remark: str = ""
+    closure: str = ""  # the words that say it is closed or unusable
 
 
 class RowParser:
@@ -74,8 +77,11 @@ class RowParser:
             raw = row.cells.get(column, "")
             cell = text.clean_line("; ".join(raw.splitlines()) if name == "on_call" else raw)
             if name and cell:
-                parsed.data[name] = self.parse_cell(column, name, cell, parsed.notes)
-        _move_quantity_to_remark(parsed.data)
+                parts = [parsed.data.get(name, ""), self.parse_cell(column, name, cell, parsed.notes)]
+                parsed.data[name] = (", " if name in PHONE_FIELDS else " ").join(filter(None, parts))
+        parsed.closure = next(filter(None, (statuses.find_closure(cell) for cell in self.list_remarks(row))), "")
+        if any(map(statuses.mentions_death, row.cells.values())):
+            parsed.notes.append(_("The row mentions a death: check it."))
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
         parsed.deputy = " ".join(parsed.data.pop(name, "") for name in ("deputy_name", "deputy_phone")).strip()
         _normalize_contact(parsed.data)
@@ -86,13 +92,25 @@ class RowParser:
             self.fill_type(parsed)
         if "ownership" in self.choices and not parsed.data.get("ownership"):
             parsed.data["ownership"] = kinds.guess_kind(parsed.data.get("holder", ""), keywords.OWNERSHIP) or "own"
-        _append_remark(parsed)
+            if parsed.data["ownership"] != "own":
+                label = self.choices["ownership"][parsed.data["ownership"]][0]
+                parsed.notes.append(_("Owner: “%(owner)s” is a guess, to be checked.") % {"owner": label})
+        _append_to_name(parsed)
         return parsed
+
+    def list_remarks(self, row: files.Row) -> list[str]:
+        """Return the cells that may say that the row no longer holds. A count such as “2 (1 HS)” does not."""
+        return [
+            cell for column, cell in row.cells.items() if self.columns.get(column) not in (*COUNT_FIELDS, "on_call")
+        ]
 
     def parse_cell(self, column: str, name: str, cell: str, notes: list[str]) -> str:
         if name in COUNT_FIELDS:
             parse = numbers.parse_quantity if name == "quantity" else partial(numbers.parse_number, is_whole=True)
             parsed = parse(cell, self.decimal_separators[column])
+            if name != "quantity" and parsed.note and AREA.search(cell):
+                notes.append(_("“%(cell)s” is an area, not a count: it is left out.") % {"cell": cell[:60]})
+                return ""
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
         if name == "hours_without_power":
             return _format_parsed_number(cell, numbers.parse_hours(cell), notes, lambda value: f"{value:g}")
@@ -104,15 +122,21 @@ class RowParser:
         return cell
 
     def fill_type(self, parsed: ParsedRow) -> None:
-        text = parsed.data.get("variety", "")
-        found = engine.find_choice(text, self.choices["variety"]) or kinds.guess_kind(text, self.names)
+        """Set the row's type, with a note unless its cell names that type."""
+        cell, name = parsed.data.get("variety", ""), parsed.data.get("name", "")
+        found = engine.find_choice(cell, self.choices["variety"]) or kinds.find_kind(cell, self.names)
         if not found:
-            found = kinds.guess_kind(parsed.data.get("name", ""), self.names) or self.variety
-            if found:
-                label = self.choices["variety"][found][0]
-                parsed.notes.append(_("No kind that is known: taken as “%(kind)s”.") % {"kind": label})
-                parsed.has_inferred_type = not text
-        parsed.data["variety"] = found or text
+            guessed = kinds.guess_kind(cell, self.names) or kinds.guess_kind(name, self.names)
+            guessed = guessed or ("vulnerable" if "vulnerable" in self.names and privacy.is_person_name(name) else "")
+            if found := guessed or self.variety:
+                note = (
+                    _("Kind: “%(kind)s” is a guess from the row’s words, to be checked.")
+                    if guessed
+                    else _("Kind: not recognised. “%(kind)s” is only the default for this list, to be checked.")
+                )
+                parsed.notes.append(note % {"kind": self.choices["variety"][found][0]})
+                parsed.has_inferred_type = not cell
+        parsed.data["variety"] = found or cell
 
 
 def _format_parsed_number(
@@ -123,19 +147,24 @@ def _format_parsed_number(
     return cell if parsed.is_unclear else "" if parsed.value is None else formatter(parsed.value)
 
 
-def _move_quantity_to_remark(data: dict[str, Any]) -> None:
-    """Keep an amount that is not a count, such as “2,5 t”, as written after the name."""
-    if AMOUNT_WITH_UNIT.fullmatch(data.get("quantity", "")):
-        data["remark"] = ", ".join(filter(None, [data.pop("quantity"), data.get("remark")]))
+def _append_to_name(parsed: ParsedRow) -> None:
+    """Put an amount that is not a count (“2,5 t”) or a state (“en panne”) after the name of a means.
 
-
-def _append_remark(parsed: ParsedRow) -> None:
-    """Put a remark such as “en panne” after the name, so that it shows wherever the means is offered."""
-    parsed.remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
-    if parsed.remark and name:
-        if len(name) + len(REMARK_SEPARATOR) < MAX_NAME_LENGTH:
-            parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{parsed.remark}"[:MAX_NAME_LENGTH]
-        parsed.notes.append(_("Remark: “%(remark)s”.") % {"remark": parsed.remark[:300]})
+    The name may become public, so the rest of a remark is only quoted in the report.
+    """
+    amount = parsed.data.pop("quantity") if AMOUNT_WITH_UNIT.fullmatch(parsed.data.get("quantity", "")) else ""
+    remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
+    state = statuses.find_closure(remark)
+    if name and (added := ", ".join(filter(None, [amount, state]))):
+        parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{added}"[:MAX_NAME_LENGTH]
+        parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": added})
+    if remark != state:
+        parsed.notes.append(_("Remark not imported: “%(remark)s”.") % {"remark": remark[:300]})
+    if parsed.closure and not state:
+        parsed.notes.append(
+            _("The row says “%(words)s”: check that it belongs in the plan.") % {"words": parsed.closure}
+        )
+    parsed.remark = ", ".join(filter(None, [amount, remark]))
 
 
 def _normalize_contact(data: dict[str, Any]) -> None:

@@ -1,6 +1,7 @@
 """Create or revise the fiches of an import's valid rows."""
 
 import hashlib
+import re
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from typing import Any
@@ -127,14 +128,17 @@ def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:
 
 
 def _build_contact(given: dict[str, str]) -> lifecycle_actions.ContactDetails:
-    email = given.get("email", "")
-    try:
-        validate_email(email)
-    except ValidationError:
-        email = ""
     return lifecycle_actions.ContactDetails(
         name=given.get("name", "")[:80],
-        email=email,
-        phone=given.get("phone", "")[:30],
+        email=next(filter(_is_email, re.findall(r"[^\s,;/<>]+", given.get("email", ""))), ""),
+        phone=given.get("phone", "")[:100],
         street=given.get("street", "")[:200],
     )
+
+
+def _is_email(value: str) -> bool:
+    try:
+        validate_email(value)
+    except ValidationError:
+        return False
+    return True

@@ -15,7 +15,9 @@ from boucle.commons.opendata.engine import cells, drafts, mapping, privacy
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
+from boucle.foundation import files
 from boucle.foundation.files import queries as files_queries
+from boucle.foundation.files.cells import statuses
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -42,6 +44,7 @@ class RowImporter:
         readable = (row for row in rows if row.problem in ImportRow.READABLE)
         self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in readable}
         self.status_columns = cells.list_status_columns(run.columns)
+        self.remark_columns = cells.list_remark_columns(run.columns, run.mapping)
         self.flag_columns = cells.list_flag_columns(run.columns)
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
@@ -77,19 +80,23 @@ class RowImporter:
 
     def _find_exclusion(self, row: ImportRow) -> str:
         """Return why the file itself says that this row should not be published, or ""."""
+        closed = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
         if status := cells.find_closed_status(row.cells, self.status_columns):
-            message = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
-            return message % {"status": status[:60]}
+            return closed % {"status": status[:60]}
         if column := cells.find_excluding_column(row.cells, self.flag_columns):
             # The cell is not quoted: it may be personal, and the report is stored.
             message = _("Not imported, because of its column “%(column)s”. If it was imported earlier, remove it.")
             return message % {"column": column[:60]}
+        if closure := cells.find_closure(row.cells, self.run.mapping, self.remark_columns):
+            return closed % {"status": closure}
         return ""
 
     def _save_row(self, row: ImportRow, draft: drafts.Draft, notes: list[str]) -> RowResult:
         details = privacy.find_personal_details(
             draft.data, is_person=self.run.lists_people, country=self.run.territory.country
         )
+        if any(map(statuses.mentions_death, (row.cells.get(column, "") for column in self.remark_columns))):
+            details.append(_("the mention of a death"))
         row.has_personal_data = bool(details)
         publishes = self.run.publishes and (self.run.publishes_personal_data or not details)
         if row.problem == ImportRow.WITHDRAWN:
@@ -207,6 +214,7 @@ def format_parse_error(problem: str) -> str:
     return {
         "quote": _("A quotation mark opens on this row and never closes. Close it, or take it away."),
         "cells": _("This row has more cells than there are columns: a quotation mark is probably missing."),
+        "table": _(files.OTHER_TABLE_ERROR),
         "json": _("This line is cut short."),
         "empty": _("This row is empty."),
     }[problem]

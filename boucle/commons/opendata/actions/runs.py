@@ -157,6 +157,7 @@ def _guess_columns(run: ImportRun, sample: list[dict[str, str]], targets: frozen
     columns = column_content.complete_mapping(
         columns, [each for each in run.columns if each != heading], sample, targets
     )
+    columns = privacy.protect_columns(columns, run.columns)
     headings = {cells[heading] for cells in sample if heading in cells}
     resolver = CommuneResolver(run.territory, {})
     resolved = [resolver.resolve("", each) for each in headings]

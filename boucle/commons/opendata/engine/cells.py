@@ -9,12 +9,13 @@ from boucle.commons.opendata.engine import synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
-from boucle.foundation.files.cells import dates, scalars
+from boucle.foundation.files.cells import dates, scalars, statuses
 from boucle.foundation.files.cells.result import ParsedCell
 
 DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
 MAX_TITLE_LENGTH = 120
 PERIOD = re.compile(r"(?:du |from )?(.+?)\s+(?:au|to|jusqu.au|[-–→>]+)\s+(?!\d+ ?[h:])(.*\d.*)", re.IGNORECASE)
+SHORT_PERIOD = re.compile(r"(\d{1,2}(?:/\d\d(?:/\d+)?)?)[-–](\d{1,2}(?:/\d\d/\d+| [^\W\d].*))")  # 12-14/01/2027
 OPEN_PERIOD = re.compile(r"[àa] partir|d[èe]s |depuis|from |since ", re.IGNORECASE)
 NEITHER_NOTE = _("“%(cell)s” is neither yes nor no: the place is not marked as full.")
 REMARK_NOTE = _("In “%(cell)s”, only the yes or no is imported.")
@@ -42,12 +43,16 @@ def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
 
 def split_period(value: str) -> tuple[str, str]:
     """Return the first and last day of `du 3 au 5 janvier 2027`. A single date is both."""
-    found = PERIOD.fullmatch(value.strip()[:100])
+    found = PERIOD.fullmatch(value.strip()[:100]) or SHORT_PERIOD.fullmatch(value.strip()[:100])
     if found is None:
         return value, "" if OPEN_PERIOD.match(value) else value
     first, last = (re.split(r"([/ ])", part) for part in found.groups())
     first, last = first[2:] if first[0].isalpha() else first, last[2:] if last[0].isalpha() else last  # weekdays
-    return "".join(first + last[len(first) :]), found[2]
+    start = "".join(first + last[len(first) :])
+    starts_on, ends_on = (dates.parse_date(each).value for each in (start, found[2]))
+    if starts_on and ends_on and starts_on.month > ends_on.month and len(first) < len(last):  # over the new year
+        start = f"{starts_on.day}/{starts_on.month}/{starts_on.year - 1}"
+    return start, found[2]
 
 
 def parse_is_full(value: str) -> ParsedCell[str]:
@@ -67,6 +72,23 @@ def find_closed_status(cells: Mapping[str, str], columns: Iterable[str]) -> str:
     """Return the cell that says the place is closed or the event cancelled, or ""."""
     values = (cells.get(column, "") for column in columns)
     return next((value for value in values if synonyms.CLOSED_STATUS.match(files.normalize_header(value))), "")
+
+
+def list_remark_columns(columns: Iterable[str], mapping: Mapping[str, str]) -> list[str]:
+    """Return the columns in which “fermé” or “annulé” is about the whole row, unlike under “Dimanche” or “Août”."""
+    return [
+        column
+        for column in columns
+        if mapping.get(column) in ("title", "address", "starts_on", synonyms.DATES)
+        or (not mapping.get(column) and synonyms.REMARK_HEADER.search(files.normalize_header(column)))
+    ]
+
+
+def find_closure(cells: Mapping[str, str], mapping: Mapping[str, str], remark_columns: Iterable[str]) -> str:
+    """Return the words that say the row no longer holds, or "". A description counts only if it says nothing else."""
+    remarks = (statuses.find_closure(cells.get(column, "")) for column in remark_columns)
+    texts = (cell for column, cell in cells.items() if mapping.get(column) == "text" and len(cell) < 30)
+    return next(filter(None, remarks), "") or next((cell for cell in texts if statuses.find_closure(cell) == cell), "")
 
 
 def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ...]]:

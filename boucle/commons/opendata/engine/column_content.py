@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 
-from boucle.commons.opendata.engine import synonyms
+from boucle.commons.opendata.engine import schedules, synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
 
@@ -11,6 +11,7 @@ Rows = Sequence[Mapping[str, str]]
 MIN_SHARE = 0.7  # of a column's filled cells
 MIN_DESCRIPTION_WORDS = 7
 POSITION = re.compile(r"\d[.,]\d{3}|\d ?°|\d{6}[ ,;]+\d{6}|\d[.,]\d+[,;] ?-?\d")
+DATE = re.compile(r"\d[/-]\d\d?[/-]\d|\b20\d\d\b")
 # Without a header that says so, a phone number or an email address is not known to be public.
 CONTENT_PATTERNS = {
     "contact_email": re.compile(r"^\S+@\S+\.\w+$"),
@@ -29,6 +30,7 @@ def complete_mapping(
     guessed = {each: target for each, target in mapping.items() if target != "point" or _has_positions(cells[each])}
     headers = {column: files.normalize_header(column) for column in columns}
     guessed |= dict.fromkeys(_find_house_numbers(headers, cells), "address")
+    guessed |= _find_schedule_columns(guessed, cells) if "hours" in targets else {}
     private = {column for column in columns if synonyms.PERSON_WORDS & set(headers[column].split())}
     unknown = []
     for column in [each for each in columns if each not in guessed and each not in private and cells[each]]:
@@ -38,12 +40,23 @@ def complete_mapping(
         elif target in targets and (target == synonyms.DETAILS or target not in guessed.values()):
             guessed[column] = target
     for target, fits in _list_content_tests():
-        column = next((each for each in unknown if each not in guessed and fits(cells[each])), "")
+        # Beside named columns, long texts under an unknown header are as often private remarks.
+        candidates = unknown if target != "text" or all(each.startswith("#") for each in columns) else []
+        column = next((each for each in candidates if each not in guessed and fits(cells[each])), "")
         if column and target in targets and target not in guessed.values():
             guessed[column] = target
     if "ends_on" in guessed.values() and "starts_on" not in guessed.values():
         guessed |= {column: "starts_on" for column, target in guessed.items() if target == synonyms.DATES}
     return {column: guessed[column] for column in columns if column in guessed}
+
+
+def _find_schedule_columns(guessed: Mapping[str, str], cells: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Map the columns that hold a part of the hours. Under “Jour” or “Fermeture”, a date is not one."""
+    parts = {column: schedules.classify_column(column)[0] for column in cells if column not in guessed}
+    dated = [column for column in parts if any(DATE.search(cell) for cell in cells[column])]
+    found = {column: synonyms.DATES for column in dated if parts[column] == "days"}
+    hours = {column: "hours" for column, part in parts.items() if part and column not in dated}
+    return hours | ({} if {synonyms.DATES, "starts_on"} & set(guessed.values()) else found)
 
 
 def _has_positions(cells: Sequence[str]) -> bool:

@@ -5,9 +5,9 @@ from collections.abc import Callable, Container, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from boucle.commons.opendata.engine import cells as opendata_cells
-from boucle.commons.opendata.engine import synonyms
+from boucle.commons.opendata.engine import schedules, synonyms
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import opening_hours, scalars
+from boucle.foundation.files.cells import scalars
 from boucle.foundation.files.cells.result import ParsedCell
 
 SEPARATORS = {
@@ -16,6 +16,7 @@ SEPARATORS = {
     "keywords": ", ",
     "theme": ", ",
     "contact_phone": ", ",
+    "contact_email": ", ",
     "public_phone": ", ",
 }
 CLEANERS: dict[str, Callable[[str], str]] = {
@@ -29,7 +30,6 @@ PARSERS: dict[str, Callable[[str], ParsedCell[str]]] = {  # may add a note on ho
     "starts_on": opendata_cells.parse_start_date,
     "ends_on": opendata_cells.parse_end_date,
     "is_full": opendata_cells.parse_is_full,
-    "hours": opening_hours.parse_opening_hours,
 }
 NON_FORM_TARGETS = {
     synonyms.ID,
@@ -41,6 +41,8 @@ NON_FORM_TARGETS = {
     *synonyms.CONTACTS,
 }
 DESCRIPTION_FALLBACKS = ("theme", synonyms.KEYWORDS, synonyms.DETAILS)  # the columns used when a row has no description
+DATE_TARGETS = (synonyms.DATES, "starts_on", "ends_on")
+ISO_DATE, TIME_OF_DAY = re.compile(r"\d{4}-\d\d-\d\d"), re.compile(r" (?!00:00)\d{1,2} ?(h|:\d\d)", re.IGNORECASE)
 MIN_STABLE_LENGTH = 6  # a shorter identifier may be a row number, which changes when the list is sorted
 TOWN_IN_ADDRESS = re.compile(
     r"(?:(.*?)[\s,–-]+)?(?:[FB]-)?(\d{4,5})\s+([^\d,]{2,60}?)(?:\s+cedex\s*\d*)?(?:, ?(?:France|Belgique))?",
@@ -125,8 +127,13 @@ def _group_cells(
         if target == synonyms.DATES and value:
             for name, part in zip(("starts_on", "ends_on"), opendata_cells.split_period(value), strict=True):
                 found.setdefault(name, [_clean_cell(name, part, readings)])
-        elif target and value:
+        elif target and target != "hours" and value:
             found.setdefault(target, []).append(_clean_cell(target, value, readings))
+    if columns := [column for column, target in mapping.items() if target == "hours"]:
+        is_one_day = "starts_on" in found and found["starts_on"] == found.get("ends_on") != [""]
+        hours = schedules.parse_hours(cells, columns, is_one_day=is_one_day)
+        readings += [hours] if hours.note else []
+        found |= {"hours": [hours.value]} if hours.value else {}
     return {target: SEPARATORS.get(target, " ").join(parts) for target, parts in found.items()}
 
 
@@ -158,18 +165,23 @@ def _build_text(
     """Return the description, preceded by the full title if the title was truncated.
 
     Without a description, use the DESCRIPTION_FALLBACKS columns, then the title. Unmapped columns are never used,
-    because they may hold personal data.
+    because they may hold personal data. A date that says more than its field can hold is added as written.
     """
     parts: Iterable[str] = [fields.get("text", "")]
     if not fields.get("text"):
+        fallbacks = (column for column, target in mapping.items() if target in DESCRIPTION_FALLBACKS)
         listed = opendata_cells.format_cell_list(
-            cells, (column for column, target in mapping.items() if target in DESCRIPTION_FALLBACKS)
+            cells, (column for column in fallbacks if column not in synonyms.HEADING_COLUMNS)
         )
         parts = [listed or fields.get("title", "")]
         fixes += ["text_made"] if any(parts) else []
     else:
         details = (column for column, target in mapping.items() if target == synonyms.DETAILS)
         parts = [*parts, opendata_cells.format_cell_list(cells, details)]
+    dated = (column for column, target in mapping.items() if target in DATE_TARGETS and column in cells)
+    is_unread = any(fields.get(name) and not ISO_DATE.fullmatch(fields[name]) for name in ("starts_on", "ends_on"))
+    kept = [column for column in dated if is_unread or TIME_OF_DAY.search(cells[column])]
+    parts = [*parts, opendata_cells.format_cell_list(cells, kept)]
     if "title_cut" in fixes:
         parts = [fields["title"], *parts]
     return "\n\n".join(dict.fromkeys(part for part in parts if part))

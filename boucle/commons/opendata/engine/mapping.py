@@ -24,12 +24,16 @@ def _strip_filler_words(name: str) -> str:
 HEADERS = {target: headers.split("|") for target, headers in synonyms.HEADERS.items()}
 FULL_HEADERS = frozenset(header for headers in HEADERS.values() for header in headers) | synonyms.REMARK_HEADERS
 SHORT_HEADERS = frozenset(map(_strip_filler_words, FULL_HEADERS))
+SUBHEADERS = frozenset({"prenom", "jours", "heures", "matin", "apres midi"})
 TITLE_HEADERS = frozenset(HEADERS["title"]) - {"materiel", "equipement"}
+SECOND_NAME = re.compile(r"nom \(\d+\)", re.IGNORECASE)  # the reader numbers a repeated header
 
 
 class KnownHeaders:
     def __contains__(self, name: object) -> bool:
-        return isinstance(name, str) and (name in FULL_HEADERS or _strip_filler_words(name) in SHORT_HEADERS)
+        return isinstance(name, str) and (
+            name in FULL_HEADERS or _strip_filler_words(name) in SHORT_HEADERS or name in SUBHEADERS
+        )
 
 
 def guess_columns(columns: Sequence[str], targets: Collection[str]) -> dict[str, str]:
@@ -72,8 +76,9 @@ def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
             rest = source - synonyms.PERSON_WORDS
             reach = "phone" if rest & synonyms.PHONE_WORDS else "email" if rest & synonyms.EMAIL_WORDS else "name"
             guessed[column] = f"contact_{reach}" if reach != "name" or rest <= synonyms.NAME_WORDS else ""
-        elif has_first_names and (
-            name in synonyms.FIRST_NAME_HEADERS or name in ("nom", "name", "last name", "nom de famille")
+        elif SECOND_NAME.fullmatch(column) or (
+            has_first_names
+            and (name in synonyms.FIRST_NAME_HEADERS or name in ("nom", "name", "last name", "nom de famille"))
         ):
             guessed[column] = "contact_name"
     return guessed

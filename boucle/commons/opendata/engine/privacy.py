@@ -27,7 +27,20 @@ WEBMAIL = re.compile(
     r"|neuf|bbox|laposte|skynet|telenet|voo|proximus|scarlet)\.\w+",
     re.IGNORECASE,
 )
+NAMED_EMAIL = re.compile(r"\b([a-z-]{2,30})[._][a-z-]{2,40}@[\w.-]+\w", re.IGNORECASE)
+PLAIN_CONTACT_WORDS = synonyms.PHONE_WORDS | synonyms.EMAIL_WORDS | {"n", "de"}
 HONORIFICS = frozenset("m mr mme mlle monsieur madame mademoiselle mrs ms".split())
+# “Demander Mme Roux”, but not “rue M. Berthelot”.
+NAMED_PERSON = re.compile(
+    r"(?<![\w.])(?<![Rr]ue )(?<!enue )(?<!lace )(?<!alle )(?<!cole )(?:M\.|Mr\.?|Mme\.?|Mlle|[Mm]onsieur|[Mm]adame)"
+    r" [A-ZÉ][\w'-]+"
+)
+INTRODUCED_PERSON = re.compile(
+    r"(?i:\b(?:demander|contacter|contact ?:|appeler|aupr[èe]s de) |\()([A-ZÉ][\w-]+)(?: \w+)?"
+)
+DOOR_CODE = re.compile(
+    r"\b(?:digicode|code(?! (?:postal|insee|ape|naf)))\b[^\d\n.]{0,25}[A-Z]?\d{3,}\w*", re.IGNORECASE
+)
 GIVEN_NAMES = frozenset(
     """
     ahmed alain alexandre alice andre anne annie antoine aurelie bernard brigitte bruno camille caroline catherine
@@ -87,11 +100,49 @@ def make_private(
     return {column: target for column, target in private.items() if target}
 
 
+def protect_columns(mapping: Mapping[str, str], columns: Sequence[str]) -> dict[str, str]:
+    """Change a guessed mapping so that a column stays private if its header says so, or if it follows a person's name.
+
+    In `Association;Président;Téléphone`, the number is probably the president's.
+    """
+    protected, person = dict(mapping), ""
+    for index, column in enumerate(columns):
+        target, name = mapping.get(column, ""), files.normalize_header(column)
+        is_plain = set(re.sub(r"\bfixe\b|\badresse\b", "", name).split()) <= PLAIN_CONTACT_WORDS
+        is_second = any(mapping.get(each) == target for each in columns[:index])
+        is_home = target == "address" and (is_second or synonyms.OFFICER_HEADER.search(person))
+        is_theirs = person and is_plain and (is_home or target in ("public_phone", "public_email"))
+        if target not in ("", "title", synonyms.ID, *synonyms.CONTACTS) and (
+            is_theirs or files.is_private_header(column)
+        ):
+            protected[column] = PRIVATE_TARGETS.get(target, "")
+        if target == "contact_name":
+            person += f" {name}"
+        elif (
+            not is_plain and target not in (*synonyms.CONTACTS, synonyms.POSTAL_CODE, "commune") and name != "fonction"
+        ):
+            person = ""
+    return {column: target for column, target in protected.items() if target}
+
+
+def find_personal_text(values: Iterable[str], country: str) -> list[str]:
+    """Return the mobile numbers, webmail addresses, names and door codes that are written in these values."""
+    joined = "\n|\n".join(values)
+    mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
+    found = [match for pattern in (mobile, NAMED_PERSON, DOOR_CODE) for match in pattern.findall(joined)]
+    found += [each[0].lstrip("(") for each in INTRODUCED_PERSON.finditer(joined) if _is_given_name(each[1])]
+    if "@" in joined:
+        found += [
+            *WEBMAIL.findall(joined),
+            *(each[0] for each in NAMED_EMAIL.finditer(joined) if _is_given_name(each[1])),
+        ]
+    return found
+
+
 def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
     """Return the values that the row would publish and that may identify an individual."""
-    mobile = BELGIAN_MOBILE if country.upper() == "BE" else FRENCH_MOBILE
-    found = [match for value in data.values() for pattern in (mobile, WEBMAIL) for match in pattern.findall(value)]
-    if _is_person_name(data["title"]):
+    found = find_personal_text(data.values(), country)
+    if is_person_name(data["title"]):
         found, is_person = [data["title"], *found], True
     last_day = data.get("ends_on", "")
     if re.fullmatch(r"\d{4}-\d\d-\d\d", last_day) and int(last_day[:4]) <= datetime.now(UTC).year - MIN_BIRTH_AGE:
@@ -107,10 +158,14 @@ def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, s
     The threshold is low because only common given names are recognised.
     """
     titles = [column for column, target in mapping.items() if target == "title" and rows]
-    return [each for each in titles if 3 * sum(_is_person_name(row.get(each, "")) for row in rows) >= len(rows)]
+    return [each for each in titles if 3 * sum(is_person_name(row.get(each, "")) for row in rows) >= len(rows)]
 
 
-def _is_person_name(value: str) -> bool:
+def _is_given_name(word: str) -> bool:
+    return files.normalize_header(word).partition(" ")[0] in GIVEN_NAMES
+
+
+def is_person_name(value: str) -> bool:
     """Return True for a personal name such as "Mme Roux" or "ROUX Anne", but not for "Salle Jean Moulin"."""
     parts = [files.normalize_header(part).partition(" ")[0] for part in value.split()]
     if not 2 <= len(parts) <= 4:

@@ -2,9 +2,12 @@
 
 import re
 
+from boucle.foundation import files
+
 ID, KEYWORDS, POSTAL_CODE, SOURCE = "id", "keywords", "postal_code", "source"
 DETAILS = "details"  # listed in the description
 DATES = "dates"  # a single day, or a period
+HEADING_COLUMNS = frozenset({"Heading above the row", "Intertitre"})  # added by the import, in the user's language
 CONTACTS = ("contact_name", "contact_email", "contact_phone", "contact_street")
 
 # The folded headers of each target. The first one found in the file is used.
@@ -58,6 +61,9 @@ HEADERS: dict[str, str] = {
     "details": "amenity|shop|building|healthcare|emergency|dispensing|cuisine|wheelchair|capacity|capacite"
     "|quantite|quantity|nombre",
 }
+# In a directory of associations, the address that follows these roles is usually a home.
+OFFICER_HEADER = re.compile(r"\b(pdt|presidente?|secretaire|tresoriere?|correspondante?|proprietaire)\b")
+REMARK_HEADER = re.compile(r"observation|\bobs\b|remarque|comment|\bnotes?\b|precision|\binfo|divers|suivi|^\d+$")
 # Published only if the user maps them: such a column may say "vit seule, code 1234".
 REMARK_HEADERS = frozenset({"commentaire", "commentaires", "notes"})
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
@@ -106,11 +112,9 @@ GENERIC_NOUNS = frozenset(
     " projet service structure".split()
 )
 # Header words that denote a person: such columns are never published.
-PERSON_WORDS = frozenset(
-    "adherent animateur animatrice benevole contact contacter coordinateur coordinatrice directeur directrice gerant"
-    " gerante interlocuteur interlocutrice personne president presidente prive privee referent referente representant"
-    " perso personnel personnelle personnels personnelles personal private"
-    " responsable secretaire tresorier tresoriere".split()
+PERSON_WORDS = files.ROLE_WORDS | frozenset(
+    "adherent benevole personne prive privee perso personnel personnelle personnels personnelles personal"
+    " private".split()
 )
 PHONE_WORDS = frozenset("gsm mobile num numero phone portable tel telephone".split())
 EMAIL_WORDS = frozenset("courriel e email mail mel".split())

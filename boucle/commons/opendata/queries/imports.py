@@ -97,6 +97,8 @@ def format_run_notes(run: ImportRun) -> list[str]:
     notes = [gettext(message) % values for message, values in run.notes]
     if unused := [column for column in run.columns if not run.mapping.get(column)]:
         notes.append(gettext("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})
+    if private := [column for column in run.columns if run.mapping.get(column) in synonyms.CONTACTS]:
+        notes.append(gettext("Columns kept private: %(names)s.") % {"names": ", ".join(private)})
     if guesses := list_guessed_themes(run):
         listed = ", ".join(f"{category} → {theme}" for category, theme in guesses.items())
         notes.append(gettext("Themes that were guessed, to be checked: %(names)s.") % {"names": listed})

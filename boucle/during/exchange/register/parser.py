@@ -23,7 +23,10 @@ HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
 # This must not match "Sorties d'hôpital", which lists some of the frailest people.
 ARCHIVE_WORKSHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?)\b|^sortie?s( \d+)?$")
 SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|residence|commune|section)\b")
-DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b")
+FORMER_HEADING = re.compile(
+    r"(personnes )?(decedee?s|radiee?s|sortie?s (du registre|de la liste))\b|(archives|radiations|anciens inscrits)\b"
+)
+DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b|†|✝")
 PRIVATE_COLUMN = re.compile(
     r"\b(niss|nir|iban|(registre|numero|n|no)\W+national|securite sociale|secu)\b"
 )  # callers do not need these columns
@@ -84,7 +87,7 @@ class ListedPerson:
 @dataclass
 class ParsedRegister:
     people: list[ListedPerson] = field(default_factory=list)
-    skipped: list[ListedPerson] = field(default_factory=list)  # from a worksheet of archived entries
+    skipped: list[ListedPerson] = field(default_factory=list)  # from a worksheet or a section of former entries
     warnings: list[str] = field(default_factory=list)
 
 
@@ -146,7 +149,7 @@ def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
     warnings = []
     if "[…]" in f"{person.name} {person.address} {person.remarks}":
         warnings.append(_("%(name)s (%(source)s): a social security or bank number was left out."))
-    if DECEASED.search(text.fold(f"{person.name} {person.remarks}")):
+    if DECEASED.search(text.fold(f"{person.name} {person.address} {person.remarks}")):
         warnings.append(_("%(name)s (%(source)s): the row mentions a death. Check it before calling."))
     if not all(phones.to_e164(phone, country) for phone in person.phones):
         warnings.append(_("%(name)s (%(source)s): a phone number seems to lack a digit."))
@@ -159,7 +162,9 @@ def _format_skipped_worksheet(sheet: str) -> str:
 
 def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedRegister) -> None:
     roles = _classify_columns(table.columns)
-    people = []
+    people: list[ListedPerson] = []
+    former: list[ListedPerson] = []
+    section = people
     for row in table.rows:
         source = _("line %(line)d") % {"line": row.line}
         source = f"{sheet}, {source}" if sheet else source
@@ -167,13 +172,15 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             parsed.warnings.append(
                 _("Check %(source)s in your file: part of it could not be read.") % {"source": source}
             )
-        if len(row.cells) == 1 and SECTION_HEADING.match(text.fold(heading := next(iter(row.cells.values())))):
+        if heading := _find_heading(row):
             warning = _("“%(heading)s” (%(source)s) was read as a heading, not as a person.")
             parsed.warnings.append(warning % {"heading": heading, "source": source})
+            section = former if FORMER_HEADING.match(text.fold(heading)) else people
         elif row.cells:
-            people.append(_parse_row(row.cells, roles, source, country))
-            parsed.warnings += _list_row_warnings(people[-1], country)
-        if len(parsed.people) + len(parsed.skipped) + len(people) > MAX_PEOPLE:
+            own_roles = _classify_columns(list(row.cells)) if row.problem == "table" else roles
+            section.append(_parse_row(row.cells, own_roles, source, country))
+            parsed.warnings += _list_row_warnings(section[-1], country)
+        if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
             raise NotAllowedError(
                 _("The list has more than %(most)d people: cut it by district.") % {"most": MAX_PEOPLE}
             )
@@ -181,11 +188,19 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
         parsed.warnings.append(_format_skipped_worksheet(sheet))
         return
     (parsed.skipped if ARCHIVE_WORKSHEET.search(text.fold(sheet)) else parsed.people).extend(people)
+    parsed.skipped += former
     warning = _("The column “%(column)s” is not needed for calls, and was not imported.")
     parsed.warnings += [warning % {"column": each} for each in table.columns if PRIVATE_COLUMN.search(text.fold(each))]
     notes = [_(note.message) % note.values for note in table.notes if note.code not in ("sheet", "unnamed")]
     notes = [PRIVATE_NUMBER.sub("[…]", note) for note in notes]  # they quote cells and comments
     parsed.warnings += [f"{sheet} · {note}" if sheet else note for note in notes]
+
+
+def _find_heading(row: files.Row) -> str:
+    cell = next(iter(row.cells.values())) if len(row.cells) == 1 else ""
+    return (
+        cell if row.heading or SECTION_HEADING.match(text.fold(cell)) or FORMER_HEADING.match(text.fold(cell)) else ""
+    )
 
 
 def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, country: str) -> ListedPerson:

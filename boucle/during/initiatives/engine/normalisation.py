@@ -21,7 +21,7 @@ def normalise(expression: str) -> str:
 
     Also accept two variants found in exports: `Mo, We, Fr 09:00-12:00` and `09:00-12:00 / 14:00-18:00`.
     """
-    text = " ".join(expression.split())
+    text = re.sub(r'^(24/7 )?unknown (?="[^"]*"$)', "", " ".join(expression.split()))  # a lone comment, as exported
     if not text:
         return ""
     if " / " in text:  # in this variant, a comma starts the rule for the next days

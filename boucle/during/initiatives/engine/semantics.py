@@ -87,10 +87,16 @@ def rewrite_for_evaluation(expression: str) -> str:
 
 
 def add_explicit_unknown(expression: str) -> str:
-    """Add `unknown` to comment-only rules, for programs that would treat "by appointment" as open."""
+    """Add `unknown` to comment-only rules, for programs that would treat "by appointment" as open.
+
+    The `24/7` that normalising puts before a lone comment is removed, since people read it as always open.
+    """
     if '"' not in expression:
         return expression
-    parsed = _parse_rules(expression)
+    parsed = [
+        rule._replace(days="") if rule.days == "24/7" and (rule.is_uncertain or rule.state == "unknown") else rule
+        for rule in _parse_rules(expression)
+    ]
     return "".join(SEPARATORS[rule.separator] + rule.serialize(state="unknown" * rule.is_uncertain) for rule in parsed)
 
 

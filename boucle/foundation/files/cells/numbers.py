@@ -26,6 +26,10 @@ DURATION_PART = re.compile(
 PACKS = re.compile(
     r"(\d{1,6}) ?(?:[x×*]|(?:carton|lot|paquet|boite|caisse|palette|pack|sac)s? de) ?(\d{1,6})", re.ASCII
 )
+DEGREES = re.compile(
+    r"([NSEWO-]?) ?(\d{1,3}(?:\.\d+)?) ?(?:[°º] ?(?:([0-5]?\d(?:\.\d+)?) ?(?:['’′] ?"
+    r"(?:([0-5]?\d(?:\.\d+)?) ?(?:[\"”″]|''|’’)?)?)?)?)? ?([NSEWO]?)"
+)
 HOURS_PER_UNIT = {"j": 24.0, "d": 24.0, "h": 1.0, "m": 1 / 60}
 
 THOUSANDS_NOTE = _("“%(cell)s” is read as %(value)s: the sign between its digits marks thousands.")
@@ -89,6 +93,15 @@ def parse_quantity(cell: str, decimal_separator: str = "") -> ParsedCell[float]:
         total = int(packs[1]) * int(packs[2])
         return ParsedCell(total, APPROXIMATION_NOTE, {"cell": cell, "value": total})
     return parse_number(cell, decimal_separator, is_whole=True)
+
+
+def parse_degrees(cell: str) -> float | None:
+    """Parse an angle with minutes or a hemisphere: `45°43'59"N`, `O 1° 33.2'`. Return None for a plain number."""
+    found = DEGREES.fullmatch(" ".join(cell.upper().replace(",", ".").split()))
+    if found is None or not (found[3] or (found[1] + found[5]).strip("-")):
+        return None
+    degrees = float(found[2]) + float(found[3] or 0) / 60 + float(found[4] or 0) / 3600
+    return -degrees if set(found[1] + found[5]) & set("SWO-") else degrees
 
 
 def _normalize_cell(cell: str) -> str:

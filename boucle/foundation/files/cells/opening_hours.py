@@ -43,9 +43,11 @@ TOKENS = re.compile(
     r"|[\s,;/&+.:|()]+|\b(?:et|and|puis|then|de|du|des|d'|le|les|la|l'|on|the|from|ouvert(?:ure|es?|s)?|open"
     r"|horaires?|opening hours|hours|non[- ]stop|sans interruption)(?:(?<=')|\b)"
 )
+OSM_DAYS = re.compile(r"24/7|\b(Mo|Tu|We|Th|Fr|Sa|Su)\b")
 ONE_AM, SEVEN_AM = 60, 7 * 60
 EXPLICIT_MORNING = re.compile(r"(?<![\d:h.])0[1-7]\s?[h:]|\d\s?a\.?m\b")
 AMBIGUOUS_NOTE = _("“%(cell)s” may mean night or afternoon hours: it is kept as a remark. Write 14h, or 02h.")
+NO_DAYS_NOTE = _("“%(cell)s” names no day of the week: it is kept as a remark. Add the days, or “every day”.")
 NO_HOURS_NOTE = _("“%(cell)s” gives no hours: it is kept as a remark.")
 UNPARSABLE_NOTE = _("“%(cell)s” cannot be read as hours: it is kept as a remark.")
 
@@ -71,7 +73,7 @@ def parse_opening_hours(cell: str) -> ParsedCell[str]:
     if _is_osm_expression(value):
         return ParsedCell(value)
     folded = text.fold(value).replace("’", "'")
-    remark = '"' + value.replace('"', "'")[:MAX_REMARK_LENGTH] + '"'
+    remark = _format_remark(value)
     try:
         rules = _parse_rules(folded)
         if not EXPLICIT_MORNING.search(folded) and any(
@@ -82,6 +84,23 @@ def parse_opening_hours(cell: str) -> ParsedCell[str]:
     except weekly_hours.HoursError:
         return ParsedCell(remark, UNPARSABLE_NOTE, {"cell": value}, is_unclear=True)
     return ParsedCell(expression) if expression else ParsedCell(remark, NO_HOURS_NOTE, {"cell": value})
+
+
+@lru_cache(maxsize=512)
+def parse_weekly_hours(cell: str) -> ParsedCell[str]:
+    """Parse like `parse_opening_hours`, but keep hours without days as a remark: `9h-12h` rarely includes Sunday."""
+    parsed, value = parse_opening_hours(cell), text.clean_line(cell)
+    try:
+        kinds = {kind for kind, _value in _tokenize(text.fold(value).replace("’", "'"))}
+    except weekly_hours.HoursError:
+        return parsed
+    if parsed.note or "time" not in kinds or kinds & {"day", *DAY_GROUPS} or OSM_DAYS.search(value):
+        return parsed
+    return ParsedCell(_format_remark(value), NO_DAYS_NOTE, {"cell": value}, is_unclear=True)
+
+
+def _format_remark(value: str) -> str:
+    return '"' + value.replace('"', "'")[:MAX_REMARK_LENGTH] + '"'
 
 
 def _may_be_afternoon(span: weekly_hours.Span) -> bool:

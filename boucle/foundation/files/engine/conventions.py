@@ -1,4 +1,4 @@
-"""Resolve the cells that cannot be read alone: ditto marks, month-first dates and Lambert coordinates."""
+"""Resolve the cells that cannot be read alone: ditto marks, month-first dates and coordinates."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
@@ -11,7 +11,8 @@ from boucle.foundation.files.engine import lambert
 from boucle.foundation.files.engine.table import Note, Row
 
 DITTO_MARKS = frozenset(
-    {"idem", "idem.", "id.", "ditto", '"', "''", "〃", "”", "»", "id", "même adresse", "meme adresse", "idem ci-dessus"}
+    'idem|idem.|id.|id|ditto|dito|"|""|" "|-"-|- " -|〃|”|“|″|»|//|même adresse|meme adresse|idem ci-dessus'
+    "|''|voir ci-dessus|ci-dessus|idem dessus|(idem)|pareil|↑".split("|")
 )
 DATE = re.compile(r"(\d{1,2})([/-])(\d{1,2})(\2(?:\d{4}|\d{2})(?:,? .{0,14})?)")
 DATE_SAMPLE_ROWS = 2000
@@ -19,11 +20,14 @@ EAST_WORDS, NORTH_WORDS = frozenset({"x", "lon", "long", "lng", "longitude"}), f
 DITTO_NOTE = _("Line %(line)s and any like it: “%(mark)s” is read as the cell above.")
 MONTH_FIRST_NOTE = _("Dates are read with the month first, as “%(cell)s” on line %(line)s shows.")
 MIXED_DATES_NOTE = _("Line %(line)s: “%(cell)s” puts day and month in another order than the rest. Check the dates.")
+SWAPPED_NOTE = _("Line %(line)s and any like it: latitude and longitude were swapped, and are put back in order.")
+POINT_WORDS = frozenset({"gps", "coordonnees", "coordinates", "point", "position"})
+DECIMAL_PAIR = re.compile(r"(-?\d[.,]\d{3,})\s*[,; ]\s*(\d\d[.,]\d{3,})")
 LAMBERT_NOTE = _("Coordinates in %(system)s are converted to latitude and longitude.")
 
 
 def resolve_cells(rows: Iterable[Row], columns: Sequence[str], notes: list[Note]) -> Iterator[Row]:
-    return _convert_lambert(_put_day_first(_repeat_above(rows, notes), notes), columns, notes)
+    return _convert_coordinates(_put_day_first(_repeat_above(rows, notes), notes), columns, notes)
 
 
 def _add_once(notes: list[Note], note: Note) -> None:
@@ -35,7 +39,7 @@ def _repeat_above(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
     above: dict[str, str] = {}
     for row in rows:
         for column, cell in row.cells.items():
-            if len(cell) < 15 and cell.lower() in DITTO_MARKS and column in above:
+            if len(cell) < 16 and cell.lower() in DITTO_MARKS and column in above:
                 row.cells[column] = above[column]
                 _add_once(notes, Note("ditto", DITTO_NOTE, {"line": row.line, "mark": cell}))
         above = dict(row.cells)
@@ -73,15 +77,39 @@ def _put_day_first(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
         yield row
 
 
-def _convert_lambert(rows: Iterable[Row], columns: Sequence[str], notes: list[Note]) -> Iterator[Row]:
-    east, north = (
-        [each for each in columns if words & set(text.tokenize(each))] for words in (EAST_WORDS, NORTH_WORDS)
+def _convert_coordinates(rows: Iterable[Row], columns: Sequence[str], notes: list[Note]) -> Iterator[Row]:
+    """Rewrite positions in decimal degrees, latitude first."""
+    east, north, points = (
+        [each for each in columns if words & set(text.tokenize(each))]
+        for words in (EAST_WORDS, NORTH_WORDS, POINT_WORDS)
     )
     for row in rows:
         for x_column, y_column in zip(east, north, strict=False):
-            x, y = (numbers.parse_number(row.cells.get(column, "")).value or 0 for column in (x_column, y_column))
-            if projection := lambert.find_projection(x, y):
-                lat, lon = lambert.to_wgs84(projection, x, y)
-                row.cells.update({x_column: f"{lon:.6f}", y_column: f"{lat:.6f}"})
-                _add_once(notes, Note("lambert", LAMBERT_NOTE, {"system": projection.name}))
+            _convert_position(row, x_column, y_column, notes)
+        for column in points:
+            found = DECIMAL_PAIR.fullmatch(row.cells.get(column, ""))
+            lat, lon = (float(each.replace(",", ".")) for each in found.groups()) if found else (0, 0)
+            if _is_swapped(lat, lon):
+                row.cells[column] = f"{lon}, {lat}"
+                _add_once(notes, Note("swapped", SWAPPED_NOTE, {"line": row.line}))
         yield row
+
+
+def _convert_position(row: Row, x_column: str, y_column: str, notes: list[Note]) -> None:
+    cells = row.cells
+    for column in (x_column, y_column):
+        if (degrees := numbers.parse_degrees(cells.get(column, ""))) is not None:
+            cells[column] = f"{degrees:.6f}"
+    x, y = (numbers.parse_number(cells.get(column, "")).value or 0 for column in (x_column, y_column))
+    if projection := lambert.find_projection(x, y):
+        lat, lon = lambert.to_wgs84(projection, x, y)
+        cells.update({x_column: f"{lon:.6f}", y_column: f"{lat:.6f}"})
+        _add_once(notes, Note("lambert", LAMBERT_NOTE, {"system": projection.name}))
+    elif x % 1 and y % 1 and _is_swapped(y, x):
+        cells[x_column], cells[y_column] = cells[y_column], cells[x_column]
+        _add_once(notes, Note("swapped", SWAPPED_NOTE, {"line": row.line}))
+
+
+def _is_swapped(lat: float, lon: float) -> bool:
+    """Return whether a point is in mainland France or Belgium once swapped. As written, it is near Somalia."""
+    return -6 < lat < 10 and 41 < lon < 52

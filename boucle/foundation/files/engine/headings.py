@@ -16,6 +16,7 @@ def apply_headings(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
     """Remove the headings that stand between rows, and give each row the heading above it.
 
     A lone cell above a fuller row is a heading if it is written like one, or if the list starts with one and has more.
+    The title of a second table is already marked as one.
     """
     rest = iter(rows)
     sample = list(islice(rest, SAMPLE_ROWS))
@@ -23,7 +24,7 @@ def apply_headings(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
     is_sectioned = len(lone) > 1 and lone[0] is sample[0] and len(lone) == sum(len(row.cells) == 1 for row in sample)
     heading = ""
     for row, below in pairwise(chain(sample, rest, [Row(0, {})])):
-        if _is_lone_cell(row, below) and (is_sectioned or _is_styled_as_heading(row, below)):
+        if row.heading or (_is_lone_cell(row, below) and (is_sectioned or _is_styled_as_heading(row, below))):
             heading = next(iter(row.cells.values())).strip(HEADING_MARKS + " \u00a0")
             notes.append(Note("heading", HEADING_NOTE, {"line": row.line, "said": heading[:80]}))
         else:

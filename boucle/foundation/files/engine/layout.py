@@ -1,12 +1,13 @@
 """Find the header and data rows among lines of cells, skipping titles, totals and footnotes."""
 
 import re
-from collections import Counter
 from collections.abc import Container, Iterable, Iterator, Sequence
-from itertools import chain, islice, zip_longest
+from dataclasses import replace
+from itertools import chain, islice
 
 from boucle.foundation.core import text
 from boucle.foundation.core.errors import gettext_noop as _
+from boucle.foundation.files.engine import headers
 from boucle.foundation.files.engine.table import Line, Note, Row, UnreadableFileError
 
 HEADER_SEARCH_LINES = 60
@@ -15,22 +16,20 @@ PREAMBLE_NOTE = _("Read from line %(line)s on: what stands above is no part of t
 FOOTER_NOTE = _("Line %(line)s stands under the list and is no row: “%(said)s”.")
 HIDDEN_COLUMN_NOTE = _("The column “%(hidden_column)s” is hidden in the workbook.")
 NO_HEADER_NOTE = _("The first line holds no names of columns: say what each column is.")
-TOTAL = re.compile(r"(sous[- ]?)?tota(l|ux)( general| generaux)?|grand total|somme|sum")
-REMARK = re.compile(r"\*|source|nb\b|note|remarque|mise a jour|mis a jour|fait |export|edit")
-SINGLE_CELL_TOTAL = re.compile(r"tota(l|ux)( general)? ?:? ?\d[\d ]*( \w+){0,2}")  # “Total : 42 associations”
-AMOUNT = re.compile(r"[\d\s.,:€%+-]+")
-DATA_VALUE = re.compile(r"[+-]?[\d\s.,/()-]*\d[\d\s.,/()-]*|\S+@\S+\.\S+|https?://\S+")  # cannot be a column name
-MIN_VALUE_DIGITS = 5  # a column may be named “2025”
+TOTAL = re.compile(r"tota(l|ux)( general| generaux| (de|des|du) .*)?|sous[- ]?tota(l|ux)\b.*|grand total|somme|sum")
+FOOTNOTE = re.compile(r"\*|\(\d\) |n\.?b\b|(derniere )?mise? a jour|maj\b|legende|en (rouge|jaune|gris|gras|italique)")
+REMARK = re.compile(
+    rf"{FOOTNOTE.pattern}|source|note|remarque|fait |export|edit|attention|merci d|pour tou|(liste|document) \w+e+ "
+)
+SINGLE_CELL_TOTAL = re.compile(  # “Total : 42 associations”
+    r"((sous[- ]?)?tota(l|ux)( general)? ?[:=]?|(nombre|nb|(sous[- ]?)?total)\b[^:=]*[:=]|soit) ?\d[\d ]*( \w+){0,2}"
+)
+AMOUNT = re.compile(r"[\d\s.,:€%+-]+( [^\W\d]+)?")
 # Spreadsheet formula errors and database nulls.
 NULL_VALUES = frozenset(
     "#N/A #REF! #VALUE! #VALEUR! #NAME? #NOM? #DIV/0! #NUM! #NOMBRE! #NULL! #NUL! NULL null NaN nan".split()
 )
 UNIT_CELL = re.compile(r"[-–—.]+|\([^)]*\)|\[[^\]]*\]|%|€")
-
-
-def normalize_header(name: str) -> str:
-    """Normalize for comparison: `Code_Postal (obligatoire) *` becomes `code postal`."""
-    return " ".join(text.tokenize(re.sub(r"\([^)]*\)", " ", name))) or " ".join(text.tokenize(name))
 
 
 def extract_table(
@@ -46,28 +45,25 @@ def extract_table(
         raise UnreadableFileError("empty")
     header_index = _find_header(sample, known)
     header = sample[header_index].cells
-    if header_index:
-        notes.append(Note("above", PREAMBLE_NOTE, {"line": sample[header_index].number}))
-    if _is_data_row(header, known):
-        notes.append(Note("unnamed", NO_HEADER_NOTE))
-        names, header, first_row = _name_columns([""] * len(header)), [], header_index
-    elif header_index + 1 < len(sample) and _is_subheader(header, sample[header_index + 1].cells):
-        names, first_row = _name_columns(_join_headers(header, sample[header_index + 1].cells)), header_index + 2
+    if headers.is_data_row(header, known):
+        names, header, top, first_row = headers.name_columns([""] * len(header)), [], header_index, header_index
     else:
-        names, first_row = (
-            _name_columns(header, sample[header_index - 1].cells if header_index else []),
-            header_index + 1,
-        )
+        names, top, first_row = headers.read_header(sample, header_index, known)
+    if top:
+        notes.append(Note("above", PREAMBLE_NOTE, {"line": sample[top].number}))
+    if not header:
+        notes.append(Note("unnamed", NO_HEADER_NOTE))
     filled = {index for line in sample[first_row:] for index, cell in enumerate(line.cells) if cell}
     columns = [name for index, name in enumerate(names) if index in filled or not name.startswith("#")]
     unseen = [name for index, name in enumerate(names) if index in hidden and name in columns]
     notes += [Note("hidden", HIDDEN_COLUMN_NOTE, {"hidden_column": name}) for name in unseen]
-    return columns, _iter_rows(chain(sample[first_row:], rest), names, header, notes)
+    rows = _build_rows(chain(sample[first_row:], rest), names, sample[top:first_row], known)
+    return columns, _skip_remarks(rows, len(names), notes)
 
 
 def _find_header(sample: Sequence[Line], known: Container[str]) -> int:
     """Return the index of the header: the first line with many known names, or else the first nearly full line."""
-    content = [sum(normalize_header(cell) in known for cell in line.cells if cell) for line in sample]
+    content = [sum(headers.normalize_header(cell) in known for cell in line.cells if cell) for line in sample]
     counts = [sum(map(bool, line.cells)) for line in sample]
     widest = sorted(counts)[-2 if len(counts) > 3 else -1]
     if widest < 2 and not max(content):
@@ -76,82 +72,75 @@ def _find_header(sample: Sequence[Line], known: Container[str]) -> int:
         return next(index for index, count in enumerate(content) if count > max(content) / 2)
     first = next(index for index, count in enumerate(counts) if count >= max(2, 0.6 * widest))
     fuller = (index for index, count in enumerate(counts) if index > first and count > counts[first])
-    better = next((index for index in fuller if not _is_data_row(sample[index].cells, known)), first)
-    return better if _is_data_row(sample[first].cells, known) else first
+    better = next((index for index in fuller if not headers.is_data_row(sample[index].cells, known)), first)
+    return better if headers.is_data_row(sample[first].cells, known) else first
 
 
-def _is_data_row(cells: Sequence[str], known: Container[str]) -> bool:
-    values = [cell for cell in cells if DATA_VALUE.fullmatch(cell)]
-    has_values = any(not cell[-1].isdecimal() or sum(map(str.isdecimal, cell)) >= MIN_VALUE_DIGITS for cell in values)
-    return has_values and not any(normalize_header(cell) in known for cell in cells if cell)
-
-
-def _is_subheader(header: Sequence[str], below: Sequence[str]) -> bool:
-    """Return whether `below` is a second header line, which names the columns under the first line's merged cells.
-
-    For example, `Nom;Adresse;;Téléphone` is followed by `;rue;commune;`.
-    """
-    width = max((index + 1 for cells in (header, below) for index, cell in enumerate(cells) if cell), default=0)
-    upper, lower = [[*cells, *[""] * width][:width] for cells in (header, below)]
-    grouped = [not cell or (index + 1 < width and not upper[index + 1]) for index, cell in enumerate(upper)]
-    return 0 < sum(grouped) < width and all(bool(cell) == group for cell, group in zip(lower, grouped, strict=True))
-
-
-def _join_headers(header: Sequence[str], below: Sequence[str]) -> list[str]:
-    return [lower or upper for upper, lower in zip_longest(header, below, fillvalue="")]
-
-
-def _name_columns(cells: Sequence[str], groups: Sequence[str] = ()) -> list[str]:
-    """Return unique, non-empty column names. A repeated name is prefixed with the group heading above it."""
-    group, names = "", []
-    duplicates = {name for name, count in Counter(cells).items() if name and count > 1}
-    for index, cell in enumerate(cells, start=1):
-        group = (groups[index - 1] if index <= len(groups) else "") or group
-        name = " ".join((f"{group} {cell}" if cell in duplicates else cell).split()) or f"#{index}"
-        names.append(name if name not in names else f"{name} ({index})")
-    return names
-
-
-def _iter_rows(lines: Iterable[Line], names: Sequence[str], header: Sequence[str], notes: list[Note]) -> Iterator[Row]:
-    """Yield the rows, skipping repeated headers, totals and trailing remarks."""
-    pending: list[Row] = []  # single-cell lines: remarks if no row follows
-    last, by_header = 0, [cell.lower() for cell in header]
-    name_of = dict(zip(by_header, names, strict=False))
+def _build_rows(
+    lines: Iterable[Line], columns: Sequence[str], header: Sequence[Line], known: Container[str]
+) -> Iterator[Row]:
+    """Yield a row for each line that is not a header. A header further down renames the cells under it."""
+    repeats = [sorted(map(str.lower, line.cells)) for line in header]
+    name_of = dict(zip(map(str.lower, header[0].cells), columns, strict=False)) if len(header) == 1 else {}
+    names, problem = columns, ""
+    previous, is_after_gap = Row(header[-1].number if header else 0, {}), False
     for line in lines:
-        if len(line.cells) == len(header) and sorted(map(str.lower, line.cells)) == sorted(by_header):
-            if len(set(by_header)) == len(header):  # a pasted second list may have its columns in another order
-                names = [name_of[cell.lower()] for cell in line.cells]
-            continue
-        row = _build_row(line, names)
+        is_title = is_after_gap and len(previous.cells) == 1
+        is_after_gap = line.number > previous.line + 1
+        is_repeat = sorted(map(str.lower, line.cells)) in repeats
+        if is_repeat or (header and (is_after_gap or len(previous.cells) == 1) and headers.is_header(line, known)):
+            if not is_repeat:
+                names, is_same_list = headers.match_columns(line.cells, columns, known)
+                problem = "" if is_same_list else "table"
+            else:  # a pasted second list may have its columns in another order
+                is_unique = len(name_of) == len(line.cells)
+                names, problem = [name_of[cell.lower()] for cell in line.cells] if is_unique else columns, ""
+            title = next(iter(previous.cells.values())) if is_title else ""
+            previous, row = replace(previous, heading=title), Row(line.number, {})
+        else:
+            row = _build_row(line, names, problem)
+        if previous.cells or previous.problem:
+            yield previous
+        previous = row
+    if previous.cells or previous.problem:
+        yield previous
+
+
+def _skip_remarks(rows: Iterable[Row], width: int, notes: list[Note]) -> Iterator[Row]:
+    """Yield the rows, skipping totals and trailing remarks."""
+    pending: list[Row] = []  # single-cell lines: remarks if no row follows
+    last = 0
+    for row in rows:
         if not row.problem and _is_non_data_row(row):
             first = next(iter(row.cells.values()), "#")
             notes += [] if first[0] == "#" or UNIT_CELL.fullmatch(first) else [_build_footer_note(row)]
             continue
-        if len(row.cells) == 1 and len(names) > 2 and not row.problem and len(pending) < MAX_FOOTER_LINES:
+        if len(row.cells) == 1 and not row.problem and len(pending) < MAX_FOOTER_LINES:
             pending.append(row)
             continue
         yield from pending
-        pending, last = [], line.number
+        pending, last = [], row.line
         yield row
-    is_apart = bool(pending) and last > 0 and pending[0].line > last + 1
+    is_apart = width > 2 and bool(pending) and last > 0 and pending[0].line > last + 1
     for row in pending:
-        if is_apart or REMARK.match(text.fold(next(iter(row.cells.values())))):
+        content = text.fold(next(iter(row.cells.values())))
+        if is_apart or (REMARK if width > 2 else FOOTNOTE).match(content):
             notes.append(_build_footer_note(row))
         else:
             yield row
 
 
-def _build_row(line: Line, names: Sequence[str]) -> Row:
+def _build_row(line: Line, names: Sequence[str], problem: str) -> Row:
     cells = {name: cell for name, cell in zip(names, line.cells, strict=False) if cell and cell not in NULL_VALUES}
     is_wide = len(line.cells) > len(names) and any(line.cells[len(names) :])
-    return Row(line.number, cells, line.problem or ("cells" if is_wide else ""))
+    return Row(line.number, cells, line.problem or ("cells" if is_wide else problem if cells else ""))
 
 
 def _is_non_data_row(row: Row) -> bool:
     values = list(row.cells.values())
     if all(value[0] == "#" for value in values) or all(map(UNIT_CELL.fullmatch, values)):
         return True
-    if values[0][0] not in "tTsSgG":
+    if values[0][0] not in "tTsSgGnN":
         return False
     content = text.fold(values[0]).strip(" :")
     if len(values) == 1 and SINGLE_CELL_TOTAL.fullmatch(content):

@@ -1,5 +1,6 @@
-"""Report the hidden rows, struck-through rows and cell comments of a worksheet."""
+"""Report the hidden rows, struck-through rows, coloured rows and cell comments of a worksheet."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby
@@ -9,6 +10,7 @@ from boucle.foundation.files.engine.table import Note, Row
 
 MAX_ROW_NOTES = 15  # of each kind; the other rows share one note
 MAX_RANGES = 200
+MAX_COLOURED_SHARE = 0.4
 ROW_NOTES = {
     "hidden": _("Line %(line)s (“%(row)s”) is hidden in the workbook. Check that it belongs in the list."),
     "struck": _("Line %(line)s (“%(row)s”) has text that is struck through. Check that it belongs in the list."),
@@ -19,6 +21,7 @@ OTHER_ROWS_NOTES = {
     "struck": _("Other lines with text that is struck through (%(count)s): %(lines)s."),
     "comment": _("Other lines with a comment, which is not imported (%(count)s): %(lines)s."),
 }
+COLOUR_NOTE = _("Lines coloured unlike the rest, imported like the rest: %(lines)s. Check what the colour means.")
 UNCHECKED_NOTE = _("Hidden rows, struck-through rows and comments could not be looked for: check the workbook.")
 
 
@@ -33,12 +36,14 @@ def report_marks(
         notes.insert(0, Note("unchecked", UNCHECKED_NOTE))
         marks = {}
     labels = {}
+    lines_by_colour: dict[str, list[int]] = defaultdict(list)
     for row in rows:
-        if row.line not in marks:
+        lines_by_colour[marks.get(row.line, {}).get("colour", "")].append(row.line)
+        if not ROW_NOTES.keys() & marks.get(row.line, ()):
             yield row
             continue
         labels[row.line] = next((cell[:60] for cell in row.cells.values() if any(map(str.isalpha, cell))), "…")
-        yield replace(row, is_withdrawn=bool(marks[row.line].keys() - {"comment"}))
+        yield replace(row, is_withdrawn=bool(marks[row.line].keys() - {"comment", "colour"}))
     found = []
     for kind, message in ROW_NOTES.items():
         # A comment on a title or a header may concern the whole list.
@@ -47,7 +52,15 @@ def report_marks(
             found.append(Note(kind, message, {"line": line, "row": labels.get(line, "…"), "said": marks[line][kind]}))
         if others := lines[MAX_ROW_NOTES:]:
             found.append(Note(kind, OTHER_ROWS_NOTES[kind], {"count": len(others), "lines": _format_ranges(others)}))
-    notes[:0] = found
+    notes[:0] = found + _report_colours(lines_by_colour)
+
+
+def _report_colours(lines_by_colour: Mapping[str, Sequence[int]]) -> list[Note]:
+    """Report the colours that few rows have. Those of a whole column, or of every other row, mean nothing."""
+    total = sum(map(len, lines_by_colour.values()))
+    rare = (lines for colour, lines in lines_by_colour.items() if colour and len(lines) <= MAX_COLOURED_SHARE * total)
+    coloured = sorted(line for lines in rare for line in lines)
+    return [Note("colour", COLOUR_NOTE, {"lines": _format_ranges(coloured)})] if coloured else []
 
 
 def _format_ranges(lines: Sequence[int]) -> str:

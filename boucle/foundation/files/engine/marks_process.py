@@ -1,8 +1,7 @@
 """A script that reads an xlsx or ods file on standard input, and prints what a worksheet says besides its values.
 
-Each JSON line is `[line, "hidden" | "struck" | "comment", text]`; a hidden column has its negated number instead.
-Like `workbook_process`, it runs in its own
-process under a memory limit, and imports nothing from Boucle.
+Each JSON line is `[line, "hidden" | "struck" | "comment" | "colour", text]`; a hidden column has its negated number
+instead. Like `workbook_process`, it runs in its own process under a memory limit, and imports nothing from Boucle.
 """
 
 import contextlib
@@ -69,6 +68,27 @@ def _find_struck_styles(archive: ZipFile) -> set[str]:
     return set()
 
 
+def _find_coloured_styles(archive: ZipFile) -> dict[str, str]:
+    """Map each xlsx style that has a fill or coloured text to a name for its colours."""
+    colours: dict[str, list[str]] = {"fonts": [], "fills": []}
+    for group in _iter_elements(archive, "xl/styles.xml", "fonts", "fills", "cellXfs"):
+        name = group.tag.rpartition("}")[2]
+        if name == "cellXfs":
+            fonts, fills = ({str(index): colour for index, colour in enumerate(each)} for each in colours.values())
+            found = (fonts.get(style.get("fontId", ""), "") + fills.get(style.get("fillId", ""), "") for style in group)
+            return {str(index): colour for index, colour in enumerate(found) if colour}
+        colours[name] = [_get_colour(each) for each in group]
+    return {}
+
+
+def _get_colour(style: Element) -> str:
+    """Return a font's or a fill's colour, or "" for black, white and links."""
+    colour = style.find("{*}color") if style.find("{*}u") is None else None
+    colour = style.find("{*}patternFill[@patternType='solid']/{*}fgColor") if colour is None else colour
+    name = "" if colour is None else colour.get("rgb", "")[-6:] or colour.get("theme", "") + colour.get("tint", "")
+    return "" if name in ("000000", "FFFFFF", "0", "1") else name
+
+
 def _mark_columns(first: int, last: int) -> list[Mark]:
     return [(-number, "hidden", "") for number in range(first, min(last, MAX_COLUMNS) + 1)]
 
@@ -77,7 +97,7 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
     sheets = _iter_elements(archive, "xl/workbook.xml", "sheet")
     ids = {each.get("name"): _get_attribute(each, "id") for each in sheets}
     path = {key: target for key, _type, target in _list_relations(archive, "xl/workbook.xml")}[ids[sheet]]
-    styles = _find_struck_styles(archive)
+    styles, colours = _find_struck_styles(archive), _find_coloured_styles(archive)
     strings = _iter_elements(archive, "xl/sharedStrings.xml", "si")
     texts = {str(index) for index, each in enumerate(strings) if _has_strike(each)}
     line = 0
@@ -95,6 +115,8 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
             for cell in filled
         ):
             yield line, "struck", ""
+        if used := colours and {colours[style] for cell in filled if (style := cell.get("s", "0")) in colours}:
+            yield line, "colour", " ".join(sorted(used))
     for _key, type_, target in _list_relations(archive, path):
         for comment in _iter_elements(archive, target, "comment") if type_ == "comments" else ():
             said = "".join(each.text or "" for each in comment.iterfind(".//{*}t"))

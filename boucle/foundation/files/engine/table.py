@@ -10,6 +10,7 @@ from boucle.foundation.core.errors import gettext_noop as _
 ERROR_MESSAGES = {
     "empty": _("The file is empty: it needs a first line with the names of the columns, then a line for each thing."),
     "columns": _("Only one column can be seen in this file. In your spreadsheet, choose “Save as”, then CSV or xlsx."),
+    "side_by_side": _("This sheet has two tables side by side. Put one under the other, or each in its own file."),
     "binary": _("This file holds no list: import a spreadsheet (xlsx, xls, ods), CSV, GeoJSON or KML."),
     "document": _("This is a text document. Copy its table into a spreadsheet, and import that."),
     "password": _("This workbook opens with a password only: save it again without one, and import that."),
@@ -22,6 +23,7 @@ ERROR_MESSAGES = {
     ),
     "sheet": _("The workbook has no sheet “%(sheet)s”. Its sheets: %(sheets)s."),
 }
+OTHER_TABLE_ERROR = _("This row belongs to a second table, with other columns. Import that table from its own file.")
 
 
 class UnreadableFileError(errors.TranslatableError):
@@ -55,7 +57,8 @@ class Line:
 class Row:
     """A row's non-empty cells by column name. `line` is its line number, or its position in map data.
 
-    `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "empty" or "".
+    `problem` is "quote" (unclosed quote), "cells" (too many cells), "json" (truncated line), "table" (under a
+    second header, with other columns), "empty" or "".
     `heading` is the last heading that stands between the rows above it.
     `is_withdrawn` is true if the row is hidden or struck through in its workbook.
     """

@@ -51,7 +51,7 @@ def read_worksheet(file: BinaryIO, wanted: str = "") -> Worksheet:
 
 
 def read_marks(file: BinaryIO, sheet: str) -> dict[int, dict[str, str]] | None:
-    """Return the "hidden", "struck" and "comment" marks of an xlsx or ods worksheet by line; None if that fails.
+    """Return the "hidden", "struck", "comment" and "colour" marks of a worksheet by line; None if that fails.
 
     A hidden column has its number, negated, as its line.
     """

@@ -61,6 +61,7 @@ def read_rows(file: BinaryIO, limit: int, known: Sequence[str] = ()) -> tuple[li
         raise ValidationError(_("This list has more than %(most)s rows: cut it in two.") % {"most": limit})
     if not rows:
         raise ValidationError(_("The file has no row under its header."))
+    raise_errors([format_error(row.line, _(files.OTHER_TABLE_ERROR)) for row in rows if row.problem == "table"])
     raise_errors(
         [format_error(row.line, _("A quotation mark or a separator is misplaced.")) for row in rows if row.problem]
     )

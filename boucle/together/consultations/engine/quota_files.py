@@ -5,7 +5,7 @@ from typing import BinaryIO
 
 from boucle.foundation import files
 from boucle.foundation.core.text import clean_line
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import normalize_header
 from boucle.together.consultations.engine import errors
 from boucle.together.consultations.engine.errors import gettext_noop as _
 
@@ -33,7 +33,7 @@ def read_rows(file: BinaryIO, required: Sequence[str], name: str) -> Rows:
         if column not in columns.values():
             raise errors.TranslatableError(MISSING_COLUMN, name=name, column=column)
     for row in table.rows:
-        if row.problem in ("quote", "cells"):
+        if row.problem in ("quote", "cells", "table"):
             raise errors.TranslatableError(MALFORMED_ROW, name=name, line=row.line)
         yield row.line, {canonical: clean_line(row.cells.get(column, "")) for column, canonical in columns.items()}
 

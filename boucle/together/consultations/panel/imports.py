@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.files.cells import statuses
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
@@ -22,6 +23,11 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 MAX_ROWS, MAX_NAME_LENGTH, MAX_GROUP_LENGTH = 2000, 80, 80
 CONSENT_COLUMN = re.compile(r"\b(particip|accord|accept|consent|reponse|statut|status|inviter)")
 REFUSAL = re.compile(r"(non?|a refuse|refus\w*|declin\w*)\b(?! (recu|repondu|renseigne))")
+WITHDRAWAL = re.compile(
+    r"\bne (veut|souhaite|peut) (plus|pas) (participer|etre)|\bne (plus|pas) (inviter|contacter|solliciter)"
+    r"|\b(desiste|demissionn)|^(a )?refuse?$"
+)
+NAMED_EMAIL = re.compile(r"[^<>@]*<([^<>]+)>")  # as copied from a mail program
 COLUMN_ALIASES = {
     "first_name": ("prenom", "first name"),
     "name": ("name", "nom", "nom de famille", "last name", "nom et prenom", "prenom nom", "prenom et nom", "personne"),
@@ -78,7 +84,7 @@ def _find_person_columns(columns: list[str]) -> dict[str, str]:
 def match_columns(columns: list[str]) -> dict[str, str]:
     matches = {}
     for name, aliases in COLUMN_ALIASES.items():
-        matching = [column for column in columns if " ".join(text.tokenize(column)) in aliases]
+        matching = [column for column in columns if " ".join(text.tokenize(column)).removeprefix("contact ") in aliases]
         if matching:
             matches[name] = matching[0]
     return matches
@@ -87,7 +93,8 @@ def match_columns(columns: list[str]) -> dict[str, str]:
 def _parse_person(row: files.Row, columns: dict[str, str]) -> ListedPerson:
     cells = {name: text.clean_line(row.cells.get(column, "")) for name, column in columns.items()}
     name = " ".join(cells[part] for part in ("first_name", "name") if cells.get(part))
-    person = ListedPerson(row.line, name, cells.get("email", ""), cells.get("group", ""))
+    named = NAMED_EMAIL.fullmatch(cells.get("email", ""))
+    person = ListedPerson(row.line, name, named[1] if named else cells.get("email", ""), cells.get("group", ""))
     problem = next(_list_row_errors(row, person), "")
     return replace(person, problem=problem)
 
@@ -97,10 +104,13 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
         yield _("A quotation mark is opened and never closed.")
     if row.problem == "cells":
         yield _("This row has more cells than the first line has columns.")
+    if row.problem == "table":
+        yield _(files.OTHER_TABLE_ERROR)
     if row.is_withdrawn:  # there is no preview, and an invitation cannot be taken back
         yield _("This row is hidden or struck through in the workbook.")
     for column, cell in row.cells.items():
-        if CONSENT_COLUMN.search(files.normalize_header(column)) and REFUSAL.match(text.fold(cell)):
+        is_refusal = CONSENT_COLUMN.search(files.normalize_header(column)) and REFUSAL.match(text.fold(cell))
+        if is_refusal or WITHDRAWAL.search(text.fold(cell)) or statuses.mentions_death(cell):
             yield _("The column “%(column)s” says no.") % {"column": column[:60]}
     if not (person.name or person.email):
         yield _("Neither a name nor an email address.")

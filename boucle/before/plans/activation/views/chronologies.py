@@ -23,7 +23,7 @@ from boucle.foundation.core import text
 from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.files import forms as files_forms
 from boucle.foundation.files.cells import dates
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 

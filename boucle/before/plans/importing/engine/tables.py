@@ -7,7 +7,7 @@ import re
 from boucle.before.plans.entries import engine as entries_engine
 from boucle.before.plans.importing.engine.blocks import Table
 from boucle.foundation.core.text import tokenize
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import normalize_header
 
 KEY_FIELDS = {"directory": "function", "means": "name", "refuges": "name", "stakes": "name"}
 # Words that announce a list, in a heading or in a table's header.

@@ -13,7 +13,7 @@ from boucle.during.exchange.enums import ANY_TIME_SLOT
 from boucle.foundation import files
 from boucle.foundation.core import errors, text
 from boucle.foundation.files.cells import numbers
-from boucle.foundation.files.engine.layout import normalize_header
+from boucle.foundation.files.engine.headers import normalize_header
 
 HELP = "Match needs with offers at the least total cost, from two anonymous CSV files, and explain each pair."
 NEED_DEFAULTS = {"moments": ANY_TIME_SLOT, "trust": 0, "waited": 0}

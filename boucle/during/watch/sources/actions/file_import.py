@@ -126,6 +126,7 @@ def _format_row_error(problem: str) -> str:
     return {
         "quote": _("A quotation mark opens on this row and never closes."),
         "cells": _("This row has more cells than there are columns."),
+        "table": _(files.OTHER_TABLE_ERROR),
         "json": _("This line is cut short."),
     }.get(problem, _("There is no message on this row."))
 

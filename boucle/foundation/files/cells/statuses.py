@@ -1,0 +1,25 @@
+"""Recognise the words that say a row no longer holds: `fermé`, `annulé`, `en panne`, `décédée`."""
+
+import re
+
+# “Fermé” needs its accent, since “ferme” is a farm. “Fermé le lundi” and “annulé si pluie” still hold.
+CLOSURE = re.compile(
+    r"(?:^|[(\[:,;.]|\s[-–—])\s*((?:d[ée]finitivement |actuellement )?"
+    r"(?:fermée?s?|annul[ée]e?s?|report[ée]e?s?|supprim[ée]e?s?|suspendue?s?|dissoute?|démolie?|vendue?s?"
+    r"|d[ée]missionnaire|en travaux|en panne|en r[ée]paration|hors service|hors d.usage|h\.?s|r[ée]form[ée]e?s?"
+    r"|indisponible|inutilisable|cessation d.activit[ée]|fermeture d[ée]finitive|n.existe plus))"
+    r"\s*(?:$|[)\]!,.:(]|[-–—]\s|(?:pour|depuis|jusqu|d[ée]finitivement|temporairement|cause|faute|suite|en 20))",
+    re.IGNORECASE,
+)
+CAPITALS = re.compile(r"\b(FERMÉE?|ANNUL[ÉE]E?|REPORTÉE?)\b(?! (?:LES?|EN|DU|SI|le|les|en|du|si)\b)")
+DEATH = re.compile(r"\b(?:d[ée]c[ée]d[ée]e?|dcd)\b|†|✝", re.IGNORECASE)
+
+
+def find_closure(cell: str) -> str:
+    """Return the words that say a place is closed, an event cancelled or a thing unusable, or ""."""
+    found = CLOSURE.search(cell) or CAPITALS.search(cell)
+    return found[1] if found else ""
+
+
+def mentions_death(cell: str) -> bool:
+    return DEATH.search(cell) is not None
