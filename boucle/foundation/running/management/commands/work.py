@@ -11,7 +11,7 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.db import DatabaseError
 
-from boucle.foundation.core import background, write_pauses
+from boucle.foundation.core import background, write_lock
 from boucle.foundation.running.actions import preload, scheduler, servers, worker
 
 
@@ -23,7 +23,7 @@ class Command(BaseCommand):
         parser.add_argument("--parent", type=int, help="exit when the process with this id ends")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        write_pauses.enable_write_pauses()
+        write_lock.enable_write_pauses()
         preload.load_urlconf()
         if options["once"]:
             while scheduler.run_cycle() or background.join_all():

@@ -1,18 +1,40 @@
-"""Pause the worker's SQLite writes, so that other writers get their turn.
+"""Share SQLite's write lock fairly.
 
-SQLite allows one writer at a time and has no queue. A blocked connection retries within 0.1 s, so a worker that never
-paused would always take the lock first.
+SQLite allows one writer at a time and has no queue. A blocked connection retries less and less often, down to every
+0.1 s, so newcomers overtake it, and a worker that never paused would always take the lock first.
 """
 
 import time
 from collections.abc import Callable
 from typing import Any
 
+from django.db import OperationalError
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.backends.signals import connection_created
 
 MAX_BURST_SECONDS = 0.2
 PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
+ATTEMPT_MILLISECONDS = 3
+DEFAULT_TIMEOUT_SECONDS = 5  # that of the sqlite3 module
+
+
+def begin_promptly(execute: Callable[..., Any], sql: str, params: Any, many: bool, context: dict[str, Any]) -> Any:
+    """A database execute wrapper that tries for the write lock at a steady pace, until the connection's timeout."""
+    if sql != "BEGIN IMMEDIATE":
+        return execute(sql, params, many, context)
+    connection = context["connection"]
+    timeout = connection.settings_dict["OPTIONS"].get("timeout", DEFAULT_TIMEOUT_SECONDS)
+    deadline = time.monotonic() + timeout
+    connection.connection.execute(f"PRAGMA busy_timeout={ATTEMPT_MILLISECONDS}")
+    try:
+        while True:
+            try:
+                return execute(sql, params, many, context)
+            except OperationalError as error:
+                if "database is locked" not in str(error) or time.monotonic() > deadline:
+                    raise
+    finally:
+        connection.connection.execute(f"PRAGMA busy_timeout={int(timeout * 1000)}")
 
 
 class WritePauses:
@@ -46,4 +68,4 @@ def _install_wrapper(connection: BaseDatabaseWrapper, **_rest: Any) -> None:
     if connection.vendor == "sqlite" and not any(
         isinstance(execute_wrapper, WritePauses) for execute_wrapper in connection.execute_wrappers
     ):
-        connection.execute_wrappers.append(WritePauses())
+        connection.execute_wrappers.insert(0, WritePauses())  # outside `begin_promptly`: waiting is no burst

@@ -1,11 +1,15 @@
-"""A worker with much to write lets visitors write too."""
+"""Writers take turns at SQLite's write lock."""
 
 import sqlite3
 import threading
 import time
 from pathlib import Path
 
-from boucle.foundation.core.write_pauses import WritePauses
+import pytest
+from django.db import OperationalError
+from django.db.utils import ConnectionHandler
+
+from boucle.foundation.core.write_lock import WritePauses
 
 TRANSACTIONS = 200
 EACH = 0.015  # seconds
@@ -35,3 +39,20 @@ def test_a_visitor_writes_between_two_transactions_of_a_worker(tmp_path: Path) -
     assert worker.is_alive() and longest < 1.5
     worker.join()
     visitor.close()
+
+
+def test_a_transaction_waits_for_the_lock_until_its_timeout(tmp_path, django_db_blocker):
+    holder = sqlite3.connect(tmp_path / "db", isolation_level=None, check_same_thread=False)
+    options = {"ENGINE": "django.db.backends.sqlite3", "NAME": tmp_path / "db", "OPTIONS": {"timeout": 0.1}}
+    waiter = ConnectionHandler({"default": options})["default"]
+    holder.execute("BEGIN IMMEDIATE")
+    with django_db_blocker.unblock(), waiter.cursor() as cursor:
+        with pytest.raises(OperationalError, match="locked"):
+            cursor.execute("BEGIN IMMEDIATE")
+        waiter.settings_dict["OPTIONS"]["timeout"] = 20
+        closing = threading.Timer(0.2, holder.close)
+        closing.start()
+        cursor.execute("BEGIN IMMEDIATE")
+        assert cursor.execute("PRAGMA busy_timeout").fetchone() == (20_000,)
+    closing.join()
+    waiter.close()
