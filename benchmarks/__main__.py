@@ -6,8 +6,8 @@ python -m benchmarks [number of fiches]
 import subprocess
 import sys
 
-BENCHMARKS = ("start", "propose", "lists", "datasette", "export", "coordinators", "room", "after_alert")
-STANDALONE = ("start", "propose", "after_alert")  # these use their own database
+BENCHMARKS = ("start", "propose", "lists", "datasette", "export", "coordinators", "room", "after_alert", "failover")
+STANDALONE = ("start", "propose", "after_alert", "failover")  # these use their own database
 
 
 def main() -> None:
@@ -20,7 +20,7 @@ def main() -> None:
         if subprocess.run(command, check=False).returncode:
             missed.append(name)
     if missed:
-        raise SystemExit(f"Under their goals: {', '.join(missed)}.")
+        raise SystemExit(f"Missed or not measured: {', '.join(missed)}.")
 
 
 if __name__ == "__main__":

@@ -22,13 +22,15 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
-from benchmarks import ground, sms
+from benchmarks import ground, profiles, sms
 from benchmarks.cluster import list_descendants
 
-READERS, ARRIVAL_SECONDS, READ_PAUSE_SECONDS = 5000, 30, 60
+READERS, ARRIVAL_SECONDS = 5000, 30
+READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for 30 s
 STAFF, STAFF_PAUSE_SECONDS = 20, 5
 SUBSCRIBERS = 100_000
 TIMEOUT_SECONDS = 60
+PROFILED = 6  # requests of each type
 MAX_STAFF_P99_SECONDS, MAX_MEMORY_MIB = 1, 1024
 CSRF_TOKEN = "b" * 32
 HIDDEN_FIELD = re.compile(r'<input type="hidden" name="(\w+)" value="([^"]*)"')
@@ -44,6 +46,7 @@ class Night:
     rng: random.Random = field(default_factory=lambda: random.Random(ground.SEED))
     seconds: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     errors: Counter[str] = field(default_factory=Counter)
+    samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
     acknowledged: set[str] = field(default_factory=set)  # form keys
 
     async def connect(self) -> Stream:
@@ -58,8 +61,11 @@ class Night:
         if form:
             headers |= {"Content-Type": "application/x-www-form-urlencoded", "Content-Length": str(len(body))}
         head = [f"{'POST' if form else 'GET'} {url} HTTP/1.1", *(f"{name}: {value}" for name, value in headers.items())]
+        raw = "\r\n".join([*head, "", ""]).encode() + body
+        if who != "reader" and len(samples := self.samples[f"{'POST' if form else 'GET'} {url}"]) < PROFILED:
+            samples.append(raw)
         try:
-            stream[1].write("\r\n".join([*head, "", ""]).encode() + body)
+            stream[1].write(raw)
             status, page = await asyncio.wait_for(_read_response(stream[0]), TIMEOUT_SECONDS)
         except (OSError, EOFError):
             status, page = 0, ""
@@ -76,7 +82,7 @@ class Night:
             url = f"/t/{self.slug}/" + self.rng.choice(["", "", "alerts/", "checked/"])
             if await self.request("reader", stream, url) is None:
                 stream = await self.connect()
-            await asyncio.sleep(min(left, self.rng.uniform(0.5, 1.5) * READ_PAUSE_SECONDS))
+            await asyncio.sleep(min(left, self.rng.uniform(*READ_PAUSE_SECONDS)))
         stream[1].close()
 
     async def send_form(self, number: int) -> None:
@@ -154,6 +160,13 @@ def _open_session(user: Any) -> str:
     return str(client.session.session_key)
 
 
+def _renew_keys(request: bytes) -> bytes:
+    """Give a form new keys, or the server would answer it as a repeat."""
+    return re.sub(
+        rb"(?<=[&_\n])(key|uid)=[0-9a-f]{8}", lambda found: found[1] + b"=" + os.urandom(4).hex().encode(), request
+    )
+
+
 def _report(night: Night, memory: float, sent: int) -> None:
     from boucle.foundation.lifecycle.models import Contribution
 
@@ -172,6 +185,9 @@ def _report(night: Night, memory: float, sent: int) -> None:
     for label, is_met in results.items():
         print(f"{label}: {'met' if is_met else 'MISSED'}")
     if not all(results.values()):
+        for label, requests in sorted(night.samples.items()):
+            if len(requests) == PROFILED:
+                profiles.profile_requests(label, map(_renew_keys, requests))
         raise SystemExit("A target is missed.")
 
 
@@ -179,6 +195,7 @@ def main() -> None:
     seconds, rate = map(int, [*sys.argv[1:], *["600", "30"][len(sys.argv) - 1 :]])
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     shutil.rmtree(ground.DATA_DIR / "after_alert", ignore_errors=True)
+    os.environ["BOUCLE_BEHIND_PROXY"] = "1"
     ground.setup_database("after_alert")
     from boucle.foundation.situations.actions import load_themes
     from tests import gateways
@@ -191,7 +208,7 @@ def main() -> None:
     sessions = [_open_session(crew.mayor) for _ in range(STAFF)]
     with gateways.serve("brevo") as gateway:
         options = {f"BOUCLE_{name}": str(value) for name, value in gateway.settings.items()}
-        options |= {"BOUCLE_BEHIND_PROXY": "1", "BOUCLE_MAIL_BACKEND": "django.core.mail.backends.dummy.EmailBackend"}
+        options |= {"BOUCLE_MAIL_BACKEND": "django.core.mail.backends.dummy.EmailBackend"}
         server = servers.start({**os.environ, **options}, "--workers", "2")
         try:
             sms.publish_alert(crew)

@@ -6,9 +6,10 @@ python -m benchmarks.coordinators [100000]
 import statistics
 import sys
 import time
+from functools import partial
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import ground, profiles
 
 MAX_MILLISECONDS = 200
 REPEATS = 5
@@ -29,7 +30,10 @@ def main() -> None:
         for page in PAGES:
             median = statistics.median(measure(client, page.format(territory.slug)) for _ in range(REPEATS))
             worst = max(worst, median)
-            print(f"{territory.name:24} {page:24} {median:6.0f} ms")
+            verdict = "met" if median <= MAX_MILLISECONDS else "MISSED"
+            print(f"{territory.name:24} {page:24} {median:6.0f} ms (target {MAX_MILLISECONDS}): {verdict}")
+            if median > MAX_MILLISECONDS:
+                profiles.profile_calls(page.format(territory.slug), [partial(client.get, page.format(territory.slug))])
     if worst > MAX_MILLISECONDS:
         raise SystemExit(f"A page takes more than {MAX_MILLISECONDS} ms.")
 

@@ -14,9 +14,10 @@ import time
 import urllib.request
 from collections.abc import Iterator
 
-from benchmarks import ground, lists, web
+from benchmarks import ground, lists, profiles, web
 
 MIN_LIST_SPEEDUP, MIN_JSON_SPEEDUP, MIN_CSV_SPEEDUP = 3, 7, 4
+CSV_URL = "/t/france/list/?format=csv"
 REPEATS = 3
 MAX_FIRST_BYTE_MS = 100
 
@@ -31,11 +32,11 @@ def main() -> None:
         as_json = [url.replace("?", ".json?", 1) for url in theirs]
         is_list_fast &= _compare_lists("JSON", (boucle, datasette), ours, as_json, MIN_JSON_SPEEDUP)
         is_csv_fast = _compare_csv(
-            f"http://127.0.0.1:{boucle}/t/france/list/?format=csv",
+            f"http://127.0.0.1:{boucle}{CSV_URL}",
             f"http://127.0.0.1:{datasette}/boucle/everything.csv?_stream=on",
         )
     if not (is_list_fast and is_csv_fast):
-        raise SystemExit("Under its floor.")
+        raise SystemExit("A target is missed.")
 
 
 def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: list[str], target: int) -> bool:
@@ -54,6 +55,8 @@ def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: l
             f"  ratio {ratio:4.2f} (target {target}): {'met' if ratio >= target else 'MISSED'}",
             flush=True,
         )
+    if not is_fast:
+        profiles.profile_requests(f"a list as {name}", all_requests[0][:100])
     return is_fast
 
 
@@ -78,6 +81,8 @@ def _compare_csv(ours: str, theirs: str) -> bool:
         f"  datasette {datasette:5.2f} s  ratio {ratio:4.2f} (target {MIN_CSV_SPEEDUP}):"
         f" {'met' if ratio >= MIN_CSV_SPEEDUP else 'MISSED'}"
     )
+    if ratio < MIN_CSV_SPEEDUP:
+        profiles.profile_calls("the CSV", [lambda: profiles.serve(web.build_request(CSV_URL))])
     return ratio >= MIN_CSV_SPEEDUP and first * 1000 < MAX_FIRST_BYTE_MS
 
 

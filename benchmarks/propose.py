@@ -13,11 +13,12 @@ import subprocess
 import sys
 import time
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any
 
 import orjson
 
-from benchmarks import ground, raw, web
+from benchmarks import ground, profiles, raw, web
 from tests import postgresql
 from tests.journeys import servers
 
@@ -77,7 +78,7 @@ def _compare(port: int, requests: Iterator[bytes]) -> None:
             raise SystemExit("Rows of fiches that were acknowledged are not there.")
         proposed, failures = proposed + seconds, failures + failed
         inserted += raw.replay_inserts(statements, INSERTED, WRITERS)
-    _report_results(ROUNDS * PROPOSED / proposed, ROUNDS * INSERTED / inserted, failures)
+    _report_results(ROUNDS * PROPOSED / proposed, ROUNDS * INSERTED / inserted, failures, requests)
 
 
 def _count_rows() -> list[int]:
@@ -87,13 +88,15 @@ def _count_rows() -> list[int]:
     return [table.objects.count() for table in (Contribution, Revision, Transition, Contact, Delivery, OutgoingEmail)]
 
 
-def _report_results(ours: float, baseline: float, failures: int) -> None:
+def _report_results(ours: float, baseline: float, failures: int, requests: Iterator[bytes]) -> None:
     ratio = ours / baseline
     print(
         f"propose, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s"
         f"  ratio {ratio:.3f} (target {TARGET_RATIO}: {'met' if ratio >= TARGET_RATIO else 'MISSED'}; "
         f"floor {MIN_RATIO})  {failures} failed, none lost of {ROUNDS * PROPOSED}"
     )
+    if ratio < TARGET_RATIO:
+        profiles.profile_requests("a proposal", islice(requests, 50))
     if ratio < MIN_RATIO or failures:
         raise SystemExit("Proposals failed." if failures else "Under the floor.")
 

@@ -18,7 +18,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from benchmarks import ground, lists, web
+from benchmarks import ground, lists, profiles, web
 
 BOARDS = 50
 SHELTERS, HOUSEHOLDS, HOUSEHOLD_SIZE = 20, 125, 2  # 5,000 people
@@ -27,6 +27,7 @@ POLL_INTERVAL, RELOAD_PAUSE = 0.5, 1.0  # seconds, as in the page's scripts
 DRAIN_SECONDS = 6  # for the last change to arrive
 MAX_P99_MS = 1000  # for a change to reach a board
 MAX_BURST_P99_MS = 5000  # for the whole board, during a burst
+MAX_NEW_PAGE_MS = 20
 MIN_RATIO = 1 / 3
 CSRF_TOKEN = "b" * 32
 EVENT = re.compile(rb'id: (\d+)\ndata: [^\n]*?"text":"line (\d+)"')
@@ -53,11 +54,20 @@ def main() -> None:
     statements = {url: lists.record_statements(partial(client.get, url)) for url in (log, *older)}
     with web.run_both_servers({"statements": statements}) as ports:
         is_fast = web.compare_servers("the log, read again", ports, [web.build_request(log, **headers)], MIN_RATIO)
-        web.compare_servers("the log, each page new", ports, [web.build_request(url, **headers) for url in older], 0)
+        _measure_new_pages(ports, [web.build_request(url, **headers) for url in older])
         _warm_up(ports[0], web.build_request(f"/room/{room.pk}/?part=1", **headers))
         calm, burst = (_measure_delays(Simulation(ports[0], room, headers, each)) for each in WRITE_INTERVALS)
     if not is_fast or max(*calm, burst[0]) > MAX_P99_MS or burst[1] > MAX_BURST_P99_MS:
         raise SystemExit("Too slow, or a line is missing.")
+
+
+def _measure_new_pages(ports: tuple[int, int], requests: list[bytes]) -> None:
+    web.compare_servers("the log, each page new", ports, requests, 0)
+    median = web.run_load(ports[0], requests[::-1][100:], 1, web.SECONDS / 3).median
+    is_met = median <= MAX_NEW_PAGE_MS
+    print(f"a fresh log page: {median:.0f} ms (target {MAX_NEW_PAGE_MS}): {'met' if is_met else 'MISSED'}")
+    if not is_met:
+        profiles.profile_requests("a fresh log page", requests[:30])
 
 
 def _warm_up(port: int, request: bytes) -> None:
