@@ -142,6 +142,7 @@ def test_a_wrong_smtp_password_is_named_and_the_step_resumes(user, admin, smtp, 
 
 def test_an_sms_provider_names_the_fields_that_it_needs(admin):
     assert set(save(admin, "sms", sms_backend="brevo").context["form"].errors) == {"sms_key", "sms_sender"}
+    assert "sans accent" in save(admin, "sms", sms_backend="brevo", sms_key="k", sms_sender="Sommières").text
     page = save(
         admin, "sms", sms_backend="brevo", sms_key="k", sms_sender="Bron", sms_daily_budget="5", sms_price="0,05"
     )

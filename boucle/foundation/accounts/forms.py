@@ -21,7 +21,7 @@ MAX_SUGGESTED_PLACES = 60  # keeps the page small; any other place can be entere
 class PhoneForm(forms.Form):
     phone = PhoneField(
         label=_("Phone number for emergencies"),
-        help_text=_("Shown to colleagues when an email cannot be sent. The public never sees it."),
+        help_text=_("For SMS about crises, and for colleagues when an email cannot be sent. The public never sees it."),
         required=False,
     )
 

@@ -18,6 +18,7 @@ from boucle.foundation.sms import backends
 from boucle.site.registry.accessibility import AUDIT_PATTERN
 
 LOGO_PIXELS = 160  # a public page weighs under 50 kB in all
+BREVO_SENDER = re.compile(r"[A-Za-z0-9]{0,11}|[0-9]{12,15}")
 VARIABLE = re.compile(r"BOUCLE_([A-Z_]+)")
 
 
@@ -229,6 +230,8 @@ class SmsForm(SettingsForm):
         for setting in backends.list_required_settings(data["sms_backend"]):
             if not values[f"BOUCLE_{setting}"]:
                 self.add_error(setting.lower(), _("This provider needs it."))
+        if data["sms_backend"] == "brevo" and not BREVO_SENDER.fullmatch(data.get("sms_sender", "")):
+            self.add_error("sms_sender", _("Brevo accepts 11 letters or digits at most, without accents or spaces."))
         return data
 
     def get_values(self) -> dict[str, str]:

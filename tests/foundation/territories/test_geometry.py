@@ -81,6 +81,15 @@ def test_a_territory_contains_what_its_communes_contain(country: dict[str, Terri
     assert not queries.contains_point(lyon, 43.0, 5.0)
 
 
+def test_without_borders_a_commune_keeps_its_outskirts_even_if_a_neighbour_is_nearer(country):
+    villeurbanne, point = country["69266"], (45.745, 4.905)
+    assert queries.find_commune_at(*point) != villeurbanne
+    assert queries.contains_point(villeurbanne, *point)
+    assert not queries.contains_point(villeurbanne, 45.70, 4.95)
+    actions.import_outlines(features=[VILLEURBANNE])
+    assert not queries.contains_point(Territory.objects.get(code="69266"), *point)
+
+
 def test_a_territory_contains_what_its_own_border_does(country: dict[str, Territory]) -> None:
     lyon = country["200046977"]
     actions.import_outlines(features=[feature(square(4.8, 45.7, 0.2), siren="200046977")])

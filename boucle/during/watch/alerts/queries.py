@@ -140,7 +140,7 @@ def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[
         if commune.pk in outline_by_id:
             return outlines.distance_to_border(outline_by_id[commune.pk].geometry, circle.lat, circle.lon) <= metres
         distance = tiles.distance_metres(circle.lat, circle.lon, commune.lat or 0, commune.lon or 0)
-        return distance <= metres + (commune.radius or 0)
+        return distance <= metres + territories_queries.estimate_reach(commune.radius)
 
     return [member for member in members if intersects(member)]
 
@@ -152,6 +152,7 @@ def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> 
     def intersects(commune: Territory) -> bool:
         if commune.pk in outline_by_id:
             return bool(polygon.intersects(shapely.geometry.shape(outline_by_id[commune.pk].geometry)))
-        return outlines.distance_to_border(geometry, commune.lat or 0, commune.lon or 0) <= (commune.radius or 0)
+        distance = outlines.distance_to_border(geometry, commune.lat or 0, commune.lon or 0)
+        return distance <= territories_queries.estimate_reach(commune.radius)
 
     return [member for member in members if intersects(member)]

@@ -18,7 +18,7 @@ from boucle.foundation.territories.queries.hierarchy import (
     match_containing,
     match_within,
 )
-from boucle.foundation.territories.queries.reverse_geocoder import contains_point, find_commune_at
+from boucle.foundation.territories.queries.reverse_geocoder import contains_point, estimate_reach, find_commune_at
 from boucle.foundation.territories.queries.revision_cache import cache_by_revision, clear_revision_caches
 from boucle.foundation.territories.queries.search import Candidate, PlaceSearchResult, search_places
 
@@ -29,6 +29,7 @@ __all__ = [
     "cache_by_revision",
     "clear_revision_caches",
     "contains_point",
+    "estimate_reach",
     "find_by_code",
     "find_by_slug",
     "find_commune_at",

@@ -16,6 +16,7 @@ BORDER_TOLERANCE_METRES = 300  # quays, beaches and imprecise borders
 MAX_CENTRES = 24
 MIN_RADIUS_METRES = 500
 DEFAULT_RADIUS_METRES = 2000  # the median French commune
+REACH_FACTOR = 2  # communes are seldom round, and their centre is seldom in the middle
 CELLS_PER_DEGREE = 10
 
 
@@ -35,12 +36,28 @@ def find_commune_at(lat: float, lon: float, *, inside: Territory | None = None) 
 
 
 def contains_point(territory: Territory, lat: float, lon: float) -> bool:
+    """Return whether the point may be in the territory. Where borders are unknown, it gets the benefit of the doubt."""
     drawn = get_by_unique_field(Outline, "territory", territory.pk)
     if drawn is not None:
         return outlines.distance_to_border(drawn.geometry, lat, lon) <= BORDER_TOLERANCE_METRES
     near = _get_surroundings(territory, False, *_get_cell(lat, lon))
-    found = _find_by_border(near, lat, lon) or _find_by_centre(near, lat, lon)
-    return found is not None and (found == territory.pk or hierarchy.is_within(found, territory.pk))
+
+    def is_inside(commune: int | None) -> bool:
+        return commune is not None and (commune == territory.pk or hierarchy.is_within(commune, territory.pk))
+
+    if found := _find_by_border(near, lat, lon):
+        return is_inside(found)
+    return is_inside(_find_by_centre(near, lat, lon)) or any(
+        tiles.distance_metres(lat, lon, y, x) <= estimate_reach(radius)
+        and is_inside(commune)
+        and get_by_unique_field(Outline, "territory", commune) is None
+        for commune, y, x, radius in near.centres
+    )
+
+
+def estimate_reach(radius: int | None) -> float:
+    """Return how far from its centre a commune may extend, in metres. `radius` is that of a disc of the same area."""
+    return REACH_FACTOR * max(radius or DEFAULT_RADIUS_METRES, MIN_RADIUS_METRES)
 
 
 def _get_cell(lat: float, lon: float) -> tuple[int, int]:

@@ -13,6 +13,7 @@ from boucle.during.watch.sources import queries
 from boucle.during.watch.sources.actions import external_alerts, poller
 from boucle.during.watch.sources.engine import areas, cap, feeds
 from boucle.foundation.core import clock
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import contributions, sources, watch
@@ -193,6 +194,16 @@ def test_an_update_replaces_what_it_names_in_whatever_order_they_come(crew: Crew
     )
     import_alerts(crew, server, update, sources.alert("a", sent=first))
     assert list_headlines(crew.room.situation.territory) == ["Rouge"]
+
+
+@pytest.mark.parametrize("identifier", ["a", "b"])
+def test_an_update_to_a_minor_level_logs_the_end_of_the_warning(crew, server, identifier):
+    earlier = (clock.now() - timedelta(minutes=1)).isoformat()
+    Situation.objects.update(activated_at=clock.now() - timedelta(hours=1))
+    import_alerts(crew, server, sources.alert("a", sent=earlier))
+    fields = {"type": "Update", "references": f"vigilance@example.org,a,{earlier}", "info": [{"severity": "Minor"}]}
+    import_alerts(crew, server, sources.alert(identifier, sent=clock.now().isoformat(), **fields))
+    assert LogEntry.objects.order_by("number").last().text == "Fin de l’alerte\u00a0: Vigilance orange orages. Bron"
 
 
 def test_a_cancellation_without_other_content_ends_the_alert(crew: Crew, server: Web) -> None:

@@ -222,7 +222,7 @@ def test_a_warning_that_worsens_during_a_crisis_notifies_until_acknowledged(
     with clock.freeze(clock.now() + timedelta(minutes=2)):
         set_level(river, 4)
         [group] = open_items.list_open_items(kind="worsening")
-        assert group.urgent_count == 1 and "rouge" in group.items[0].status and list_notified()
+        assert group.urgent_count == 1 and "rouge" in group.items[0].title and list_notified()
         assert ("scénario était en cours" in client.get(get_url(scenario)).text) == has_trigger
         [shown] = client.get(group.items[0].url).context["worsenings"]
         client.post(group.items[0].url, {"worsening": shown.pk})

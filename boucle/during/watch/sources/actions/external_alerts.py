@@ -1,5 +1,6 @@
 """Store, withdraw, expire and purge external CAP alerts."""
 
+import copy
 import uuid
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
@@ -91,7 +92,7 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
         return False
     was_replaced = existing is not None and not existing.texts and existing.is_over
     was_here = existing is not None and existing.is_here
-    record = existing or ExternalAlert(source=source, identifier=identifier)
+    record = copy.copy(existing) or ExternalAlert(source=source, identifier=identifier)
     for name, value in fields.items():
         setattr(record, name, value)
     record.address, record.absences, record.received_at = address or record.address, 0, clock.now()
@@ -106,6 +107,11 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
     if record.status == CapStatus.ACTUAL and (was_here or record.is_here or any(each.is_here for each in ended)):
         invalidate_pages([source.territory_id])
         log_alert(source, record, record.sent_at)
+        if record.severity not in LOGGED_SEVERITIES:  # the update is not logged, so log the end of what it replaces
+            for earlier in [*ended, *([existing] if existing and not existing.is_over else [])]:
+                earlier.is_over = True
+                if earlier.is_here:
+                    log_alert(source, earlier, record.sent_at)
     return True
 
 

@@ -186,9 +186,9 @@ def _build_worsening_item(worsening: Worsening) -> OpenItem:
     territory, is_met = worsening.situation.territory, worsening.ended_at is None
     return OpenItem(
         key=f"worsening:{worsening.pk}",
-        title=_("The situation is getting worse"),
-        summary=f"{worsening.situation.name}. {_('The situation is getting worse')}. {worsening.reason}.",
-        status=worsening.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": worsening.reason},
+        title=worsening.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": worsening.reason},
+        summary=f"{worsening.situation.name}. {worsening.reason}.",
+        status=_("The situation is getting worse"),
         url=reverse("watch:sources", args=[territory.slug]),
         territory_id=territory.pk,
         situation_id=worsening.situation_id,
