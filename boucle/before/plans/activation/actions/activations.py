@@ -228,6 +228,12 @@ def set_reached(*, recipient: Recipient, user: User, is_reached: bool) -> None:
         action_recorded.send(sender=None, situation=recipient.activation.situation, text=text, user=user)
 
 
+def mark_present(*, situation_id: int, user: User) -> None:
+    """Record that a member works in the crisis room, so that nobody is asked to phone them."""
+    unanswered = Recipient.objects.filter(activation__situation=situation_id, user=user, reached_at=None, answer="")
+    unanswered.update(reached_at=clock.now(), reached_by=user)
+
+
 @transaction.atomic
 def end_activation(
     *, activation: Activation, user: User, dropped: Collection[int] = (), reason: str = ""

@@ -12,6 +12,7 @@ from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.activation.recipients import (
     ListedPerson,
     find_own_plan,
+    identify,
     list_crisis_staff,
     list_people,
     match_accounts,
@@ -19,6 +20,7 @@ from boucle.before.plans.activation.recipients import (
 from boucle.before.plans.models import Activation, Measure, Plan, Recipient
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.identity import MAILBOX_ONLY, score_match
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
@@ -39,6 +41,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
     plan = activation.plan or find_own_plan(territory)
     recipients, listed = _create_recipients(activation, plan, measure_tasks, by)
     call_out.arrange_deputies(listed, at=activation.started_at)
+    call_out.carry_over_answers(activation, recipients)
     own_tasks = {
         recipient.pk: [task for measure, task in measure_tasks if person.is_responsible_for(measure)]
         for person, recipient in listed
@@ -54,7 +57,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
             recipient.email = _send_alert(
                 recipient, email_context, [task for _measure, task in measure_tasks], pages, user=recipient.user
             )
-    Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer"])
+    Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer", "arrives_at"])
     call_out.advance_call_out(activation)
     if mail_server.is_missing():  # staff must see at once whom to phone, without waiting for the first attempt
         emails = OutgoingEmail.objects.filter(dedupe__startswith=f"activated:{activation.pk}:", sent_at=None)
@@ -74,14 +77,16 @@ def _create_recipients(
     members[by] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
     people = list_people(plan) if plan else []
     accounts = match_accounts(people, list(members), territory.country)
-    listed = []
+    listed, starter = [], identify(by, territory.country)
     for index, person in enumerate(people):
         roles = sorted({task.role for measure, task in measure_tasks if person.is_responsible_for(measure)})
         if index in accounts or person.email or roles or person.is_on_call_list or person.stands_in_for_id:
             recipient = members.pop(accounts[index]) if index in accounts else Recipient(activation=activation)
             recipient.contact, recipient.function = person.contact, person.function
             recipient.service_phone, recipient.roles = person.service_phone, roles
-            if (roles or person.is_on_call_list) and recipient.user != by:
+            if index not in accounts and score_match(person.identify(territory.country), starter) > MAILBOX_ONLY:
+                recipient.reached_at, recipient.reached_by = clock.now(), by  # another entry of the same person
+            elif (roles or person.is_on_call_list) and recipient.user != by:
                 recipient.call_at = call_at
             listed.append((person, recipient))
     return Recipient.objects.bulk_create([*(each for _person, each in listed), *members.values()]), listed

@@ -12,13 +12,13 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation import replies
-from boucle.before.plans.activation.recipients import ListedPerson
+from boucle.before.plans.activation.recipients import ListedPerson, identify
 from boucle.before.plans.enums import CallOutAnswer
 from boucle.before.plans.models import Activation, Recipient
-from boucle.foundation.core import clock, phones, text, tokens
+from boucle.foundation.core import clock, identity, phones, text, tokens
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.situations.events import action_recorded
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
@@ -117,16 +117,77 @@ def _iter_due(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Recipien
 def _call(recipient: Recipient, replaced: Recipient | None) -> None:
     activation, now = recipient.activation, clock.now()
     territory = activation.situation.territory
-    mobiles = list_mobiles(recipient, territory.country)
-    message = _format_call(recipient, replaced, mobiles)
-    key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}"
+    message = _format_call(recipient, replaced, list_mobiles(recipient, territory.country))
+    key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}:{now.timestamp():.0f}"
     if replaced is not None:
         _hand_over(recipient, replaced, message, key)
-    for number in mobiles if sms_queries.has_gateway() else ():
-        options: dict[str, Any] = {"priority": Priority.CALL_OUT, "expires_at": now + CALL_OUT_PERIOD}
-        recipient.sms.add(enqueue.enqueue_sms(batch=key, number=number, text=message, territory=territory, **options))
+    _send_sms(recipient, message, key)
     recipient.call_at, recipient.called_at = min(recipient.call_at or now, now), recipient.called_at or now
     recipient.save(update_fields=["call_at", "called_at", "took_over_at", "roles", "email"])
+
+
+def _send_sms(recipient: Recipient, message: str, key: str) -> None:
+    territory = recipient.activation.situation.territory
+    for number in list_mobiles(recipient, territory.country) if sms_queries.has_gateway() else ():
+        options: dict[str, Any] = {"priority": Priority.CALL_OUT, "expires_at": clock.now() + CALL_OUT_PERIOD}
+        recipient.sms.add(enqueue.enqueue_sms(batch=key, number=number, text=message, territory=territory, **options))
+
+
+def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) -> None:
+    """Count as available whoever is already in the cell for another real crisis here. The caller saves them.
+
+    They are told of the new crisis, but not asked to answer again.
+    """
+    situation, country = activation.situation, activation.situation.territory.country
+    if situation.nature != Nature.REAL:
+        return
+    others = select_running().filter(
+        situation__territory=situation.territory_id,
+        situation__nature=Nature.REAL,
+        started_at__gt=clock.now() - CALL_OUT_PERIOD,
+    )
+    earlier = Recipient.objects.filter(activation__in=others.exclude(pk=activation.pk)).select_related(
+        "user", "contact"
+    )
+    present = [each for each in earlier if each.is_available]
+    with translation.override(settings.LANGUAGE_CODE):
+        message = _("Another crisis has started: %(situation)s. You are already in the cell: no need to reply.")
+    for recipient in recipients:
+        same = next((each for each in present if _is_same_person(each, recipient, country)), None)
+        if same is not None and recipient.call_at and not recipient.reached_at:
+            recipient.answer, recipient.arrives_at = CallOutAnswer.COMING, same.arrives_at
+            _send_sms(
+                recipient, message % {"situation": situation.name}, f"activated:{activation.pk}:also:{recipient.pk}"
+            )
+
+
+def _is_same_person(one: Recipient, other: Recipient, country: str) -> bool:
+    if one.user_id and other.user_id:
+        return one.user_id == other.user_id
+    first, second = (identify(each.contact or each.user, country) for each in (one, other))
+    return identity.score_match(first, second) > identity.MAILBOX_ONLY or (
+        one.contact_id is not None and one.contact_id == other.contact_id
+    )
+
+
+def _release_deputies(recipient: Recipient) -> None:
+    """Stop calling the deputies who have not answered, now that the holder of the function can come after all."""
+    waiting = recipient.deputies.filter(
+        answer="", reached_at=None, reply="", call_at__gt=recipient.call_at or clock.now()
+    )
+    # A deputy who was called at the same time as the holder is needed for a function of their own.
+    for deputy in waiting.exclude(took_over_at=None):
+        for batch in deputy.sms.filter(next_at__isnull=False).values_list("batch", flat=True):
+            enqueue.cancel_batch(batch=batch)
+        messages_actions.cancel_unsent(prefix=f"activated:{deputy.activation_id}:call:{deputy.pk}:")
+        if deputy.sms.exclude(sent_at=None).exists():
+            with translation.override(settings.LANGUAGE_CODE):
+                message = _("You no longer need to replace: %(function)s.") % {"function": recipient}
+                message = (
+                    message if deputy.activation.situation.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} {message}"
+                )
+            _send_sms(deputy, message, f"{STAND_DOWN_BATCH}deputy:{deputy.pk}:{clock.now().timestamp():.0f}")
+        Recipient.objects.filter(pk=deputy.pk).update(call_at=None, called_at=None, took_over_at=None)
 
 
 def _format_call(recipient: Recipient, replaced: Recipient | None, mobiles: list[str]) -> str:
@@ -183,6 +244,8 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
         entry = _("Call-out: %(person)s is coming.") if is_coming else _("Call-out: %(person)s is unavailable.")
         situation = recipient.activation.situation
         action_recorded.send(sender=None, situation=situation, text=entry % {"person": recipient}, user=None)
+    if is_coming:
+        _release_deputies(recipient)
     advance_call_out(recipient.activation)
 
 

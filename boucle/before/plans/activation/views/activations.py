@@ -98,8 +98,8 @@ def mark_reached(request: HttpRequest, number: int) -> HttpResponseBase:
     activations.set_reached(
         recipient=recipient, user=current_user.get_member(request), is_reached="undo" not in request.POST
     )
-    if "unavailable" in request.POST:
-        call_out.record_answer(recipient=recipient, is_coming=False)
+    if "unavailable" in request.POST or "available" in request.POST:
+        call_out.record_answer(recipient=recipient, is_coming="available" in request.POST)
     return live_views.acknowledge() if live_views.is_background_write(request) else redirect("plans:board", number)
 
 
