@@ -293,10 +293,13 @@ def _note_source() -> ItemSource:
 
 
 def _build_callback_source() -> ItemSource:
+    """List one call per person and request, since that call passes on all their messages. Warnings stay apart."""
+    news = select_callbacks().exclude(event=Event.PAUSED)
+    earlier = news.filter(need=OuterRef("need"), contact=OuterRef("contact"), pk__lt=OuterRef("pk"))
     return ItemSource(
         kind="callback",
         label=_("Callbacks to make"),
-        rows=select_callbacks(),
+        rows=select_callbacks().filter(Q(event=Event.PAUSED) | ~Exists(earlier)),
         build=lambda callback: _build_need_item(
             callback.need,
             key=f"callback:{callback.pk}",

@@ -141,6 +141,13 @@ def test_one_missed_call_to_somebody_on_oxygen_notifies_staff(caller):
     assert find("Marie").due_at <= clock.now() + timedelta(minutes=15) < find("Odile").due_at
 
 
+def test_a_visit_needed_by_somebody_on_life_support_is_an_emergency(caller):
+    Callee.objects.filter(pk=find("Marie").pk).update(known="Sous oxygène")
+    for name in ("Marie", "Odile"):
+        record(caller, name, "visit")
+    assert list(Callee.objects.filter(URGENT_CALLEE)) == [find("Marie")]
+
+
 def call_again(client, name):
     """Start a second campaign, and return the person's calls in the first and in the second."""
     client.post("/t/bron/neighbours/calls/", {"name": "Seconde nuit"})

@@ -123,6 +123,7 @@ def test_a_landline_user_is_called_and_keeps_the_volunteer_meanwhile(place: Terr
     assert "un agent doit appeler" in read(Client(), f"{own}match/", match=match.pk, do="write", text="Je viens à 18 h")
     assert "Je viens à 18 h" in read(staff, f"/t/{place.slug}/neighbours/board/")
     messages_jobs.send_due()
+    assert len(exchange_factories.items("callback")) == 1, "one call passes on the agreement and the message"
     for each in Notification.objects.filter(is_for_helper=False):
         assert each.letter is None
         read(staff, press, do="called", notification=each.pk)

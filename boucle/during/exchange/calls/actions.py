@@ -225,8 +225,7 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
 
 
 def _is_alarming(callee: Callee, outcome: str, note: str) -> bool:
-    is_on_life_support = callee.urgent_after == 1
-    if outcome == Outcome.EMERGENCY or (outcome == Outcome.VISIT and is_on_life_support):
+    if outcome == Outcome.EMERGENCY or (outcome == Outcome.VISIT and callee.is_on_life_support):
         return True
     return bool(note) and detector.may_be_in_danger(note)
 
