@@ -18,7 +18,7 @@ from tests.factories import accounts, contributions, plan_active, plan_entries, 
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PHONE = {"width": 375, "height": 667}
-MAX_SCREENS = 15
+MAX_SCREENS = 12
 
 
 @pytest.fixture
@@ -55,11 +55,13 @@ def start_and_protect(page):
     page.get_by_label("Nouvelle entrée").fill("Le quai est sous l’eau")
     page.get_by_label("Nouvelle entrée").press("Enter")
     press(page, "Gymnase Léo-Lagrange")
-    follow(page, "Carte opérationnelle")
-    page.locator("#zone-form [name=kind]").first.check()
-    page.locator("#zone-form [name=streets]").fill("quai Bas")
-    page.locator("#zone-form [name=publish]").click()
-    follow(page, "Vue d’ensemble", "Alerter la population")
+    page.get_by_text("Fermer une route").click()
+    page.locator("#close-road [name=streets]").fill("quai Bas")
+    page.locator("#close-road [name=publish]").click()
+    expect(page.get_by_text("Publié").first).to_contain_text("quai Bas")
+    for name in ("Carte opérationnelle", "Débriefing"):
+        expect(page.get_by_role("link", name=name).first).to_be_in_viewport(ratio=1)
+    follow(page, "Alerter la population")
     page.locator("[name=event]").select_option("flood")
     page.locator("[name=ready]").first.check()
     page.locator(".alert-form > .actions button").click()

@@ -188,7 +188,7 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: 
     rules.check_assign(locked, by, to)
     rules.check_task_open(locked)
     new_role = _clean_field("role", role) or locked.role
-    if (locked.owner, locked.role) == (to, new_role):
+    if (locked.owner, locked.role) == (to, new_role) and not locked.is_refused:
         return locked
     if not new_role and to is None:
         raise NotAllowedError(_("Say who does it: a person, or a role."))
@@ -197,6 +197,20 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: 
     _append_step(locked, TaskStatus(locked.standing), by, _clean_field("evidence", note))
     _send_task_assigned(locked, by, locked.steps.count())
     return locked
+
+
+@transaction.atomic
+def reassign_refused(*, task: Task, draft: TaskDraft, by: User) -> Task:
+    """Give a refused task to the draft's role, with its title and deadline. Another role's contacts lose the task."""
+    locked = _lock_task(task)
+    rules.check_task_open(locked)
+    role = _clean_field("role", draft.role)
+    if text.fold(role) != text.fold(locked.role):
+        locked.entrusted.all().delete()
+    locked.title, locked.role, locked.due_at = _clean_field("title", draft.title), role, draft.due_at
+    locked.owner, locked.is_refused, locked.form_key = None, False, draft.form_key or locked.form_key
+    locked.save(update_fields=["title", "role", "due_at", "owner", "is_refused", "form_key"])
+    return _append_step(locked, TaskStatus(locked.standing), by, "")
 
 
 @transaction.atomic

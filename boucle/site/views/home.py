@@ -10,6 +10,7 @@ from boucle.after.library.notebooks.queries import list_notebooks
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.during.initiatives.queries import listing
+from boucle.during.watch.alerts import banner
 from boucle.during.watch.shelters.queries import list_public_shelters
 from boucle.during.watch.sources import coverage
 from boucle.during.watch.verification.notices import queries as notices_queries
@@ -102,6 +103,7 @@ def _build_resident_context(
         "visited": visited,
         "communes": communes if 1 < len(communes) <= MAX_COMMUNE_CHOICES else [],
         "affected": list(situation.communes.all()) if situation and communes[1:] else [],
+        "all_clears": banner.list_all_clears(visited),
         "town_phone": find_help_phone(visited),
         "shelters": list_public_shelters(visited),
         "notebooks": list(list_notebooks(place, is_editor=False)[:MAX_NOTEBOOKS]),

@@ -12,6 +12,8 @@ from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.entries import engine, on_call
 from boucle.before.plans.entries.row_parser import RowParser
 from boucle.before.plans.enums import Content
+from boucle.during.watch.actions import get_or_create_room
+from boucle.during.watch.log.handover import actions as handover
 from boucle.during.watch.models import Signal
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones
@@ -20,7 +22,7 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.sms.models import IncomingSms
-from tests.factories import plan_active, plan_entries, plans
+from tests.factories import accounts, plan_active, plan_entries, plans
 from tests.foundation.sms.helpers import reply, send
 
 pytestmark = pytest.mark.django_db
@@ -300,3 +302,33 @@ def test_a_queued_stand_down_is_dropped_once_expired_or_superseded(gateway, mail
         plan_active.activation(first.scenario, nature=nature)
     work(gateway, minutes=60 * hours)
     assert sum("Levée" in each.subject for each in mailoutbox) == count
+
+
+def test_a_holder_who_can_come_after_all_releases_the_deputy(gateway):
+    activation = activate()
+    work(gateway)
+    reply("Non", HOLDER)
+    assert work(gateway) == [DEPUTY]
+    reply("OK 10", HOLDER)
+    assert work(gateway, minutes=6) == [DEPUTY] and "plus à remplacer" in gateway.sent[0][1]
+    roll_call = get_board(activation).context["roll_call"]
+    assert (roll_call.available, roll_call.unavailable, roll_call.silent) == (2, 0, 0)
+
+
+def test_a_member_who_takes_a_role_is_not_to_be_phoned():
+    plan = plans.plan()
+    mayor = accounts.coordinator(plan.territory)
+    activation = plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL)
+    with clock.freeze(clock.now() + timedelta(minutes=6)):
+        assert str(mayor) in list_to_call(activation)
+        handover.take_role(room=get_or_create_room(activation.situation), user=mayor, role="Direction")
+        assert str(mayor) not in list_to_call(activation)
+
+
+def test_a_second_crisis_does_not_call_out_those_already_in_the_cell(gateway):
+    first = activate()
+    work(gateway)
+    reply("OK", HOLDER)
+    second = plan_active.activation(first.scenario, nature=Nature.REAL, name="Fuite de gaz")
+    assert work(gateway, minutes=6) == [HOLDER, SECOND_PHONE]
+    assert all("inutile de répondre" in text for _number, text in gateway.sent) and list_to_call(second) == []

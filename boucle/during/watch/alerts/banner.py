@@ -1,18 +1,33 @@
 """Alerts and warnings for the banner on every public page, cached per territory revision."""
 
-from django.db.models import Exists
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db.models import Exists, Q, QuerySet
+from django.utils.translation import gettext as _
 
 from boucle.during.watch.alerts import display, queries
 from boucle.during.watch.enums import CapMessageType, CapSeverity
 from boucle.during.watch.models import ExternalAlert, PublicAlert
 from boucle.during.watch.sources import queries as sources_queries
 from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
+ALL_CLEAR_PERIOD = timedelta(hours=12)  # a night, so that people read it when they wake up
+
+
+@dataclass(frozen=True)
+class AllClear:
+    text: str
+    at: datetime
+    language: str = ""  # empty: the page's
+
 
 def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:
-    """Return the alerts in force, then the lapsed ones. Cancellations appear only on the alerts page."""
+    """Return the alerts in force, then the lapsed ones."""
     if territory is None or not _has_alerts_or_warnings(territory):
         return []
     now = clock.now()
@@ -32,13 +47,52 @@ def list_banner_warnings(territory: Territory | None) -> list[sources_queries.Lo
     ]
 
 
+def list_all_clears(territory: Territory) -> list[AllClear]:
+    """Return the alerts lifted and the crises closed in the last hours, latest first.
+
+    Those that an alert in force would contradict are left out.
+    """
+    if not _has_alerts_or_warnings(territory):
+        return []
+    shown = [each.alert for each in list_banner_alerts(territory)]
+    cancels, closed = _get_recent_ends(territory)
+    found = [
+        AllClear(text.headline, cancel.sent_at, text.language)
+        for cancel in cancels
+        if cancel.sent_at and not any(each.event == cancel.event and each.pk > cancel.pk for each in shown)
+        for text in [display.LocalizedAlert(cancel).first]
+    ]
+    found += [
+        AllClear(_("End of the crisis: %(name)s") % {"name": each.name}, each.closed_at)
+        for each in closed
+        if each.closed_at and not any(alert.room_id == each.pk for alert in shown)
+    ]
+    since = clock.now() - ALL_CLEAR_PERIOD
+    return sorted((each for each in found if each.at > since), key=lambda each: each.at, reverse=True)
+
+
+def _match_recent_cancel() -> Q:
+    return Q(type=CapMessageType.CANCEL, sent_at__gt=clock.now() - ALL_CLEAR_PERIOD)
+
+
+def _select_recently_closed(place: Territory) -> QuerySet[Situation]:
+    around = Q(territory__inward__inside=place.pk) & (Q(communes=None) | Q(communes=place.pk))
+    here = Q(territory__outward__outside=place.pk) | around
+    return Situation.objects.filter(here, nature=Nature.REAL, closed_at__gt=clock.now() - ALL_CLEAR_PERIOD)
+
+
+@territories_queries.cache_by_revision
+def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[Situation, ...]]:
+    cancels = queries.select_public(place).filter(_match_recent_cancel())
+    return tuple(cancels), tuple(_select_recently_closed(place).distinct())
+
+
 @territories_queries.cache_by_revision
 def _has_alerts_or_warnings(place: Territory) -> bool:
-    """Return whether the territory has any alert or official warning, in a single query."""
-    alerts = queries.select_public(place).filter(queries.match_shown())
-    return Territory.objects.filter(
-        Exists(alerts) | Exists(sources_queries.select_warnings(place)), pk=place.pk
-    ).exists()
+    """Return whether the territory has any alert, official warning or recent all-clear, in a single query."""
+    alerts = queries.select_public(place).filter(queries.match_shown() | _match_recent_cancel())
+    has_any = Exists(alerts) | Exists(sources_queries.select_warnings(place)) | Exists(_select_recently_closed(place))
+    return Territory.objects.filter(has_any, pk=place.pk).exists()
 
 
 @territories_queries.cache_by_revision

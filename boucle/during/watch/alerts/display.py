@@ -10,6 +10,7 @@ from django.utils import timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.during.watch.alerts import changes
 from boucle.during.watch.alerts.engine import areas, paste_texts, phrases
 from boucle.during.watch.enums import CapMessageType, CapStatus
 from boucle.during.watch.models import PublicAlert
@@ -94,6 +95,10 @@ class LocalizedAlert:
     @property
     def area(self) -> str:
         return format_area(self.alert)
+
+    @cached_property
+    def changes(self) -> list[changes.Change]:
+        return changes.list_changes(self.alert)
 
 
 def localize_for_public(alert: PublicAlert) -> LocalizedAlert:

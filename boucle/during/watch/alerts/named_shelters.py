@@ -19,16 +19,21 @@ def list_named(alert: PublicAlert) -> list[Shelter]:
     shelters = (
         room.shelters.all() if is_exercise(room) else shelters_queries.select_real_shelters(room.situation.territory)
     )
-    parts = (part for text in alert.texts for part in (text["headline"], *text["steps"], text.get("description", "")))
-    words, named = "|".join(map(_normalize, parts)), []
+    words, named = join_words(alert), []
     # Each match is consumed, so that "Gymnase Nord" is not also read as "Gymnase", nor an open shelter as an old one.
-    for shelter in sorted(shelters, key=lambda each: (-len(_normalize(each.name)), bool(each.closed_at), -each.pk)):
-        name = _normalize(shelter.name)
+    for shelter in sorted(shelters, key=lambda each: (-len(normalize(each.name)), bool(each.closed_at), -each.pk)):
+        name = normalize(shelter.name)
         if name.strip() and name in words:
             named.append(shelter)
             words = words.replace(name, " | ")
     return named
 
 
-def _normalize(text: str) -> str:
+def join_words(alert: PublicAlert) -> str:
+    """Return the alert's normalized texts and streets as one string to search."""
+    parts = (part for text in alert.texts for part in (text["headline"], *text["steps"], text.get("description", "")))
+    return "|".join(map(normalize, [*parts, *alert.streets]))
+
+
+def normalize(text: str) -> str:
     return f" {' '.join(tokenize(text))} "

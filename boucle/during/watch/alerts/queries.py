@@ -7,11 +7,12 @@ from uuid import UUID, uuid5
 import shapely
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from boucle.during.watch.alerts.engine import areas
-from boucle.during.watch.enums import CapMessageType, CapSeverity, CapStatus
-from boucle.during.watch.models import LogEntry, PublicAlert, Room
+from boucle.during.watch.alerts.engine import areas, phrases
+from boucle.during.watch.enums import CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
+from boucle.during.watch.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
 from boucle.during.watch.sources.queries import list_warnings
 from boucle.foundation.core import clock, tiles
+from boucle.foundation.core.text import fold
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.territories import queries as territories_queries
@@ -26,15 +27,43 @@ COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"
 
 
 def list_room_alerts(room: Room) -> list[PublicAlert]:
-    alerts = room.alerts.annotate(is_followed=Exists(SENT_SUCCESSORS)).select_related("written_by", "approved_by")
-    return list(alerts.prefetch_related("communes"))
+    return list(_select_room_alerts(room).prefetch_related("communes"))
 
 
 def find_alert(room: Room, number: int) -> PublicAlert | None:
-    alerts = room.alerts.annotate(is_followed=Exists(SENT_SUCCESSORS)).select_related(
-        "written_by", "approved_by", "follows"
-    )
-    return alerts.filter(pk=number).first()
+    return _select_room_alerts(room).select_related("follows").filter(pk=number).first()
+
+
+def _select_room_alerts(room: Room) -> QuerySet[PublicAlert]:
+    is_lifted = Exists(SENT_SUCCESSORS.filter(type=CapMessageType.CANCEL))
+    alerts = room.alerts.annotate(is_followed=Exists(SENT_SUCCESSORS), is_lifted=is_lifted)
+    return alerts.select_related("written_by", "approved_by")
+
+
+def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
+    """Map the other alerts shown in this one's area to whether one says to leave while the other says to stay."""
+    if alert.type == CapMessageType.CANCEL:
+        return {}
+    if alert.status == CapStatus.ACTUAL:
+        shown = list_shown(alert.room.situation.territory)
+    else:
+        shown = list(filter(is_in_force, list_room_alerts(alert.room)))
+    return {
+        each: any("Evacuate" in a.responses and "Shelter" in b.responses for a, b in ((alert, each), (each, alert)))
+        for each in shown
+        if each.type != CapMessageType.CANCEL
+        and each.pk not in (alert.pk, alert.follows_id)
+        and _may_overlap(alert, each)
+    }
+
+
+def _may_overlap(one: PublicAlert, other: PublicAlert) -> bool:
+    if one.streets and other.streets:
+        return not set(map(fold, one.streets)).isdisjoint(map(fold, other.streets))
+    if one.polygon and other.polygon:
+        return bool(areas.parse_polygon(one.polygon).intersects(areas.parse_polygon(other.polygon)))
+    communes, others = set(one.communes.all()), set(other.communes.all())
+    return not (communes and others and communes.isdisjoint(others))
 
 
 def select_public(territory: Territory) -> QuerySet[PublicAlert]:
@@ -67,8 +96,19 @@ def match_shown() -> Q:
 
 
 def list_shown(territory: Territory) -> list[PublicAlert]:
-    """Return the alerts and cancellations that the public pages show, with the expired ones last."""
-    return sorted(select_public(territory).filter(match_shown()), key=lambda alert: alert.has_expired)
+    """Return the alerts and cancellations that the public pages show. Closed roads, then expired alerts, come last."""
+    alerts = select_public(territory).filter(match_shown()).annotate(may_be_outdated=_match_later_ending())
+    return sorted(alerts, key=lambda each: (each.has_expired, phrases.find_event_code(each.event) == ZoneKind.ROAD))
+
+
+def _match_later_ending() -> Q:
+    """Match an alert if any shelter, zone or road closure has ended, or is due to, since its crisis began."""
+    start = OuterRef("room__situation__activated_at")
+    return (
+        Q(Exists(Shelter.objects.filter(closed_at__gte=start)))
+        | Q(Exists(Zone.objects.filter(ended_at__gte=start)))
+        | Q(Exists(Notice.objects.filter(topic=Topic.ROAD, until__gte=start)))
+    )
 
 
 def has_other_danger(end: PublicAlert) -> bool:

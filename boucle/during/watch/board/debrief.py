@@ -116,12 +116,15 @@ def list_facts(situation: Situation) -> list[Fact]:
         return []
     page = reverse("watch:debrief", args=[room.pk])
     signals = room.signals.filter(merged_into=None)
-    denied = signals.filter(checks__target=VerificationLevel.DENIED).exclude(rung=VerificationLevel.CONFIRMED)
+    denied = signals.filter(checks__target=VerificationLevel.DENIED).distinct()
+    counts = list(denied.values_list("pk", "rung"))
+    withdrawn = sum(level != VerificationLevel.DENIED for _pk, level in counts)
     alerts = PublicAlert.objects.filter(room=room, type=CapMessageType.ALERT).exclude(sent_at=None)
     facts = [
         Fact(_("Signals heard of in the crisis room"), signals.count(), "", page),
         Fact(_("Signals confirmed"), signals.filter(rung=VerificationLevel.CONFIRMED).count(), "", page),
-        Fact(_("Signals denied"), denied.distinct().count(), "", page),
+        Fact(_("Signals denied"), len(counts), "", page),
+        *([Fact(_("Of these, denials later withdrawn or suspended"), withdrawn, "", page)] if withdrawn else []),
         Fact(_("Alerts published"), alerts.count(), "", reverse("watch:alerts", args=[room.pk])),
         Fact(_("Lines of the log"), room.last_line, "", page),
     ]

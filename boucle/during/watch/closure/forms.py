@@ -16,6 +16,7 @@ class ClosingForm(CloseForm):
         offered: dict[str, Sequence[Model]] = {
             "end_alerts": inventory.alerts,
             "end_notices": inventory.notices,
+            "close_shelters": inventory.shelters,
             "cancel_tasks": inventory.tasks,
         }
         for name, rows in offered.items():
@@ -27,6 +28,7 @@ class ClosingForm(CloseForm):
         return ClosingChoices(
             alert_ids=self.cleaned_data["end_alerts"],
             notice_ids=self.cleaned_data["end_notices"],
+            shelter_ids=self.cleaned_data["close_shelters"],
             task_ids=self.cleaned_data["cancel_tasks"],
             hand_over=self.get_hand_over(),
         )

@@ -7,7 +7,7 @@ from django.db.models import Q
 from boucle.before.plans.models import Activation
 from boucle.during.exchange.models import Match
 from boucle.during.watch.alerts import queries as alerts_queries
-from boucle.during.watch.models import Notice, PublicAlert, Room
+from boucle.during.watch.models import Notice, PublicAlert, Room, Shelter
 from boucle.during.watch.open_items.queries import ItemGroup, list_open_items
 from boucle.during.watch.verification.notices import queries as notices_queries
 from boucle.foundation.situations.models import Situation
@@ -26,11 +26,17 @@ class Inventory:
     tasks: list[Task]
     alerts: list[PublicAlert]
     notices: list[Notice]
+    shelters: list[Shelter]
     activation: Activation | None  # still running
 
     @property
     def groups(self) -> list[ItemGroup]:
         return [*self.staying, *self.task_groups, *self.frozen]
+
+    @property
+    def staying_groups(self) -> list[ItemGroup]:
+        """Return what closing cannot end. The shelters are left out if the closing page offers to close them all."""
+        return [group for group in self.staying if group.kind != "shelter" or group.count > len(self.shelters)]
 
     @property
     def urgent_count(self) -> int:
@@ -51,6 +57,7 @@ def load_open_inventory(room: Room) -> Inventory:
         tasks=list(tasks_queries.list_situation_tasks(situation).open()),
         alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_in_force(alert)],
         notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
+        shelters=list(room.shelters.filter(closed_at=None)),
         activation=Activation.objects.filter(situation=situation, ended_at=None).first(),
     )
 

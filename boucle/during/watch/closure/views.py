@@ -67,8 +67,8 @@ def _needs_preview(
     """Return whether closing would end, cancel or archive something, or leave an emergency behind."""
     themes = {group.key for group in moderation_situation.group_by_theme(situation)}
     kept = choices.hand_over.theme_ids if moderation_situation.can_hand_over(situation) else ()
-    is_ending = choices.alert_ids or choices.notice_ids or choices.task_ids or themes.difference(kept)
-    return bool(is_ending) or inventory.needs_warning
+    is_ending = choices.alert_ids or choices.notice_ids or choices.shelter_ids or choices.task_ids
+    return bool(is_ending or themes.difference(kept)) or inventory.needs_warning
 
 
 def _close_and_redirect(

@@ -14,7 +14,8 @@ from boucle.during.watch.verification.queries import DECIDED_LEVELS
 def get_quotable_text(entry: LogEntry) -> str:
     """Return what a report, which is read outside the room, may say of a log entry; "" if it must be reworded.
 
-    An entry about a signal holds its reporter's words or a checker's note, so it is replaced by a description.
+    An entry about a signal holds its reporter's words or a checker's note, so it is replaced by a description of
+    the signal as it stood then.
     """
     if privacy.is_publication(entry):
         return entry.text
@@ -22,11 +23,15 @@ def get_quotable_text(entry: LogEntry) -> str:
         return "" if privacy.find_private_details(f"{entry.sender}\n{entry.text}") else entry.text
     signal = entry.signal
     is_shareable = privacy.can_share_title(signal, (*privacy.PUBLIC_ORIGINS, *privacy.STAFF_ORIGINS))
-    subject = signal.title if is_shareable else signal.get_topic_display()
-    is_reopened = signal.rung not in DECIDED_LEVELS and signal.checks.filter(target=VerificationLevel.DENIED).exists()
+    topic = signal.get_topic_display()
+    topic = topic if signal.is_sorted else _("%(subject)s (automatic estimate)") % {"subject": topic}
+    subject = signal.title if is_shareable else topic
+    levels = list(signal.checks.filter(at__lte=entry.written_at).order_by("pk").values_list("target", flat=True))
+    level = VerificationLevel(levels[-1] if levels else VerificationLevel.REPORTED)
+    is_reopened = level not in DECIDED_LEVELS and VerificationLevel.DENIED in levels
     return _("Signal %(number)d, %(status)s: %(subject)s") % {
         "number": signal.pk,
-        "status": _("to check again after a denial") if is_reopened else signal.get_rung_display(),
+        "status": _("to check again after a denial") if is_reopened else level.label,
         "subject": ", ".join(filter(None, [subject, "" if is_shareable else privacy.get_shareable_street(signal)])),
     }
 

@@ -38,7 +38,7 @@ GROUP_TITLES = {
     "fiches": _("Fiches"),
     "needs": _("Needs of neighbours"),
     "signals": _("Signals"),
-    "topics": _("Signals, by subject"),
+    "topics": _("Signals, by subject (estimated automatically, unless corrected by staff)"),
     "more": _("In more detail"),
 }
 VERIFICATION_LABELS = {
@@ -78,7 +78,7 @@ class ComparedFigure:
     def full_label(self) -> str:
         if self.figure.group != "topics":
             return self.label
-        return gettext("Signals: %(subject)s") % {"subject": self.label}
+        return gettext("%(subject)s (automatic estimate)") % {"subject": self.label}
 
     @property
     def value(self) -> str:

@@ -50,7 +50,7 @@ def count_people(room: Room) -> PeopleCounts:
         or Need.objects.filter(contribution__situation=room.pk).exists()
     )
     return PeopleCounts(
-        sheltered=sheltered.own if has_stays else None,
+        sheltered=sheltered.own if has_stays or room.shelters.exists() else None,
         other_sheltered=sheltered.other,
         reached=len(latest) - len(waiting) if latest else None,
         not_reached=len(waiting) if latest else None,

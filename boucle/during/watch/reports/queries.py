@@ -9,7 +9,7 @@ from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
 from boucle.during.watch import queries
 from boucle.during.watch.enums import Direction, EntryKind, Priority, VerificationLevel
 from boucle.during.watch.models import Check, LogEntry, Room, Seat, SituationReport
-from boucle.during.watch.reports import sections
+from boucle.during.watch.reports import privacy, sections
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
@@ -86,7 +86,20 @@ def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
     is_notable |= Q(~Exists(later_checks), signal__rung=VerificationLevel.CONFIRMED, written_by__isnull=False)
     is_note = Q(written_by__isnull=False, signal=None, recipient="")
     rows = report.room.entries.filter(is_notable | is_note, written_at__gt=report.from_at, strike=None)
-    rows = rows.select_related("signal")
+    rows = rows.exclude(kind=EntryKind.QUESTION, written_by=None).select_related("signal")  # reminders to staff
+    for approved in (report.room.alerts, report.room.reports):  # a self-approval is logged as a decision
+        rows = rows.exclude(kind=EntryKind.DECISION, reason__in=approved.values("override_reason"))
     rows = rows.order_by(Case(When(is_notable, then=0), default=1), "-number")[: MAX_SUGGESTED_ENTRIES * 5]
-    found = [entry for entry in rows if not sections.is_entry_cited(entry.number, full_text)]
+    found = [
+        each for each in _keep_latest_of_signals(list(rows)) if not sections.is_entry_cited(each.number, full_text)
+    ]
     return sorted(found[:MAX_SUGGESTED_ENTRIES], key=lambda entry: entry.number)
+
+
+def _keep_latest_of_signals(entries: list[LogEntry]) -> list[LogEntry]:
+    """Replace the entries about one signal with its latest, which gives its present status."""
+    plain = LogEntry.objects.filter(signal__in={each.signal_id for each in entries} - {None}, strike=None)
+    plain = plain.exclude(kind=EntryKind.DECISION).exclude(privacy.IS_PUBLICATION).select_related("signal")
+    by_id = {each.pk: each for each in plain.order_by("number")}
+    latest = {each.signal_id: each for each in by_id.values()}
+    return list(dict.fromkeys(latest[each.signal_id] if each.pk in by_id else each for each in entries))

@@ -95,3 +95,8 @@ def last_override_reason(room: Room, user: User) -> str:
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     last = alerts.values_list("override_reason", flat=True).first()
     return last or ("" if approvers.select_users(room, user.pk).exists() else _("No other member can approve"))
+
+
+@register.simple_tag
+def find_refused(tasks: Iterable[Task]) -> Task | None:
+    return next((task for task in tasks if task.is_open and task.is_refused), None)

@@ -36,6 +36,7 @@ class Evidence:
     first_hand: FirstHand | str = ""
     note: str = ""
     fact: str = ""  # replaces the title of a confirmed rumour
+    contradicted: Collection[Notice] = ()  # public denials that a confirmation suspends
 
     @property
     def words(self) -> str:
@@ -129,7 +130,7 @@ def _decide_signal(
     _set_level(locked, level, user=user, role=role, note=evidence.words, messages=sorted(origin_by_message))
     notifications.notify_reporters(signal=locked, answer=answer)
     if level == VerificationLevel.CONFIRMED:
-        _reopen_similar(contradictions.list_opposite_notices(locked))
+        _reopen_similar(contradictions.list_opposite_notices(locked) | dict.fromkeys(evidence.contradicted, True))
     elif locked.room.situation.is_closed:
         notices_actions.archive_denials(situation=locked.room.situation)
     return locked

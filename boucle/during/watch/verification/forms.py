@@ -6,6 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.watch.enums import FirstHand
+from boucle.during.watch.models import Notice
 from boucle.during.watch.verification import notifications
 from boucle.during.watch.verification.actions import MAX_NOTE_LENGTH, Evidence
 from boucle.during.watch.verification.queries import MessageOption
@@ -53,6 +54,7 @@ class DecisionForm(forms.Form):
         has_reporters: bool,
         is_denial: bool,
         is_rumour: bool,
+        denials: list[Notice],
         **options: Any,
     ) -> None:
         super().__init__(*args, **options)
@@ -65,7 +67,25 @@ class DecisionForm(forms.Form):
             del self.fields["answer"]
         if is_denial or not is_rumour:
             del self.fields["fact"]
+        self.denials = denials
+        for denial in denials:
+            self.fields[f"denial_{denial.pk}"] = forms.ChoiceField(
+                label=_("The site says that this is false: “%(text)s”") % {"text": denial.said},
+                choices=[
+                    ("suspend", _("It may now be true: suspend this denial")),
+                    ("keep", _("This still holds: keep it")),
+                ],
+                widget=forms.RadioSelect,
+                error_messages={"required": _("Say whether this public denial still holds.")},
+            )
+
+    def list_denial_fields(self) -> list[forms.BoundField]:
+        return [self[f"denial_{each.pk}"] for each in self.denials]
+
+    def list_contradicted(self) -> list[Notice]:
+        return [each for each in self.denials if self.cleaned_data[f"denial_{each.pk}"] == "suspend"]
 
     def build_evidence(self) -> Evidence:
         data = self.cleaned_data
-        return Evidence([int(id_) for id_ in data["messages"]], data["first_hand"], data["note"], data.get("fact", ""))
+        ids = [int(id_) for id_ in data["messages"]]
+        return Evidence(ids, data["first_hand"], data["note"], data.get("fact", ""), self.list_contradicted())

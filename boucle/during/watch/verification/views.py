@@ -77,20 +77,15 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         is_denial=rung == VerificationLevel.DENIED,
         is_rumour=engine.is_hearsay(found.title) or found.checks.filter(target=VerificationLevel.DENIED).exists(),
         has_reporters=notifications.has_reporters(found),
+        denials=contradictions.list_denials_to_ask_about(found) if rung == VerificationLevel.CONFIRMED else [],
         initial={"seen": last},
     )
     action = actions.confirm_signal if rung == VerificationLevel.CONFIRMED else actions.deny_signal
 
     def save() -> None:
         data = form.cleaned_data
-        action(
-            signal=found,
-            user=ctx.user,
-            role=ctx.role,
-            evidence=form.build_evidence(),
-            answer=data.get("answer", ""),
-            seen=data["seen"],
-        )
+        evidence, answer = form.build_evidence(), data.get("answer", "")
+        action(signal=found, user=ctx.user, role=ctx.role, evidence=evidence, answer=answer, seen=data["seen"])
 
     if form_actions.run_form_action(form, save):
         return _redirect_after_decision(ctx, found, rung)
@@ -114,7 +109,8 @@ def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> Ht
     """
     signal.refresh_from_db(fields=["rung"])
     is_awaited = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
-    is_awaited = is_awaited or any(contradictions.list_opposite_notices(signal, ctx.user).values())
+    opposite = contradictions.list_opposite_notices(signal, ctx.user)
+    is_awaited = is_awaited or any(is_similar or each.is_disputed for each, is_similar in opposite.items())
     can_publish = is_awaited and watch_rules.can_publish(ctx.room, ctx.user)
     return redirect("watch:write_notice" if can_publish else "watch:signal", ctx.room.pk, signal.pk)
 

@@ -29,6 +29,7 @@ from boucle.during.watch.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.actions.situation import invalidate_pages
 
 TOPICS = {ZoneKind.ROAD: Topic.ROAD, ZoneKind.FLOOD: Topic.FLOOD, ZoneKind.EVACUATED: Topic.OTHER}
 
@@ -69,6 +70,7 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
             service=draft.service,
             created_at=clock.now(),
         )
+        invalidate_pages(room.situation)  # an alert may say that this road has reopened
         if zone.kind == ZoneKind.ROAD:
             evidence.note_act(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
         if not (is_public and can_be_published(zone)):
@@ -125,6 +127,7 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
         entries.create_entry(room=zone.room, draft=draft, user=user, role=role)
     zone.ended_at = clock.now()
     zone.save(update_fields=["ended_at"])
+    invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
     outdated.review_after_zone(zone)
 
 

@@ -66,7 +66,7 @@ def build_alert_initial(impact: Impact) -> dict[str, Any]:
     if zone.kind == ZoneKind.OUTAGE:
         return {"communes": [place.code for place in impact.communes if place.level == Level.COMMUNE]}
     return {
-        **({"event": "flood"} if zone.kind == ZoneKind.FLOOD else {}),
+        **({} if zone.kind == ZoneKind.EVACUATED else {"event": zone.kind}),
         "headline": zone.title,
         "ready": ALERT_STEPS[ZoneKind(zone.kind)],
         "communes": [],

@@ -47,7 +47,7 @@ def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
     if form_actions.run_form_action(posted, save):
         for warning in form.warnings:
             messages.warning(request, warning)
-        return redirect("watch:zone", number, created[0].pk)
+        return _redirect_after_creation(request, created[0])
     shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
     context = {
         "form": form,
@@ -60,6 +60,14 @@ def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
         "outline": reverse("maps:outline", args=[territory.slug]),
     }
     return render_room(request, ctx, "watch/zones/map.html", context, status=form_actions.get_form_status(posted))
+
+
+def _redirect_after_creation(request: HttpRequest, zone: Zone) -> HttpResponseBase:
+    if request.GET.get("back") != "overview":
+        return redirect("watch:zone", zone.room_id, zone.pk)
+    text = _("Told to everybody: “%(title)s”.") if zone.notice_id else _("Recorded, but not published: “%(title)s”.")
+    messages.success(request, text % {"title": zone.title})
+    return redirect("watch:board", zone.room_id)
 
 
 @require_safe

@@ -4,14 +4,13 @@ from uuid import UUID, uuid5
 
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.alerts import named_shelters, queries
+from boucle.during.watch.alerts import changes, named_shelters, queries
 from boucle.during.watch.enums import EntryKind, Priority
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import LogEntry, PublicAlert, Shelter, Zone
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.core import clock
-from boucle.foundation.core.text import fold
 
 
 def review_alerts(shelter: Shelter) -> None:
@@ -29,10 +28,9 @@ def review_alerts(shelter: Shelter) -> None:
 
 def review_after_zone(zone: Zone) -> None:
     """Ask for an update of the room's alerts that name a zone which has ended, or one of its streets."""
-    names = [fold(name) for name in (zone.title, *zone.streets) if name]
     for alert in filter(queries.is_in_force, queries.list_room_alerts(zone.room)):
         text = alert.texts[0]
-        if any(name in fold(" ".join([text["headline"], *text["steps"]])) for name in names):
+        if changes.list_named_places(alert, zone):
             question = _("The alert “%(headline)s” is still public, although “%(title)s” is over: update or end it.")
             _ask(alert, question % {"headline": text["headline"], "title": zone.title}, _build_zone_uid(alert, zone.pk))
 

@@ -15,6 +15,7 @@ from boucle.during.watch.closure import queries
 from boucle.during.watch.closure.actions import retention
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.models import Room
+from boucle.during.watch.shelters.actions import opening
 from boucle.during.watch.verification.notices import actions as notices_actions
 from boucle.during.watch.zones import actions as zones_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -29,6 +30,7 @@ class ClosingChoices:
 
     alert_ids: frozenset[int] = frozenset()
     notice_ids: frozenset[int] = frozenset()
+    shelter_ids: frozenset[int] = frozenset()
     task_ids: frozenset[int] = frozenset()
     hand_over: HandOver = field(default_factory=HandOver)
 
@@ -94,6 +96,9 @@ def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
             zones_actions.end_zone(zone=notice.zone, user=user)
         elif notice.pk in choices.notice_ids:
             notices_actions.end_notice(notice=notice, user=user)
+    for shelter in inventory.shelters:
+        if shelter.pk in choices.shelter_ids:
+            opening.close_shelter(shelter=shelter, user=user, departing=shelter.occupancy)
     for task in inventory.tasks:
         if task.pk in choices.task_ids:
             tasks_actions.drop_task(task=task, by=user, reason=reason)

@@ -43,6 +43,11 @@ class EntryDraft:
     is_follow_up: bool = False  # of something that outlives the situation, such as an alert still in force
 
 
+def build_internal_draft(text: str, **fields: Any) -> EntryDraft:
+    """Build an entry about the cell's own running. It is addressed to the cell, so reports do not offer to quote it."""
+    return EntryDraft(text, recipient=_("the crisis cell"), **fields)
+
+
 @transaction.atomic
 def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, role: str = "") -> LogEntry:
     """Append an entry to the log. Idempotent on `draft.uid`. `user` is None for a system entry.

@@ -3,6 +3,7 @@
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.before.plans.activation.actions import activations
 from boucle.during.watch import actions
 from boucle.during.watch.log.actions import entries
 from boucle.during.watch.log.handover import queries
@@ -31,9 +32,10 @@ def take_over_role(*, room: Room, user: User, role: str, seat: Seat | None) -> L
     if previous is not None:
         locked.seats.filter(pk=previous.pk, until=None).update(until=clock.now())
     actions.take_seat(room=locked, user=user, role=role)
+    activations.mark_present(situation_id=room.pk, user=user)
     template = _("Handover, %(role)s. Open at this moment: %(open)s.")
     text = template % {"role": role, "open": queries.load_handover(locked).summary}
-    return entries.create_entry(room=locked, draft=entries.EntryDraft(text), user=user, role=role)
+    return entries.create_entry(room=locked, draft=entries.build_internal_draft(text), user=user, role=role)
 
 
 @transaction.atomic
@@ -41,6 +43,7 @@ def take_role(*, room: Room, user: User, role: str) -> None:
     """Give a role to the user without replacing anybody, and log the change."""
     held = actions.lock_room(room).seats.filter(user=user, until=None).first()
     seat = actions.take_seat(room=room, user=user, role=role)
+    activations.mark_present(situation_id=room.pk, user=user)
     if seat != held and not room.situation.is_closed:
         text = _("%(name)s takes the role: %(role)s.") % {"name": user, "role": seat.role}
-        entries.create_entry(room=room, draft=entries.EntryDraft(text), user=user, role=seat.role)
+        entries.create_entry(room=room, draft=entries.build_internal_draft(text), user=user, role=seat.role)

@@ -8,7 +8,6 @@ from django.utils.translation import gettext as _
 from boucle.during.watch import rules
 from boucle.during.watch.alerts import approvers
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.log.actions.entries import EntryDraft
 from boucle.during.watch.models import SituationReport
 from boucle.during.watch.reports import sections
 from boucle.during.watch.reports.actions import drafts
@@ -54,7 +53,9 @@ def sign_report(
         text = _("Situation report %(number)d is signed by its own writer.") % {"number": locked.number}
         override = approvers.log_override(room=room, user=user, role=role, text=text, reason=locked.override_reason)
     log_text = _("Situation report %(number)d is signed.") % {"number": locked.number}
-    entries.create_entry(room=room, draft=EntryDraft(log_text, settles=override), user=user, role=role)
+    entries.create_entry(
+        room=room, draft=entries.build_internal_draft(log_text, settles=override), user=user, role=role
+    )
     evidence.note_act(situation_id=room.pk, act=Act.REPORT, text=log_text)
     return locked
 

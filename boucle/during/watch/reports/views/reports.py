@@ -98,6 +98,7 @@ def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseB
         contact.log_contact_access(contacts=[contact for contact in to_call if contact.phone], reader=inside.user)
     elif report.ready_at:
         context["approvers"] = approvers.list_approvers(inside.room, uid=report.uid, writer_id=report.written_by_id)
+        context["is_approver"] = any(each.user == inside.user for each in context["approvers"])
     return render_room(request, inside, "watch/reports/report.html", context)
 
 

@@ -22,12 +22,15 @@ from boucle.foundation.tasks.models import Task
 URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
 
 
-def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
-    """Create a task from a signal, and email a link to whoever holds its role in a plan's directory."""
-    situation = signal.room.situation
+def build_task_draft(signal: Signal, title: str, role: str) -> tasks_actions.TaskDraft:
     is_rescue = signal.urgency == Urgency.HIGH
     due_at = clock.now() + (URGENT_DELAY if is_rescue else DELAY)
-    draft = tasks_actions.TaskDraft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
+    return tasks_actions.TaskDraft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
+
+
+def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
+    """Create a task from a signal, and email a link to whoever holds its role in a plan's directory."""
+    situation, draft = signal.room.situation, build_task_draft(signal, title, role)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
     signal.tasks.add(task)
     workspace_tasks.notify_role(room=signal.room, task=task)

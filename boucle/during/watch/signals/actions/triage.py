@@ -13,6 +13,7 @@ from boucle.during.watch.models import Household, Signal
 from boucle.during.watch.shelters import queries as shelters_queries
 from boucle.during.watch.signals.actions import attention, dispatch
 from boucle.during.watch.verification.locks import lock_signal
+from boucle.during.watch.workspace.actions import tasks as workspace_tasks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
@@ -95,13 +96,17 @@ def format_coordinates(signal: Signal) -> str:
 def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: str) -> None:
     """Create a task at the signal's place and log it; an identical open task makes this a no-op.
 
-    Only the territory's coordinators may do so.
+    A task that its team returned is reassigned instead. Only the territory's coordinators may do so.
     """
     locked = lock_signal(signal, user)
     title, to = core_text.clean_line(title), core_text.clean_line(to)
     if locked.tasks.filter(title=title, role=to, ended_at=None, is_refused=False).exists():
         return
     attention.mark_read(locked)  # first, because the team is sent only the messages that were read
+    if refused := locked.tasks.open().filter(is_refused=True).first():
+        draft = dispatch.build_task_draft(locked, title, to)
+        workspace_tasks.give_again(room=locked.room, task=refused, draft=draft, user=user)
+        return
     task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
     text = _("Task given: %(title)s") % {"title": task.title}
     entries.create_entry(

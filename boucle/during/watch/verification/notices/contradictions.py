@@ -35,6 +35,12 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
     return {notice: is_similar for notice, is_similar in found.items() if is_similar or notice.is_denial}
 
 
+def list_denials_to_ask_about(signal: Signal) -> list[Notice]:
+    """Return the denials that would stay public if the signal were confirmed, because their words differ from it."""
+    opposite = list_opposite_notices(signal)
+    return [each for each, is_similar in opposite.items() if each.is_denial and not (is_similar or each.is_disputed)]
+
+
 def list_denials(alert: PublicAlert) -> dict[Notice, bool]:
     """Map each public denial in the alert's area to whether this alert should reopen it.
 

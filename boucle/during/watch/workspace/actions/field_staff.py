@@ -27,7 +27,9 @@ def open_link(*, room: Room, user: User, phone: str) -> None:
     rules.check_publish(room, user)
     locked = actions.lock_room(room)
     if not locked.join_key:
-        entries.create_entry(room=locked, draft=entries.EntryDraft(_("Link for field staff created.")), user=user)
+        entries.create_entry(
+            room=locked, draft=entries.build_internal_draft(_("Link for field staff created.")), user=user
+        )
     Room.objects.filter(pk=room.pk).update(join_key=locked.join_key or ids.generate_secret(), field_phone=phone)
 
 
@@ -36,7 +38,7 @@ def close_link(*, room: Room, user: User) -> None:
     """Disable the link. People who have already joined keep their page."""
     rules.check_publish(room, user)
     if Room.objects.filter(pk=room.pk).exclude(join_key="").update(join_key=""):
-        draft = entries.EntryDraft(_("Link for field staff disabled."), is_follow_up=True)
+        draft = entries.build_internal_draft(_("Link for field staff disabled."), is_follow_up=True)
         entries.create_entry(room=room, draft=draft, user=user)
 
 
@@ -61,7 +63,7 @@ def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> Fie
     tasks = [task for task in locked.situation.tasks.open() if text.fold(task.role) == text.fold(role)]
     tasks_actions.assign_to_contact(tasks=tasks, contact=contact)
     entries.create_entry(
-        room=locked, draft=entries.EntryDraft(_("One person joined the team “%(role)s”.") % {"role": role})
+        room=locked, draft=entries.build_internal_draft(_("One person joined the team “%(role)s”.") % {"role": role})
     )
     return member
 
@@ -70,6 +72,8 @@ def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> Fie
 def remove_member(*, member: FieldMember, user: User) -> None:
     """Delete the member's contact details, which also disables their page."""
     rules.check_publish(member.room, user)
-    draft = entries.EntryDraft(_("One person left the team “%(role)s”.") % {"role": member.role}, is_follow_up=True)
+    draft = entries.build_internal_draft(
+        _("One person left the team “%(role)s”.") % {"role": member.role}, is_follow_up=True
+    )
     entries.create_entry(room=member.room, draft=draft, user=user)
     member.contact.delete()

@@ -13,6 +13,7 @@ from boucle.during.watch.models import Room
 from boucle.during.watch.workspace import queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
+from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
@@ -37,6 +38,9 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
         return replay
     if situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
+    refused = (each for each in situation.tasks.open().filter(is_refused=True) if fold(each.title) == fold(draft.title))
+    if same := next((each for each in refused if draft.place in ("", each.place)), None):
+        return give_again(room=room, task=same, draft=draft, user=user)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
     text = _("Task given: %(title)s") % {"title": f"{task.title} ({task.place})" if task.place else task.title}
     entries.create_entry(room=room, draft=entries.EntryDraft(text, recipient=task.role), user=user, role=role)
@@ -44,16 +48,26 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
     return task
 
 
-def notify_role(*, room: Room, task: Task) -> None:
+def give_again(*, room: Room, task: Task, draft: tasks_actions.TaskDraft, user: User) -> Task:
+    """Reassign a task that its team returned, and notify the new team."""
+    task = tasks_actions.reassign_refused(task=task, draft=draft, by=user)
+    notify_role(room=room, task=task, update=f"step{task.steps.count()}")
+    return task
+
+
+def notify_role(*, room: Room, task: Task, update: str = "") -> None:
     """Assign the task to the people who hold its role in a plan's directory or in the field staff, and notify them."""
     for contact in find_role_contacts(task.role, room.situation.territory):
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
-        messages_actions.notify_task_contact(task=task, contact=contact, quotes=queries.list_task_messages(task))
+        messages_actions.notify_task_contact(
+            task=task, contact=contact, update=update, quotes=queries.list_task_messages(task)
+        )
     for member in queries.list_field_members(room, task.role):
         tasks_actions.assign_to_contact(tasks=[task], contact=member.contact)
     template = _("URGENT task: %(title)s") if task.is_rescue else _("New task: %(title)s")
     place = task.place or task.signals.values_list("place", flat=True).first()
-    notify_by_sms(task=task, text=template % {"title": f"{task.title} ({place})" if place else task.title})
+    text = template % {"title": f"{task.title} ({place})" if place else task.title}
+    notify_by_sms(task=task, text=text, update=update)
 
 
 def notify_cancellation(*, task: Task, **kwargs: Any) -> None:

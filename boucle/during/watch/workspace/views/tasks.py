@@ -10,6 +10,7 @@ from boucle.before.plans.activation.views.activations import render_board
 from boucle.during.watch.views import get_room_context, room_view
 from boucle.during.watch.workspace.actions import tasks
 from boucle.during.watch.workspace.forms import TaskForm
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.sms import queries as sms_queries
@@ -18,9 +19,11 @@ from boucle.foundation.sms import queries as sms_queries
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Show a crisis's tasks by role and its roll call, or add a task."""
+    """Show a crisis's tasks by role and its roll call, or add a task. `?again=` fills in a task that was returned."""
     ctx = get_room_context(request, number)
-    situation, form = ctx.room.situation, TaskForm(form_actions.get_post_data(request))
+    situation, again = ctx.room.situation, parse_int(request.GET.get("again"), 0)
+    refused = situation.tasks.filter(pk=again, is_refused=True).values("title", "place").first() if again else None
+    form = TaskForm(form_actions.get_post_data(request), initial=refused or {})
     if form.is_valid():
         try:
             task = tasks.add_task(

@@ -1,0 +1,105 @@
+"""Find what has changed on the ground since an alert was written: a road has reopened, or a shelter has closed."""
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.db.models import Q
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.during.watch.alerts import named_shelters
+from boucle.during.watch.enums import CapMessageType, Topic, ZoneKind
+from boucle.during.watch.models import Notice, PublicAlert, Zone
+from boucle.during.watch.zones import engine
+from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+SHELTER = "shelter"
+
+
+@dataclass(frozen=True)
+class Change:
+    kind: str  # a ZoneKind, or SHELTER
+    name: str
+    at: datetime
+
+    def __str__(self) -> str:
+        template = {
+            SHELTER: _("Since %(day)s at %(time)s, this shelter is closed: %(name)s."),
+            ZoneKind.ROAD: _("Since %(day)s at %(time)s, this road is open again: %(name)s."),
+            ZoneKind.FLOOD: _("Since %(day)s at %(time)s, this zone is no longer reported as flooded: %(name)s."),
+            ZoneKind.EVACUATED: _("Since %(day)s at %(time)s, the evacuation of this zone has ended: %(name)s."),
+        }[self.kind]
+        local = timezone.localtime(self.at)
+        return template % {"day": f"{local:%d/%m}", "time": f"{local:%H:%M}", "name": self.name}
+
+
+def list_changes(alert: PublicAlert) -> list[Change]:
+    """Return the changes to show beside a real alert, whose own text never changes once it is published."""
+    if alert.type == CapMessageType.CANCEL or not getattr(alert, "may_be_outdated", True):  # see `list_shown`
+        return []
+    return [each for each in _get_changes(alert.room.situation.territory, alert) if each.at <= clock.now()]
+
+
+def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
+    """Return the zone's streets that the alert names, or the zone's own name if the alert is about that zone."""
+    where = zone.title.partition(":")[2].strip()
+    if streets := [each for each in zone.streets if _is_named(alert, engine.extract_street_name(each))]:
+        return streets
+    drawing = engine.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
+    is_same_area = drawing is not None and alert.polygon == engine.format_alert_polygon(drawing)
+    return [where] if is_same_area or _is_named(alert, where) else []
+
+
+@territories_queries.cache_by_revision
+def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]:
+    shelters = [
+        Change(SHELTER, each.name, each.closed_at) for each in named_shelters.list_named(alert) if each.closed_at
+    ]
+    closures = [*_list_zone_closures(territory, alert), *_list_road_notices(territory, alert)]
+    in_force = {(kind, _build_key(name)) for kind, name, end in closures if end is None or end > clock.now()}
+    ended = {
+        (kind, _build_key(name)): Change(kind, name, end)
+        for kind, name, end in closures
+        if end is not None and (kind, _build_key(name)) not in in_force
+    }
+    return tuple(sorted([*shelters, *ended.values()], key=lambda each: each.at))
+
+
+def _list_zone_closures(territory: Territory, alert: PublicAlert) -> list[tuple[str, str, datetime | None]]:
+    zones = Zone.objects.filter(
+        Q(ended_at=None) | Q(ended_at__gte=_get_start(alert)),
+        territories_queries.match_within([territory.pk], "room__situation__territory"),
+        room__situation__nature__in=PUBLIC_NATURES,
+    ).exclude(kind=ZoneKind.OUTAGE)
+    return [(zone.kind, name, zone.ended_at) for zone in zones for name in list_named_places(alert, zone)]
+
+
+def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[str, str, datetime | None]]:
+    """List the closed roads that were published from a signal rather than from the map."""
+    notices = Notice.objects.filter(
+        Q(pk__in=Notice.objects.published().values("pk")) | Q(until__range=(_get_start(alert), clock.now())),
+        territories_queries.match_within([territory.pk], "contribution__territory"),
+        topic=Topic.ROAD,
+        is_denial=False,
+        signal__isnull=False,
+        contribution__nature__in=PUBLIC_NATURES,
+    )
+    rows = notices.values_list("contribution__address", "until")
+    return [(ZoneKind.ROAD, name, end) for name, end in rows if _is_named(alert, engine.extract_street_name(name))]
+
+
+def _get_start(alert: PublicAlert) -> datetime:
+    """Return when the first version was written, because a renewal repeats its words."""
+    return _get_start(alert.follows) if alert.follows else alert.written_at
+
+
+def _build_key(name: str) -> str:
+    return named_shelters.normalize(engine.extract_street_name(name))
+
+
+def _is_named(alert: PublicAlert, name: str) -> bool:
+    words = named_shelters.normalize(name)
+    return bool(words.strip()) and words in named_shelters.join_words(alert)
