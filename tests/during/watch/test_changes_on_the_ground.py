@@ -107,8 +107,8 @@ def test_confirming_asks_about_a_denial_in_other_words(crew, mayor):
     denial = publish_denial(crew)
     url, data = reverse("watch:confirm_signal", args=[crew.room.pk, other.pk]), {"messages": other.messages.get().pk}
     assert mayor.post(url, data).status_code == 422
-    assert mayor.post(url, {**data, f"denial_{denial.pk}": "suspend"}).status_code == 302
-    assert Notice.objects.get().is_disputed
+    page = mayor.post(url, {**data, f"denial_{denial.pk}": "suspend"}, follow=True)
+    assert Notice.objects.get().is_disputed and page.context["form"][f"keeps_{denial.pk}"].value() == "withdraw"
 
 
 def test_a_withdrawn_denial_gives_no_verdict_and_is_still_counted(crew):

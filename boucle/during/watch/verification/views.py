@@ -110,7 +110,7 @@ def _redirect_after_decision(ctx: RoomContext, signal: Signal, level: str) -> Ht
     signal.refresh_from_db(fields=["rung"])
     is_awaited = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
     opposite = contradictions.list_opposite_notices(signal, ctx.user)
-    is_awaited = is_awaited or any(is_similar or each.is_disputed for each, is_similar in opposite.items())
+    is_awaited = is_awaited or any(opposite[each] or contradictions.was_suspended_by(each, signal) for each in opposite)
     can_publish = is_awaited and watch_rules.can_publish(ctx.room, ctx.user)
     return redirect("watch:write_notice" if can_publish else "watch:signal", ctx.room.pk, signal.pk)
 

@@ -1,6 +1,7 @@
 """Find the public notices that a signal's verdict or an alert may contradict."""
 
 from collections.abc import Collection
+from datetime import timedelta
 
 from django.db.models import Q, QuerySet
 
@@ -14,6 +15,7 @@ from boucle.foundation.core.text import fold
 from boucle.foundation.situations.models import Situation
 
 MIN_SHARED_TOKENS = 2
+SAME_REQUEST = timedelta(seconds=10)
 
 
 def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Notice, bool]:
@@ -39,6 +41,14 @@ def list_denials_to_ask_about(signal: Signal) -> list[Notice]:
     """Return the denials that would stay public if the signal were confirmed, because their words differ from it."""
     opposite = list_opposite_notices(signal)
     return [each for each, is_similar in opposite.items() if each.is_denial and not (is_similar or each.is_disputed)]
+
+
+def was_suspended_by(notice: Notice, signal: Signal) -> bool:
+    """Return whether the notice is a denial that the signal's confirmation suspended."""
+    if not notice.is_disputed or notice.signal is None:
+        return False
+    own, other = (each.checks.order_by("pk").last() for each in (signal, notice.signal))
+    return own is not None and other is not None and own.pk < other.pk and other.at - own.at < SAME_REQUEST
 
 
 def list_denials(alert: PublicAlert) -> dict[Notice, bool]:

@@ -12,7 +12,7 @@ from boucle.during.watch.models import Notice, Signal
 from boucle.during.watch.reports import privacy
 from boucle.during.watch.signals import similarity_index
 from boucle.during.watch.verification import engine
-from boucle.during.watch.verification.notices import personal_data
+from boucle.during.watch.verification.notices import contradictions, personal_data
 from boucle.during.watch.verification.notices.actions import DECIMALS
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField, textarea
@@ -103,6 +103,8 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         self.opposite = opposite
         for other, is_similar in opposite.items():
             self.fields[f"keeps_{other.pk}"] = _build_contradiction_field(other, is_required=is_similar)
+            if not is_similar and contradictions.was_suspended_by(other, signal):  # staff have just said so
+                self.initial[f"keeps_{other.pk}"] = "withdraw"
 
     def list_contradiction_fields(self) -> list[forms.BoundField]:
         return [self[f"keeps_{other.pk}"] for other in self.opposite]
