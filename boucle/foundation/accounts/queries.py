@@ -142,19 +142,32 @@ def list_escalation_chain(territory_id: int, theme_id: int | None, *, on: date |
     territory. Within a territory, the item's theme comes first, then its parent themes, then "every theme".
     Coordinators come last, and are skipped in a territory where a referent already has every theme.
     """
-    parents = dict(Theme.objects.values_list("id", "parent")) if theme_id else {}
-    themes: list[int | None] = [*_list_theme_ancestors(theme_id, parents), None]
+    return map_escalation_chains(territory_id, {theme_id}, on=on)[theme_id]
+
+
+def map_escalation_chains(
+    territory_id: int, theme_ids: set[int | None], *, on: date | None = None
+) -> dict[int | None, list[Assignment]]:
+    """Return the escalation chain of each of these themes, with the same two queries."""
+    parents = dict(Theme.objects.values_list("id", "parent")) if any(theme_ids) else {}
+    lineages = {each: [*_list_theme_ancestors(each, parents), None] for each in theme_ids}
+    wanted = {theme for themes in lineages.values() for theme in themes if theme}
     scopes = (
         Scope.objects.filter(match_present(on), match_right(Right.DECIDE), territory__inward__inside=territory_id)
-        .filter(Q(theme__isnull=True) | Q(theme__in=[theme for theme in themes if theme]))
+        .filter(Q(theme__isnull=True) | Q(theme__in=wanted))
         .annotate(distance=F("territory__inward__distance"))
+        .order_by()
         .values_list("post", "distance", "territory__level", "territory", "theme")
     )
-    steps = sorted(
-        (post == Post.COORDINATOR, distance, LEVEL_RANKS[level], place, themes.index(theme), theme)
-        for post, distance, level, place, theme in scopes
-    )
-    return list(dict.fromkeys(Assignment(place, theme) for _, _, _, place, _, theme in steps))
+    chains = {}
+    for theme_id, themes in lineages.items():
+        steps = sorted(
+            (post == Post.COORDINATOR, distance, LEVEL_RANKS[level], place, themes.index(theme), theme)
+            for post, distance, level, place, theme in scopes
+            if theme in themes
+        )
+        chains[theme_id] = list(dict.fromkeys(Assignment(place, theme) for _, _, _, place, _, theme in steps))
+    return chains
 
 
 def list_territory_scopes(territory_id: int) -> QuerySet[Scope]:

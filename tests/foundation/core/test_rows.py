@@ -1,11 +1,12 @@
-"""One row by a unique key: the same row as the ORM gives, for less."""
+"""Rows read and written without the ORM's compiler are the same as with it."""
 
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from boucle.foundation.core import fast_select
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.core import fast_select, fast_write
+from boucle.foundation.lifecycle.enums import Role
+from boucle.foundation.lifecycle.models import Contribution, Revision
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
 
@@ -31,3 +32,17 @@ def test_a_row_is_read_whole_in_one_query() -> None:
 def test_an_unknown_key_gives_none(slug: str) -> None:
     contributions.commune()
     assert fast_select.get_by_unique_field(Territory, "slug", slug) is None
+
+
+def test_rows_are_written_in_bulk_as_the_orm_reads_them() -> None:
+    made = contributions.proposed().contribution
+    rows = [
+        Revision(contribution=made, number=number, content={"é": [None]}, role=Role.SYSTEM, created_at=made.created_at)
+        for number in (2, 3)
+    ]
+    fast_write.insert(rows)
+    stored = Revision.objects.filter(number__gt=1).order_by("number").values_list("pk", "content", "created_at")
+    assert list(stored) == [(row.pk, row.content, row.created_at) for row in rows]
+    made.title, made.is_urgent = "100 % d’eau", True
+    fast_write.update([made], ["title", "is_urgent"])
+    assert Contribution.objects.values_list("title", "is_urgent").get() == (made.title, True)

@@ -11,7 +11,7 @@ from boucle.commons.opendata.actions.fiches import RowResult
 from boucle.commons.opendata.actions.rows import RowImporter
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
-from boucle.foundation.core import clock, wakeup
+from boucle.foundation.core import clock, fast_write, wakeup
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 
 BATCH_SIZE = 200  # rows per transaction, so that other writers do not wait long
@@ -64,9 +64,7 @@ def _import_rows(run: ImportRun, limit: int, *, is_bulk: bool) -> int:
     for row in rows:
         _set_row_result(row, _try_import_row(importer, row))
     importer.writer.flush()
-    ImportRow.objects.bulk_create(  # three times faster than `bulk_update`
-        rows, update_conflicts=True, unique_fields=["id"], update_fields=RESULT_FIELDS
-    )
+    fast_write.update(rows, RESULT_FIELDS)
     _save_unknown_places(run, importer.communes.unknown)
     return len(rows)
 

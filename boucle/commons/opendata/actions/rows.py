@@ -36,6 +36,8 @@ class RowImporter:
         self.run = run
         form_class: Any = imports.get_form_class(run.kind)  # takes a territory and a situation
         self.form = form_class({}, territory=run.territory, situation=run.situation)
+        for name, field in self.form.fields.items():  # most values are empty or repeat: validate each once a batch
+            field.clean = field.clean if self.is_multiple_choice(name) else lru_cache(field.clean)
         self.labels = imports.get_column_targets(run.kind)
         self.communes = _get_resolver(run.uid, run.territory, tuple(item for item in run.places.items() if item[1]))
         self.choices = imports.get_choice_labels(run.kind)

@@ -19,7 +19,7 @@ from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports, sources
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, fast_write, text
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
@@ -106,14 +106,16 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
             if row.heading:
                 row.cells[_(HEADING_COLUMN)] = row.heading
                 run.columns = list(dict.fromkeys([*run.columns, _(HEADING_COLUMN)]))
-        ImportRow.objects.bulk_create(
-            ImportRow(
-                run=run,
-                number=row.line,
-                cells={name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in row.cells.items()},
-                problem=row.problem or (ImportRow.WITHDRAWN if row.is_withdrawn else ""),
-            )
-            for row in batch
+        fast_write.insert(
+            [
+                ImportRow(
+                    run_id=run.pk,
+                    number=row.line,
+                    cells={name: text.clean(value)[:MAX_CELL_LENGTH] for name, value in row.cells.items()},
+                    problem=row.problem or (ImportRow.WITHDRAWN if row.is_withdrawn else ""),
+                )
+                for row in batch
+            ]
         )
     if not count:
         raise rules.ImportRefusedError(_("The file holds the names of columns, and no row under them."))

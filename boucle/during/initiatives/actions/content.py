@@ -1,6 +1,7 @@
 """Save an initiative's own fields and rebuild its opening spans."""
 
 from datetime import date, timedelta
+from functools import lru_cache
 from typing import Any
 
 from django.db import transaction
@@ -53,8 +54,13 @@ def _rebuild_spans(initiative: Initiative) -> None:
 def _build_spans(initiative: Initiative) -> list[OpenSpan]:
     if not initiative.hours:
         return []
-    spans = hours.list_week_spans(initiative.hours, _get_week_start(), initiative.contribution.territory.country)
-    return [OpenSpan(initiative=initiative, opens=opens, closes=closes) for opens, closes in spans]
+    spans = _list_week_spans(initiative.hours, _get_week_start(), initiative.contribution.territory.country)
+    return [OpenSpan(initiative_id=initiative.pk, opens=opens, closes=closes) for opens, closes in spans]
+
+
+@lru_cache(maxsize=512)  # the rows of an import repeat the same few hours
+def _list_week_spans(expression: str, monday: date, country: str) -> tuple[tuple[int, int], ...]:
+    return tuple(hours.list_week_spans(expression, monday, country))
 
 
 def _get_week_start() -> date:

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import models, transaction
 
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock, fast_write, ids
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.actions import contact as lifecycle_contact
 from boucle.foundation.lifecycle.actions import content as lifecycle_content
@@ -16,8 +16,6 @@ from boucle.foundation.lifecycle.actions.contact import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose, Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 from boucle.foundation.situations.enums import Nature
-
-ASSIGNMENT_FIELDS = ("asked_territory_id", "asked_theme_id", "asked_at", "due_at")
 
 
 @dataclass(frozen=True)
@@ -33,25 +31,25 @@ class Proposal:
 @transaction.atomic
 def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -> None:
     """Save proposals made by the system. Raise NotAllowedError or IntegrityError, and save none, if one is refused."""
-    assigned: dict[tuple[int, int | None], Contribution] = {}
     themes: dict[str, Any] = {}
     for each in proposals:
-        _prepare(each, assigned, themes)
+        _prepare(each, themes)
+    routing.set_first_assignees([each.contribution for each in proposals if not each.is_published])
     histories = [_build_history(each, publisher) for each in proposals]
     contributions = [each.contribution for each in proposals]
     _replace_taken_references(contributions)
-    Contribution.objects.bulk_create(contributions)
+    fast_write.insert(contributions)
     by_model: dict[type[models.Model], list[models.Model]] = defaultdict(list)
     for proposal, history in zip(proposals, histories, strict=True):
         for row in (*_build_dependents(proposal), *history):
             by_model[type(row)].append(row)
-    for model, rows in by_model.items():
-        model._default_manager.bulk_create(rows)
+    for rows in by_model.values():
+        fast_write.insert(rows)
     record.enqueue_jobs(transition for history in histories for transition in history)
 
 
-def _prepare(proposal: Proposal, assigned: dict[tuple[int, int | None], Contribution], themes: dict[str, Any]) -> None:
-    """Set the contribution's fields. The two dictionaries save looking up each theme and its moderators again."""
+def _prepare(proposal: Proposal, themes: dict[str, Any]) -> None:
+    """Set the contribution's fields. `themes` saves looking up each theme again."""
     contribution, content = proposal.contribution, proposal.content
     situation = contribution.situation
     if situation is not None and situation.is_closed:
@@ -63,12 +61,6 @@ def _prepare(proposal: Proposal, assigned: dict[tuple[int, int | None], Contribu
         contribution, {k: v for k, v in content.items() if k != "theme" or slug not in themes}
     )
     contribution.theme = themes.setdefault(slug, contribution.theme)
-    if not proposal.is_published:
-        model = assigned.setdefault((contribution.territory_id, contribution.theme_id), contribution)
-        if model is contribution:
-            routing.set_first_assignee(contribution)
-        for name in ASSIGNMENT_FIELDS:
-            setattr(contribution, name, getattr(model, name))
 
 
 def _build_history(proposal: Proposal, publisher: rules.Principal) -> list[Transition]:

@@ -5,7 +5,7 @@ from typing import Any
 
 from django.db import connection
 
-from boucle.foundation.core import clock, wakeup
+from boucle.foundation.core import clock, fast_write, wakeup
 from boucle.foundation.lifecycle import engine, queries, registry, rules
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Transition
@@ -73,10 +73,12 @@ def build_transition(
 
 
 def enqueue_jobs(transitions: Iterable[Transition]) -> None:
-    Delivery.objects.bulk_create(
-        Delivery(transition=transition, job=job.name, next_at=transition.at)
-        for transition in transitions
-        for job in registry.list_jobs(transition.verb, transition.contribution.kind)
+    fast_write.insert(
+        [
+            Delivery(transition=transition, job=job.name, next_at=transition.at)
+            for transition in transitions
+            for job in registry.list_jobs(transition.verb, transition.contribution.kind)
+        ]
     )
     wakeup.wake_workers()
 

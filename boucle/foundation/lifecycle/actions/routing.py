@@ -1,5 +1,7 @@
 """Choose who moderates a contribution, and by when. These functions set fields; the caller saves."""
 
+from collections import defaultdict
+from collections.abc import Sequence
 from datetime import timedelta
 
 from boucle.foundation.accounts import queries as accounts_queries
@@ -25,6 +27,18 @@ def set_first_assignee(contribution: Contribution) -> None:
         set_assignee_and_deadline(contribution)
 
 
+def set_first_assignees(contributions: Sequence[Contribution]) -> None:
+    """Do the same as `set_first_assignee` for new contributions, looking up each territory's moderators once."""
+    by_territory = defaultdict(list)
+    for each in contributions:
+        if registry.get_kind(each.kind).is_moderated:
+            by_territory[each.territory_id].append(each)
+    for territory_id, group in by_territory.items():
+        chains = accounts_queries.map_escalation_chains(territory_id, {each.theme_id for each in group})
+        for each in group:
+            _assign(each, chains[each.theme_id])
+
+
 def set_next_assignee(contribution: Contribution) -> None:
     """Move up one escalation level. At the top level, only the deadline is renewed."""
     contribution.climbs += 1
@@ -34,7 +48,10 @@ def set_next_assignee(contribution: Contribution) -> None:
 
 def set_assignee_and_deadline(contribution: Contribution) -> None:
     """Assign the contribution at its current escalation level, skipping absent members, and restart its deadline."""
-    chain = accounts_queries.list_escalation_chain(contribution.territory_id, contribution.theme_id)
+    _assign(contribution, accounts_queries.list_escalation_chain(contribution.territory_id, contribution.theme_id))
+
+
+def _assign(contribution: Contribution, chain: Sequence[accounts_queries.Assignment]) -> None:
     now = clock.now()
     assignment = chain[min(contribution.climbs, len(chain) - 1)] if chain else None
     contribution.asked_territory_id = assignment.territory_id if assignment else None

@@ -1,0 +1,67 @@
+"""Insert or update many rows without the ORM's compiler, which takes several times longer than the database."""
+
+from collections.abc import Sequence
+from operator import attrgetter
+from typing import Any
+
+from django.db import DEFAULT_DB_ALIAS, connections, models
+from django.db.backends.base.base import BaseDatabaseWrapper
+
+MAX_PARAMETERS = 30_000  # under the limits of SQLite and PostgreSQL
+# Both drivers take a value of this type as it is, in a field of this type.
+PLAIN_TYPES: dict[type, type | tuple[type, ...]] = {
+    str: (models.CharField, models.TextField),
+    int: (models.IntegerField, models.ForeignKey),
+    float: models.FloatField,
+    bool: models.BooleanField,
+}
+
+
+def insert(rows: Sequence[models.Model]) -> None:
+    """Insert unsaved rows of one model, and set their ids. Call it in a transaction.
+
+    Like `bulk_create`, it sends no signal. Unlike it, it supports neither expressions nor `auto_now` fields.
+    """
+    if not rows:
+        return
+    connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
+    fields = [field for field in meta.concrete_fields if field is not meta.auto_field]
+    records = list(zip(*(_prepare_column(field, rows, connection) for field in fields), strict=True))
+    names = ", ".join(f'"{field.column}"' for field in fields)
+    size, placeholders = MAX_PARAMETERS // len(fields), f"({', '.join(['%s'] * len(fields))})"
+    with connection.cursor() as cursor:
+        for start in range(0, len(rows), size):
+            batch = records[start : start + size]
+            values = ", ".join([placeholders] * len(batch))
+            cursor.execute(
+                f'INSERT INTO "{meta.db_table}" ({names}) VALUES {values} RETURNING "{meta.pk.column}"',
+                [value for record in batch for value in record],
+            )
+            for row, (pk,) in zip(rows[start : start + size], cursor.fetchall(), strict=True):
+                setattr(row, meta.pk.attname, pk if meta.auto_field else row.pk)
+                row._state.adding, row._state.db = False, connection.alias
+
+
+def update(rows: Sequence[models.Model], names: Sequence[str]) -> None:
+    """Save these fields of rows of one model."""
+    if not rows:
+        return
+    connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
+    fields = [field for field in meta.concrete_fields if field.name in names]
+    assignments = ", ".join(f'"{field.column}" = %s' for field in fields)
+    columns = [_prepare_column(field, rows, connection) for field in (*fields, meta.pk)]
+    with connection.cursor() as cursor:
+        statement = f'UPDATE "{meta.db_table}" SET {assignments} WHERE "{meta.pk.column}" = %s'
+        cursor.executemany(statement, list(zip(*columns, strict=True)))
+
+
+def _prepare_column(field: Any, rows: Sequence[models.Model], connection: BaseDatabaseWrapper) -> list[Any]:
+    for row in rows if field.is_relation else ():
+        # The related row had no id yet when it was assigned.
+        if getattr(row, field.attname) is None and (related := field.get_cached_value(row, None)) is not None:
+            row.__dict__[field.attname] = getattr(related, field.target_field.attname)
+    plain = {kind for kind, field_types in PLAIN_TYPES.items() if isinstance(field, field_types)}
+    return [
+        value if value is None or type(value) in plain else field.get_db_prep_save(value, connection)
+        for value in map(attrgetter(field.attname), rows)
+    ]
