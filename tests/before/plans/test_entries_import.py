@@ -340,3 +340,12 @@ def test_personal_or_closed_refuges_are_not_public_and_missing_ones_are_named(db
     run_import(section, f"{header}Gymnase;;;clé sous le pot;\nSalle;;;;fermée pour travaux\n")
     assert list(Refuge.objects.values_list("address", "is_open")) == [("3 rue Haute", True), ("", False), ("", False)]
     assert "Gymnase ; Salle" in run_import(section, header).notes[0]
+
+
+def test_units_in_cells_and_headers_are_respected(db: None) -> None:
+    text = "Matériel;Quantité;Unité;Délai (heures)\nSel;5;tonnes;2\nCamion;2;;45 min\n"
+    run_import(plan_entries.section(Content.MEANS), text)
+    assert list(Means.objects.values_list("name", "quantity", "minutes")) == [
+        ("Sel · 5 tonnes", None, 120),
+        ("Camion", 2, 45),
+    ]

@@ -43,6 +43,7 @@ def test_hours_are_joined_across_columns(row: dict[str, str], hours: str) -> Non
 
 def test_dates_lose_nothing() -> None:
     assert dates.parse_date(cells.split_period("du 28 décembre au 3 janvier 2027")[0]).value == date(2026, 12, 28)
+    assert cells.split_period("jusqu'au 15/01/2027") == ("", "15/01/2027")
     draft = drafts.build_draft({"Nom": "Collecte", "Date": "12 et 19 janvier"}, {"Nom": "title", "Date": "dates"})
     assert "12 et 19 janvier" in draft.data["text"]
 
@@ -50,3 +51,9 @@ def test_dates_lose_nothing() -> None:
 def test_names_and_door_codes_are_found_in_text() -> None:
     values = ["Demander Mme Roux, code porte 1234", "3 rue M. Berthelot, code postal 69500", "paul.gay@exemple.fr"]
     assert privacy.find_personal_text(values, "FR") == ["Mme Roux", "code porte 1234", "paul.gay@exemple.fr"]
+    assert [privacy.is_person_name(each) for each in ("KOWALSKI Bogdan", "EHPAD Bellevue")] == [True, False]
+
+
+def test_a_phone_under_an_unusual_header_stays_private() -> None:
+    mapping = {"Tél. accueil": "public_phone", "Tél. le soir": "public_phone"}
+    assert list(privacy.protect_columns(mapping, list(mapping)).values()) == ["public_phone", "contact_phone"]

@@ -13,6 +13,7 @@ TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
 PHONE_HEADERS = "telephone|tel|phone|numero"  # they do not say whose number it is
 PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
+POSITION_WORDS = (frozenset({"lat", "latitude"}), frozenset({"lon", "long", "lng", "longitude"}))
 ADDRESS_FIELDS = ("address", "place")
 HOUSE_NUMBER_HEADERS, TOWN_HEADERS = ("n", "no", "numero"), ("cp", "code postal", "commune", "ville", "localite")
 CONTACT_HEADERS = {
@@ -77,7 +78,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
 
 
 def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]:
-    """Map each column, in file order, to a field or "". Only phones and addresses take several columns."""
+    """Map each column, in file order, to a field or "". Phones, addresses, points and quantities may take several."""
     folded = {column: _list_words(column) for column in columns}
     fields_by_column: dict[str, str] = {}
     for field, headers in HEADERS[content].items():
@@ -96,6 +97,11 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
         if folded[column] & PHONE_WORDS and not folded[column] & OTHER_PHONE_WORDS:
             fields_by_column[column] = "contact_phone"
     fields_by_column |= _find_address_parts(columns, fields_by_column)
+    position = [each for words in POSITION_WORDS for each in columns if folded[each] and folded[each] <= words]
+    if len(position) == 2 and "point" in HEADERS[content] and "point" not in fields:
+        fields_by_column |= dict.fromkeys(position, "point")
+    if "quantity" in fields:
+        fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
     return {column: fields_by_column.get(column, "") for column in columns}
 
 

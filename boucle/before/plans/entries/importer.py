@@ -217,9 +217,13 @@ class RowImporter:
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
         """Return the entry form bound to a row.
 
-        An invalid phone number is accepted, with a warning added to `notes`.
+        An invalid phone number is accepted and an invalid point left out, with a warning added to `notes`.
         """
         form = self.form_class(data, section=self.section)
+        if "point" in form.errors:
+            notes.append(f"{form.fields['point'].label} : {form.errors['point'][0]}")
+            data = {**data, "point": ""}
+            form = self.form_class(data, section=self.section)
         kept = {}
         for name in sorted(PHONE_FIELDS & set(form.errors)):
             note = _("Check the phone number “%(number)s”: it is incomplete or too long.")

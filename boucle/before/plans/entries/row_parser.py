@@ -18,11 +18,18 @@ from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import kinds, numbers, scalars, statuses
 from boucle.foundation.files.cells.result import ParsedCell
 
-COUNT_FIELDS = frozenset({"quantity", "people", "minutes", "seats", "beds", "rank"})
+COUNT_FIELDS = frozenset({"quantity", "people", "seats", "beds", "rank"})
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
 ALWAYS_ON_CALL = frozenset({"oui", "x", "yes", "toujours", "permanente", "24h/24", "24/7", "h24"})
-AMOUNT_WITH_UNIT = re.compile(r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}")
-AREA = re.compile(r"\d ?m[2²]")
+AMOUNT_WITH_UNIT = re.compile(
+    r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}|\d[\d ]{0,8}(t|tonnes?|kg|l|litres?|m[23²³]?|ml|m[èe]tres?|st[èe]res?)",
+    re.IGNORECASE,
+)
+AREA = re.compile(r"(?<![^\W\d])m[2²]")
+DURATION_UNITS = {"minutes": "min", "hours_without_power": "h"}
+HEADER_UNIT = re.compile(r"\b(heures?|h|jours?|j|minutes?|min)\b")
+SEPARATORS = {"on_call": "; ", "point": " ; ", "contact_phone": ", ", "public_phone": ", "}
+AVAILABILITY_HEADERS = ("disponible", "dispo", "en service", "operationnel", "fonctionne", "utilisable", "actif")
 REMARK_SEPARATOR, MAX_NAME_LENGTH = " · ", 160
 TYPE_KEYWORDS: Mapping[str, Mapping[str, str]] = {Content.STAKES: keywords.STAKES, Content.MEANS: keywords.MEANS}
 
@@ -60,6 +67,9 @@ class RowParser:
             for column, name in columns.items()
             if name in COUNT_FIELDS
         }
+        self.columns_by_field: dict[str, list[str]] = {}
+        for column in sorted(filter(columns.get, columns), key=lambda each: text.fold(each).startswith(("lon", "lng"))):
+            self.columns_by_field.setdefault(columns[column], []).append(column)
         self.has_mixed_phones = content == Content.DIRECTORY and any(
             name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
         )
@@ -73,13 +83,15 @@ class RowParser:
 
     def parse(self, row: files.Row) -> ParsedRow:
         parsed = ParsedRow({})
-        for column, name in self.columns.items():
-            raw = row.cells.get(column, "")
-            cell = text.clean_line("; ".join(raw.splitlines()) if name == "on_call" else raw)
-            if name and cell:
-                parts = [parsed.data.get(name, ""), self.parse_cell(column, name, cell, parsed.notes)]
-                parsed.data[name] = (", " if name in PHONE_FIELDS else " ").join(filter(None, parts))
+        for name, columns in self.columns_by_field.items():
+            cells = [row.cells[column] for column in columns if column in row.cells]
+            cells = [line for cell in cells for line in cell.splitlines()] if name == "on_call" else cells
+            if cell := text.clean_line(SEPARATORS.get(name, " ").join(cells)):
+                parsed.data[name] = self.parse_cell(columns[0], name, cell, parsed.notes)
         parsed.closure = next(filter(None, (statuses.find_closure(cell) for cell in self.list_remarks(row))), "")
+        for column, cell in row.cells.items():
+            if files.normalize_header(column) in AVAILABILITY_HEADERS and scalars.parse_boolean(cell) is False:
+                parsed.closure = f"{column} : {cell}"[:80]
         if any(map(statuses.mentions_death, row.cells.values())):
             parsed.notes.append(_("The row mentions a death: check it."))
         parsed.deputy_of = parsed.data.pop("stands_in_for", "")
@@ -91,7 +103,9 @@ class RowParser:
         if self.names:
             self.fill_type(parsed)
         if "ownership" in self.choices and not parsed.data.get("ownership"):
-            parsed.data["ownership"] = kinds.guess_kind(parsed.data.get("holder", ""), keywords.OWNERSHIP) or "own"
+            holder = parsed.data.get("holder", "")
+            usual = "private" if privacy.is_person_name(holder) else "own"
+            parsed.data["ownership"] = kinds.guess_kind(holder, keywords.OWNERSHIP) or usual
             if parsed.data["ownership"] != "own":
                 label = self.choices["ownership"][parsed.data["ownership"]][0]
                 parsed.notes.append(_("Owner: “%(owner)s” is a guess, to be checked.") % {"owner": label})
@@ -105,17 +119,19 @@ class RowParser:
         ]
 
     def parse_cell(self, column: str, name: str, cell: str, notes: list[str]) -> str:
+        if name in DURATION_UNITS:
+            return _parse_duration(column, name, cell, notes)
+        if name == "quantity" and AMOUNT_WITH_UNIT.fullmatch(cell):
+            return cell
         if name in COUNT_FIELDS:
             parse = numbers.parse_quantity if name == "quantity" else partial(numbers.parse_number, is_whole=True)
-            parsed = parse(cell, self.decimal_separators[column])
-            if name != "quantity" and parsed.note and AREA.search(cell):
+            if AREA.search(f"{cell} {column}"):
                 notes.append(_("“%(cell)s” is an area, not a count: it is left out.") % {"cell": cell[:60]})
                 return ""
+            parsed = parse(cell, self.decimal_separators[column])
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
-        if name == "hours_without_power":
-            return _format_parsed_number(cell, numbers.parse_hours(cell), notes, lambda value: f"{value:g}")
         if name in PHONE_FIELDS:
-            return scalars.format_phones(cell)
+            return scalars.format_phones(cell, most=100 if name == "contact_phone" else 30)
         if name in self.choices and name != "variety":
             known = keywords.OWNERSHIP if name == "ownership" else {}
             return engine.find_choice(cell, self.choices[name]) or kinds.guess_kind(cell, known) or cell
@@ -137,6 +153,16 @@ class RowParser:
                 parsed.notes.append(note % {"kind": self.choices["variety"][found][0]})
                 parsed.has_inferred_type = not cell
         parsed.data["variety"] = found or cell
+
+
+def _parse_duration(column: str, name: str, cell: str, notes: list[str]) -> str:
+    """Return a duration in its field's unit. A bare number has the unit of its header, as in “Délai (heures)”."""
+    unit = found[1] if (found := HEADER_UNIT.search(text.fold(column))) else DURATION_UNITS[name]
+    parsed = numbers.parse_hours(f"{cell} {unit}")
+    parsed = numbers.parse_hours(cell) if parsed.is_unclear else parsed
+    return _format_parsed_number(
+        cell, parsed, notes, lambda hours: f"{hours * 60:.0f}" if name == "minutes" else f"{hours:g}"
+    )
 
 
 def _format_parsed_number(

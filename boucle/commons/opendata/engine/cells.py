@@ -16,6 +16,8 @@ DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
 MAX_TITLE_LENGTH = 120
 PERIOD = re.compile(r"(?:du |from )?(.+?)\s+(?:au|to|jusqu.au|[-–→>]+)\s+(?!\d+ ?[h:])(.*\d.*)", re.IGNORECASE)
 SHORT_PERIOD = re.compile(r"(\d{1,2}(?:/\d\d(?:/\d+)?)?)[-–](\d{1,2}(?:/\d\d/\d+| [^\W\d].*))")  # 12-14/01/2027
+DEADLINE = re.compile(r"(jusqu.(au|en)|until) ", re.IGNORECASE)
+TRAILING_HOURS = re.compile(r"(?: [-–à]|,| de)? \d\d? ?h(?:\d\d)?(?: ?[-–à] ?\d\d? ?h(?:\d\d)?)?$")
 OPEN_PERIOD = re.compile(r"[àa] partir|d[èe]s |depuis|from |since ", re.IGNORECASE)
 NEITHER_NOTE = _("“%(cell)s” is neither yes nor no: the place is not marked as full.")
 REMARK_NOTE = _("In “%(cell)s”, only the yes or no is imported.")
@@ -43,7 +45,10 @@ def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
 
 def split_period(value: str) -> tuple[str, str]:
     """Return the first and last day of `du 3 au 5 janvier 2027`. A single date is both."""
-    found = PERIOD.fullmatch(value.strip()[:100]) or SHORT_PERIOD.fullmatch(value.strip()[:100])
+    value = TRAILING_HOURS.sub("", value.strip())
+    if until := DEADLINE.match(value):
+        return "", value[until.end() :]
+    found = PERIOD.fullmatch(value[:100]) or SHORT_PERIOD.fullmatch(value[:100])
     if found is None:
         return value, "" if OPEN_PERIOD.match(value) else value
     first, last = (re.split(r"([/ ])", part) for part in found.groups())

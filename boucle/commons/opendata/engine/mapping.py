@@ -75,7 +75,7 @@ def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
         if ":" not in column and source & synonyms.PERSON_WORDS:
             rest = source - synonyms.PERSON_WORDS
             reach = "phone" if rest & synonyms.PHONE_WORDS else "email" if rest & synonyms.EMAIL_WORDS else "name"
-            guessed[column] = f"contact_{reach}" if reach != "name" or rest <= synonyms.NAME_WORDS else ""
+            guessed[column] = f"contact_{reach}" if reach != "name" or rest <= {*synonyms.NAME_WORDS, "par"} else ""
         elif SECOND_NAME.fullmatch(column) or (
             has_first_names
             and (name in synonyms.FIRST_NAME_HEADERS or name in ("nom", "name", "last name", "nom de famille"))

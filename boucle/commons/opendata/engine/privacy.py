@@ -14,10 +14,14 @@ PRIVATE_TARGETS = {
     "address": "contact_street",
     **dict.fromkeys(("lat", "lon", "point", "access", "public_url"), ""),
 }
-ACTIVITY_HEADERS = frozenset({"activite", "activites", "objet", "materiel"})  # may replace a name as the title
+ACTIVITY_HEADERS = frozenset(
+    {"activite", "activites", "objet", "materiel", "propose", "offre"}
+)  # may replace a name as the title
 PERSON_HEADER = re.compile(
     r"\b(prenoms?|(first|last|full|given|family) ?name|surname|voornaam|achternaam|vorname|nachname|civilite|naissance"
-    r"|nom (de famille|d usage))\b|^(nom (du |de la |de l )?)?(benevole|volontaire|habitant|adherent|personne)$"
+    r"|nom (de famille|d usage))\b|^(qui|nee? le|profession|propose par)$"
+    r"|^(nom (du |de la |de l )?)?(benevole|volontaire|habitant|adherent|personne|voisin"
+    r"|particulier|hebergeur|preteur)s?$"
 )
 CONTACT_WORDS = synonyms.PERSON_WORDS - {"benevole", "adherent", "personne"}  # roles in an organisation
 MOBILE = r"(?<!\d)(?<!\d[.,])(?:(?:\+|00)(?:33 ?(?:\(0\) ?)?[67]|32 ?(?:\(0\) ?)?4)|0%s)(?:[\s./-]?\d){8}(?!\d)"
@@ -29,7 +33,13 @@ WEBMAIL = re.compile(
 )
 NAMED_EMAIL = re.compile(r"\b([a-z-]{2,30})[._][a-z-]{2,40}@[\w.-]+\w", re.IGNORECASE)
 PLAIN_CONTACT_WORDS = synonyms.PHONE_WORDS | synonyms.EMAIL_WORDS | {"n", "de"}
-HONORIFICS = frozenset("m mr mme mlle monsieur madame mademoiselle mrs ms".split())
+# With any other word, as in “Tél. le soir”, the header does not show that the number or address is public.
+PUBLIC_CONTACT_WORDS = frozenset(
+    "accueil adresse boutique bureau commerce contact courriels electronique emails fixe general generique info infos"
+    " inscription inscriptions magasin mails mairie permanence principal pro professionnel public publique"
+    " renseignements reservation salle secretariat siege standard telephones".split()
+).union(PLAIN_CONTACT_WORDS, synonyms.LINKING_WORDS, synonyms.GENERIC_NOUNS)
+HONORIFICS = frozenset("m mr mme mlle monsieur madame mademoiselle mrs ms famille".split())
 # “Demander Mme Roux”, but not “rue M. Berthelot”.
 NAMED_PERSON = re.compile(
     r"(?<![\w.])(?<![Rr]ue )(?<!enue )(?<!lace )(?<!alle )(?<!cole )(?:M\.|Mr\.?|Mme\.?|Mlle|[Mm]onsieur|[Mm]adame)"
@@ -50,13 +60,18 @@ GIVEN_NAMES = frozenset(
     laurence laurent lea louis louise luc lucas lucie manon marc marcel maria marie martine mathieu maxime michel
     michele mohamed monique nadia nathalie nicolas nicole odette odile olivier pascal patricia patrick paul pauline
     philippe pierre rene robert roger sandrine sarah sebastien simone sophie stephane stephanie suzanne sylvie therese
-    thierry thomas valerie veronique vincent yves yvette
+    thierry thomas valerie veronique vincent yves yvette agnes albert annick arlette arnaud baudouin beatrice benoit
+    bernadette cecile cedric christiane claudine delphine denis emmanuel etienne evelyne fabienne fabrice fernand
+    francine francis franck freddy genevieve germaine ghislaine gilbert gilles ginette herve huguette jeannine
+    jocelyne joel joelle josette josiane liliane lucien lucienne madeleine marguerite maryse maurice micheline mireille
+    nadine paulette raymond raymonde regine renee roland samir serge solange virginie willy xavier yvonne zoe
     """.split()
 )
 PLACE_WORDS = frozenset(
     "association boulangerie cafe centre chez college ecole espace ferme foyer garage gymnase lycee maison mediatheque"
     " parc pharmacie place residence saint sainte salle stade".split()
 )
+MAX_ACRONYM_LENGTH = 5
 MIN_BIRTH_AGE = 10  # years: nobody lists an event that old, so its date is probably a date of birth
 CONTACT_FIELDS = ("public_phone", "public_email", "address", "lat", "point")
 
@@ -80,6 +95,8 @@ def make_private(
             # Keep only one email column, since two addresses joined in one field would be invalid.
             is_taken = target == "public_email" and "contact_email" in private.values()
             private[column] = "" if is_taken else PRIVATE_TARGETS[target]
+        elif target == "title" and PERSON_HEADER.search(files.normalize_header(column)):
+            private[column] = "contact_name"
         elif files.normalize_header(column) == "besoins":
             private[column] = ""
     private |= dict.fromkeys(_find_name_columns(mapping, rows), "contact_name")
@@ -111,7 +128,9 @@ def protect_columns(mapping: Mapping[str, str], columns: Sequence[str]) -> dict[
         is_plain = set(re.sub(r"\bfixe\b|\badresse\b", "", name).split()) <= PLAIN_CONTACT_WORDS
         is_second = any(mapping.get(each) == target for each in columns[:index])
         is_home = target == "address" and (is_second or synonyms.OFFICER_HEADER.search(person))
-        is_theirs = person and is_plain and (is_home or target in ("public_phone", "public_email"))
+        is_theirs = bool(person) and is_plain and (is_home or target in ("public_phone", "public_email"))
+        words = {word for word in name.split() if not word.isdecimal()}
+        is_theirs = is_theirs or (target in ("public_phone", "public_email") and not words <= PUBLIC_CONTACT_WORDS)
         if target not in ("", "title", synonyms.ID, *synonyms.CONTACTS) and (
             is_theirs or files.is_private_header(column)
         ):
@@ -144,6 +163,8 @@ def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: 
     found = find_personal_text(data.values(), country)
     if is_person_name(data["title"]):
         found, is_person = [data["title"], *found], True
+    if is_person_name(data.get("organisation", "")):
+        found.append(data["organisation"])
     last_day = data.get("ends_on", "")
     if re.fullmatch(r"\d{4}-\d\d-\d\d", last_day) and int(last_day[:4]) <= datetime.now(UTC).year - MIN_BIRTH_AGE:
         found.append(last_day)
@@ -171,4 +192,9 @@ def is_person_name(value: str) -> bool:
     if not 2 <= len(parts) <= 4:
         return False
     is_surname_first = len(parts) == 2 and parts[1] in GIVEN_NAMES and parts[0] not in PLACE_WORDS
+    # “KOWALSKI Bogdan”. A shorter word in capitals is usually an acronym.
+    capitals, other = sorted(value.split()[:2], key=str.istitle)
+    is_styled = len(parts) == 2 and len(capitals) > MAX_ACRONYM_LENGTH and capitals.isupper() and other.istitle()
+    if is_styled and capitals.isalpha() and not PLACE_WORDS.intersection(parts):
+        return True
     return parts[0] in HONORIFICS or parts[0] in GIVEN_NAMES or is_surname_first

@@ -114,7 +114,7 @@ GENERIC_NOUNS = frozenset(
 # Header words that denote a person: such columns are never published.
 PERSON_WORDS = files.ROLE_WORDS | frozenset(
     "adherent benevole personne prive privee perso personnel personnelle personnels personnelles personal"
-    " private".split()
+    " private tenu tenue".split()
 )
 PHONE_WORDS = frozenset("gsm mobile num numero phone portable tel telephone".split())
 EMAIL_WORDS = frozenset("courriel e email mail mel".split())

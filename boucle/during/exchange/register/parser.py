@@ -36,12 +36,15 @@ PRIVATE_NUMBER = re.compile(
     r"|\d\d\.\d\d\.\d\d-\d{3}\.\d\d)(?!\d)"
     r"|\b[A-Z]{2}\d\d(?: ?\d{4}){3}(?: ?[\dA-Z]{4}\b){0,4}(?: ?\d{1,3}\b)?"
 )
-THIRD_PARTY = re.compile(r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b")
+THIRD_PARTY = re.compile(
+    r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b|infirmi"
+    r"|\b(aides?|soins?|repas) (a domicile|menagere)|auxiliaire|^contact (pre)?nom"
+)
 # The first pattern that matches a folded header gives the role of its column.
 COLUMN_ROLES = {
     "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"
     r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact"
-    r"|contact (name|phone)"
+    r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
     r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme",
     "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
     "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$|^(huis|haus)(nummer|nr)$",

@@ -24,9 +24,10 @@ def normalise(expression: str) -> str:
     text = re.sub(r'^(24/7 )?unknown (?="[^"]*"$)', "", " ".join(expression.split()))  # a lone comment, as exported
     if not text:
         return ""
-    if " / " in text:  # in this variant, a comma starts the rule for the next days
+    if " / " in text and not text.startswith('"'):  # in this variant, a comma starts the rule for the next days
         text = re.sub(rf",\s*(?=(?:{DAY_NAMES})\b)", "; ", text).replace(" / ", ",")
-    text = semantics.fix_list_spacing(re.sub(r"\b00:00-00:00\b", "off", text))
+    if not text.startswith('"'):
+        text = semantics.fix_list_spacing(re.sub(r"\b00:00-00:00\b", "off", text))
     try:
         normalised = str(OpeningHours(text).normalize())
     except ParserError as error:

@@ -133,7 +133,10 @@ def _parse_rules(folded: str) -> list[Rule]:
         else:
             builder.add_keyword(kind, value)
         index += 1
-    return [rule for rule in [*builder.rules, builder.rule] if rule != Rule()]
+    rules = [rule for rule in [*builder.rules, builder.rule] if rule != Rule()]
+    if len({bool(rule.days) for rule in rules if rule.spans}) > 1 and rules[0].days:  # “9h-12h lundi et 14h-17h”
+        raise weekly_hours.HoursError("unreadable")
+    return rules
 
 
 class RuleBuilder:
@@ -146,6 +149,7 @@ class RuleBuilder:
         self.is_hours_first = first not in DAY_KINDS
         self.rules: list[Rule] = []
         self.rule = Rule()
+        self.excepted: Rule | None = None  # the last rule whose hours are followed by an exception
 
     def begin_rule(self) -> None:
         self.rules.append(self.rule)
@@ -158,12 +162,15 @@ class RuleBuilder:
 
     def exclude_days(self, days: set[int]) -> None:
         self.rule.days = (self.rule.days or set(range(7))) - days
+        self.excepted = self.rule if self.rule.spans else None
         if HOLIDAYS in days:
             self.rules.append(Rule({HOLIDAYS}, is_closed=True))
 
     def add_span(self, span: weekly_hours.Span) -> None:
         if self.is_hours_first and self.rule.days:
             self.begin_rule()
+        if self.rule is self.excepted:  # “en semaine 9h-12h sauf mercredi 14h-17h”
+            raise weekly_hours.HoursError("unreadable")
         self.rule.spans.append(span)
 
     def add_keyword(self, kind: str, said: str) -> None:
@@ -208,11 +215,12 @@ def _parse_minutes(value: str, half: str) -> int:
 
 def _consume_days(tokens: list[tuple[str, str]], index: int) -> tuple[set[int], int]:
     days: set[int] = set()
+    is_list = [kind for kind, _value in tokens[index : index + 5]] == ["day", "to", "day", "to", "day"]  # “lu-me-ve”
     while index < len(tokens):
         kind, value = tokens[index]
         if kind == "day":
             first = last = DAY_NUMBERS[value]
-            if [each for each, _value in tokens[index + 1 : index + 3]] == ["to", "day"]:
+            if not is_list and [each for each, _value in tokens[index + 1 : index + 3]] == ["to", "day"]:
                 last, index = DAY_NUMBERS[tokens[index + 2][1]], index + 2
             days |= {(first + step) % 7 for step in range((last - first) % 7 + 1)}
         elif kind == "holidays":

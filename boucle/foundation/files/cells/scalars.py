@@ -27,7 +27,7 @@ def format_phones(cell: str, country: str = "FR", most: int = 30) -> str:
     """
     numbers = parse_phones(cell, country)
     joined = ", ".join(numbers)
-    return joined if len(joined) <= most else ", ".join(re.sub(r"[\s./()-]", "", _drop_trunk(each)) for each in numbers)
+    return joined if len(joined) <= most else ", ".join(_compact(each) for each in numbers)
 
 
 def restore_phone_prefix(phone: str, country: str) -> str:
@@ -37,6 +37,11 @@ def restore_phone_prefix(phone: str, country: str) -> str:
         return phone  # 18, 112, 3114
     has_calling_code = sum(map(str.isdigit, number)) > 9
     return complete if has_calling_code else phones.format_for_display(complete, country)
+
+
+def _compact(phone: str) -> str:
+    has_label = any(map(str.isalpha, phone))
+    return re.sub(r"(?<=\d)[\s./-]+(?=\d)" if has_label else r"[\s./()-]", "", _drop_trunk(phone))
 
 
 def _drop_trunk(phone: str) -> str:

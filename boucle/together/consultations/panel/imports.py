@@ -30,7 +30,17 @@ WITHDRAWAL = re.compile(
 NAMED_EMAIL = re.compile(r"[^<>@]*<([^<>]+)>")  # as copied from a mail program
 COLUMN_ALIASES = {
     "first_name": ("prenom", "first name"),
-    "name": ("name", "nom", "nom de famille", "last name", "nom et prenom", "prenom nom", "prenom et nom", "personne"),
+    "name": (
+        "name",
+        "nom",
+        "nom de famille",
+        "last name",
+        "nom et prenom",
+        "nom prenom",
+        "prenom nom",
+        "prenom et nom",
+        "personne",
+    ),
     "email": ("email", "e mail", "mail", "courriel", "adresse electronique", "adresse mail", "adresse e mail"),
     "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
 }

@@ -14,6 +14,7 @@ from boucle.foundation.files.cells import opening_hours
         ("Mo-Fr 09:00-19:00", "Mo-Fr 09:00-19:00"),
         ("lundi au vendredi de 9h à 19h", "Mo-Fr 09:00-19:00"),
         ("Lu-Ve 9h-19h", "Mo-Fr 09:00-19:00"),
+        ("lundi - mercredi - samedi 9h-12h", "Mo 09:00-12:00; We 09:00-12:00; Sa 09:00-12:00"),
         ("24h/24", "24/7"),
         ("24h/24, 7j/7", "24/7"),
         ("Lundi 9h-12h / Mardi 14h-17h", "Mo 09:00-12:00; Tu 14:00-17:00"),
@@ -42,7 +43,17 @@ def test_text_without_hours_becomes_a_remark_and_opens_nothing(cell: str) -> Non
     assert str(reading) == f"“{cell}” gives no hours: it is kept as a remark."
 
 
-@pytest.mark.parametrize("cell", ["le matin", "1er mercredi du mois 9h-12h", "25h-26h", 'voir "la porte"'])
+@pytest.mark.parametrize(
+    "cell",
+    [
+        "le matin",
+        "1er mercredi du mois 9h-12h",
+        "25h-26h",
+        'voir "la porte"',
+        "9h-12h le lundi et 14h-17h",
+        "en semaine 9h-12h sauf mercredi 14h-17h",
+    ],
+)
 def test_unparsable_text_is_preserved(cell: str) -> None:
     reading = opening_hours.parse_opening_hours(cell)
     assert (reading.value, reading.is_unclear) == ('"' + cell.replace('"', "'") + '"', True)
