@@ -4,7 +4,8 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from boucle.foundation.core import fast_select, fast_write
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import fast_select
 from boucle.foundation.lifecycle.enums import Role
 from boucle.foundation.lifecycle.models import Contribution, Revision
 from boucle.foundation.territories.models import Territory
@@ -40,9 +41,9 @@ def test_rows_are_written_in_bulk_as_the_orm_reads_them() -> None:
         Revision(contribution=made, number=number, content={"é": [None]}, role=Role.SYSTEM, created_at=made.created_at)
         for number in (2, 3)
     ]
-    fast_write.insert(rows)
+    core_actions.bulk_insert(rows)
     stored = Revision.objects.filter(number__gt=1).order_by("number").values_list("pk", "content", "created_at")
     assert list(stored) == [(row.pk, row.content, row.created_at) for row in rows]
     made.title, made.is_urgent = "100 % d’eau", True
-    fast_write.update([made], ["title", "is_urgent"])
+    core_actions.bulk_update([made], ["title", "is_urgent"])
     assert Contribution.objects.values_list("title", "is_urgent").get() == (made.title, True)

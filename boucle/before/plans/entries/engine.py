@@ -113,7 +113,7 @@ def _list_words(header: str) -> frozenset[str]:
 def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> dict[str, str]:
     """Map the house number just before a street column, and the postal code and town just after an address."""
     names = [normalize_header(column) for column in columns]
-    parts = {}
+    parts: dict[str, str] = {}
     for index, column in enumerate(columns):
         if fields.get(column) in ADDRESS_FIELDS:
             is_numbered = index > 1 and names[index - 1] in HOUSE_NUMBER_HEADERS

@@ -102,8 +102,7 @@ def import_entries(
     # A preview also links deputies, to report those who cannot be linked.
     if not is_trial or any(row_importer.deputies):
         created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
-        principals = {entry.pk: label for entry, label in zip(created, row_importer.deputies, strict=True) if label}
-        if principals:
+        if principals := {each.pk: label for each, label in zip(created, row_importer.deputies, strict=True) if label}:
             report.notes += _link_deputies(section, principals)
         if any(row_importer.deputy_cells):
             deputies = directory_import.build_deputies(created, drafts, row_importer.deputy_cells)

@@ -11,7 +11,8 @@ from boucle.commons.opendata.actions.fiches import RowResult
 from boucle.commons.opendata.actions.rows import RowImporter
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
-from boucle.foundation.core import clock, fast_write, wakeup
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 
 BATCH_SIZE = 200  # rows per transaction, so that other writers do not wait long
@@ -64,7 +65,7 @@ def _import_rows(run: ImportRun, limit: int, *, is_bulk: bool) -> int:
     for row in rows:
         _set_row_result(row, _try_import_row(importer, row))
     importer.writer.flush()
-    fast_write.update(rows, RESULT_FIELDS)
+    core_actions.bulk_update(rows, RESULT_FIELDS)
     _save_unknown_places(run, importer.communes.unknown)
     return len(rows)
 

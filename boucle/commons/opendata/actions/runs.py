@@ -19,7 +19,8 @@ from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports, sources
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, fast_write, text
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, text
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
@@ -106,7 +107,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
             if row.heading:
                 row.cells[_(HEADING_COLUMN)] = row.heading
                 run.columns = list(dict.fromkeys([*run.columns, _(HEADING_COLUMN)]))
-        fast_write.insert(
+        core_actions.bulk_insert(
             [
                 ImportRow(
                     run_id=run.pk,

@@ -7,7 +7,8 @@ from typing import Any
 
 from django.db import models, transaction
 
-from boucle.foundation.core import clock, fast_write, ids
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle import queries, registry, rules
 from boucle.foundation.lifecycle.actions import contact as lifecycle_contact
 from boucle.foundation.lifecycle.actions import content as lifecycle_content
@@ -38,13 +39,13 @@ def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -
     histories = [_build_history(each, publisher) for each in proposals]
     contributions = [each.contribution for each in proposals]
     _replace_taken_references(contributions)
-    fast_write.insert(contributions)
+    core_actions.bulk_insert(contributions)
     by_model: dict[type[models.Model], list[models.Model]] = defaultdict(list)
     for proposal, history in zip(proposals, histories, strict=True):
         for row in (*_build_dependents(proposal), *history):
             by_model[type(row)].append(row)
     for rows in by_model.values():
-        fast_write.insert(rows)
+        core_actions.bulk_insert(rows)
     record.enqueue_jobs(transition for history in histories for transition in history)
 
 

@@ -5,7 +5,8 @@ from typing import Any
 
 from django.db import connection
 
-from boucle.foundation.core import clock, fast_write, wakeup
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import engine, queries, registry, rules
 from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Transition
@@ -73,7 +74,7 @@ def build_transition(
 
 
 def enqueue_jobs(transitions: Iterable[Transition]) -> None:
-    fast_write.insert(
+    core_actions.bulk_insert(
         [
             Delivery(transition=transition, job=job.name, next_at=transition.at)
             for transition in transitions

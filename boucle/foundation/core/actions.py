@@ -17,7 +17,7 @@ PLAIN_TYPES: dict[type, type | tuple[type, ...]] = {
 }
 
 
-def insert(rows: Sequence[models.Model]) -> None:
+def bulk_insert(rows: Sequence[models.Model]) -> None:
     """Insert unsaved rows of one model, and set their ids. Call it in a transaction.
 
     Like `bulk_create`, it sends no signal. Unlike it, it supports neither expressions nor `auto_now` fields.
@@ -42,7 +42,7 @@ def insert(rows: Sequence[models.Model]) -> None:
                 row._state.adding, row._state.db = False, connection.alias
 
 
-def update(rows: Sequence[models.Model], names: Sequence[str]) -> None:
+def bulk_update(rows: Sequence[models.Model], names: Sequence[str]) -> None:
     """Save these fields of rows of one model."""
     if not rows:
         return
