@@ -30,6 +30,11 @@ def test_a_group_header_says_whose_columns_they_are(header: str) -> None:
     assert (table.columns, len(rows)) == (["Nom", "Commune", "Responsable Nom", "Responsable Téléphone"], 1)
 
 
+def test_a_centred_title_is_no_group_header() -> None:
+    table, _rows = read(";Numéros d’urgence;\nNom;Commune;Téléphone\nPompiers;Bron;18")
+    assert table.columns == ["Nom", "Commune", "Téléphone"]
+
+
 def test_a_second_table_is_read_by_its_own_header() -> None:
     _table, rows = read(
         "Nom;Adresse;Téléphone\nA;1 rue Haute;18\n\nPharmacies\nPharmacie;Tél;Adresse\nB;15;2 rue Basse\n"

@@ -10,6 +10,9 @@ from boucle.foundation.files.engine.table import Line, UnreadableFileError
 DATA_VALUE = re.compile(r"[+-]?[\d\s.,/()-]*\d[\d\s.,/()-]*|\S+@\S+\.\S+|https?://\S+")  # cannot be a column name
 MIN_VALUE_DIGITS = 5  # a column may be named “2025”
 MAX_GROUP_WORDS = 6  # a longer cell above the header is a title
+TITLE = re.compile(
+    r"\d\d|:|^(liste|annuaire|registre|tableau|inventaire|document|numeros|plan|page|(commune|mairie|ville) d)"
+)
 # Header words for a person who is not the subject of the row.
 ROLE_WORDS = frozenset(
     "administrateur animateur animatrice concierge contact contacter coordinateur coordinatrice correspondant"
@@ -105,9 +108,9 @@ def _is_subheader(header: Sequence[str], below: Line, known: Container[str]) -> 
 
 
 def _is_group_line(above: Sequence[str], header: Sequence[str]) -> bool:
-    """Return whether the line above the header groups its columns. A title is alone on the left, long or dated."""
+    """Return whether the line above the header groups its columns. A title, which may be centred, does not."""
     cells = [cell for cell in above if cell]
-    is_short = all(len(cell.split()) <= MAX_GROUP_WORDS and not re.search(r"\d\d|:$", cell) for cell in cells)
+    is_short = all(len(cell.split()) <= MAX_GROUP_WORDS and not TITLE.search(text.fold(cell)) for cell in cells)
     is_title = len(cells) == 1 and (bool(above[0]) or not any(header[: above.index(cells[0])]))
     return bool(cells) and is_short and not is_title
 
