@@ -21,7 +21,7 @@ from django.utils.translation import gettext as _
 from granian import Granian
 from granian.constants import Interfaces
 
-from boucle.foundation.running.admission import AdmissionMiddleware
+from boucle.foundation.core.admission import AdmissionMiddleware
 from boucle.foundation.running.queries import os_errors
 
 logger = logging.getLogger("boucle.serve")

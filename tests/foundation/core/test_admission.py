@@ -8,7 +8,7 @@ import pytest
 from django.db import connections
 from django.http import HttpResponse, StreamingHttpResponse
 
-from boucle.foundation.running.admission import AdmissionMiddleware
+from boucle.foundation.core.admission import AdmissionMiddleware
 
 
 def call(server, method="GET", path="/", **environ):
