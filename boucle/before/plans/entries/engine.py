@@ -65,11 +65,11 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         **CONTACT_HEADERS,
     },
     "refuges": {
-        "name": NAME_HEADERS,
+        "name": f"{NAME_HEADERS}|batiment|salle",
         "address": ADDRESS_HEADERS,
         "point": POINT_HEADERS,
         "seats": "places|places assises|capacite assis|seats|capacite|accueil",
-        "beds": "lits|couchages|capacite couchage|beds|lits de camp",
+        "beds": "lits|couchages|capacite couchage|capacite couches|beds|lits de camp",
         "hours_without_power": "autonomie|heures|autonomie en heures|hours",
         "access": "acces|accessibilite|access",
         **CONTACT_HEADERS,
@@ -78,7 +78,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
 
 
 def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]:
-    """Map each column, in file order, to a field or "". Phones, addresses, points and quantities may take several."""
+    """Map each column, in file order, to a field or "". A few fields, such as phones, take several columns."""
     folded = {column: _list_words(column) for column in columns}
     fields_by_column: dict[str, str] = {}
     for field, headers in HEADERS[content].items():
@@ -88,7 +88,7 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
         ]
         if not field.startswith(("contact_", "deputy_")):
             matches = [each for each in matches if not is_private_header(each) or content == "directory"]
-        fields_by_column |= dict.fromkeys(matches if field == "contact_phone" else matches[:1], field)
+        fields_by_column |= dict.fromkeys(matches if field in ("contact_phone", "remark") else matches[:1], field)
     fields = set(fields_by_column.values())
     if "contact_name" in fields and "contact_phone" not in fields:
         # A number beside a name is private unless its header says otherwise.

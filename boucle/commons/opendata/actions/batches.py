@@ -15,7 +15,7 @@ from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 
-BATCH_SIZE = 200  # rows per transaction, so that other writers do not wait long
+BATCH_SIZE = 300  # rows per transaction, so that other writers do not wait long
 MAX_MESSAGE_LENGTH = 500
 RESULT_FIELDS = ("outcome", "sentence", "title", "contribution", "key", "digest", "has_personal_data")
 MAX_PLACES = 200  # unresolved places saved for the user to correct

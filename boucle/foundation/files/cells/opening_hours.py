@@ -249,8 +249,10 @@ def _format_rules(rules: list[Rule]) -> str:
     week: list[list[weekly_hours.Span]] = [[] for _day in range(HOLIDAYS + 1)]
     remarks = [""] * 7
     otherwise, has_holidays = "", False
+    timed_days = {day for rule in rules if rule.spans for day in rule.days}
     for rule in rules:
-        if not rule.has_hours and not rule.remark:
+        is_own_day = not rule.days <= timed_days  # “samedi sur rendez-vous” would lose its day
+        if not rule.has_hours and (is_own_day or not rule.remark):
             raise weekly_hours.HoursError("unreadable")
         days = rule.days or set(range(7))
         has_holidays = has_holidays or HOLIDAYS in days

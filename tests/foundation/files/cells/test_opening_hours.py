@@ -51,6 +51,7 @@ def test_text_without_hours_becomes_a_remark_and_opens_nothing(cell: str) -> Non
         "25h-26h",
         'voir "la porte"',
         "9h-12h le lundi et 14h-17h",
+        "lundi 9h-12h, samedi sur rdv",
         "en semaine 9h-12h sauf mercredi 14h-17h",
     ],
 )
