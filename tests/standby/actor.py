@@ -168,6 +168,13 @@ class Actor:
         opening.open_shelter(draft=opening.ShelterDraft(mark, capacity=4), form_key=uuid.uuid4(), **self.common)
         yield "watch.Shelter", {"name": mark, "opened_at": self.now, "fiche__state": "published"}
 
+    def shelter_the_same_family(self, mark):
+        draft = opening.ShelterDraft("Gymnase du Port", capacity=50)
+        shelter = opening.open_shelter(draft=draft, form_key=uuid.uuid4(), **self.common)[0]
+        households = [register.HouseholdDraft("Marie Cadic", 2), register.HouseholdDraft(mark, 2)]
+        register.check_in(shelter=shelter, user=self.user, drafts=households, form_key=uuid.uuid4())
+        yield "watch.Household", {"name": mark, "shelter__name": draft.name}
+
     def check_in(self, mark):
         households = [register.HouseholdDraft(mark, 2)]
         register.check_in(

@@ -4,6 +4,7 @@ import gzip
 import json
 import re
 import uuid
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -60,6 +61,7 @@ def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
     assert town.list_violations() == []
     assert town.site.call("select", "watch.Signal", "ended_at", {"pk": 1}) == [None], "the laptop had news of it"
     assert [len(gateway.sent) for gateway in town.gateways] == [0, 2]
+    check_duplicates(town)
     settle_the_task(town)
     assert town.run_outage(seed=0, steps=8) == []
 
@@ -84,7 +86,17 @@ def work_on_both_sides(town):
         assert town.operate(town.site, name)
     for name in simulation.OPERATIONS:
         assert name in ("drop_task", "end_signal", "merge_signals") or town.operate(town.laptop, name), name
+    for side in (town.site, town.laptop):
+        assert town.operate(side, "shelter_the_same_family")
     town.wait_for_sms(town.laptop)
+
+
+def check_duplicates(town):
+    select = partial(town.site.call, "select")
+    assert select("watch.Shelter", "occupancy", {"name": "Gymnase du Port"}) == [8]
+    assert select("watch.Household", "name", {"similar_to__name": "Marie Cadic"}) == ["Marie Cadic"]
+    assert select("lifecycle.Contribution", "state", {"title__endswith": "du Port"}).count("published") == 1
+    assert "a household may be counted twice" in town.site.read("/open-items/")
 
 
 def check_full_disk_on_the_laptop(town):

@@ -1,8 +1,12 @@
 """Shortcuts for views, in addition to `django.shortcuts`."""
 
 from typing import TypeVar
+from urllib.parse import urljoin, urlsplit
 
-from django.http import Http404
+from django.conf import settings
+from django.http import Http404, HttpRequest
+
+LOOPBACK_HOSTS = {"localhost", "127.0.0.1", "::1"}
 
 T = TypeVar("T")
 
@@ -11,3 +15,11 @@ def or_404(value: T | None) -> T:
     if value is None:
         raise Http404
     return value
+
+
+def build_shared_url(request: HttpRequest, path: str) -> str:
+    """Return an absolute URL for other devices, as in a QR code. On a phone, `localhost` is the phone itself."""
+    url = request.build_absolute_uri(path)
+    asked, origin = urlsplit(url), urlsplit(settings.ORIGIN)
+    is_own_screen = asked.hostname in LOOPBACK_HOSTS and asked.port == origin.port
+    return urljoin(settings.ORIGIN, path) if is_own_screen and asked.port else url

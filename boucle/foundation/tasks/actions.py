@@ -125,7 +125,7 @@ def start_task(*, task: Task, by: User, note: str = "") -> Task:
 
 @transaction.atomic
 def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
-    """Mark a task as done; if it already is, only update the evidence. Fail if it was dropped."""
+    """Mark a task as done; if it already is, update one's own evidence or add to another's. Fail if it was dropped."""
     locked = _lock_task(task)
     rules.check_perform(locked, by)
     cleaned_evidence = _clean_field("evidence", evidence)
@@ -133,10 +133,17 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
         raise NotAllowedError(rules.get_ended_message(locked))
     if locked.standing == TaskStatus.DONE and cleaned_evidence in ("", locked.evidence):
         return locked
-    locked.evidence = cleaned_evidence or locked.evidence
     if locked.standing == TaskStatus.DONE:
+        if locked.ended_by == by:
+            locked.evidence = cleaned_evidence
+        elif cleaned_evidence in locked.evidence:
+            return locked
+        else:
+            added = filter(None, [locked.evidence, f"{cleaned_evidence} ({by})"])
+            locked.evidence = _clean_field("evidence", " ; ".join(added))
         locked.save(update_fields=["evidence"])
         return _append_step(locked, TaskStatus.DONE, by, cleaned_evidence)
+    locked.evidence = cleaned_evidence or locked.evidence
     locked.ended_at, locked.ended_by = _get_action_time(locked), by
     return _set_status(locked, TaskStatus.DONE, by, cleaned_evidence)
 
@@ -317,8 +324,7 @@ def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> 
         owner=task.owner,
         note=note,
     )
-    if not source == task.standing == TaskStatus.DONE:  # otherwise only the evidence changed
-        events.task_changed.send(sender=None, task=task, source=source, user=by, note=note)
+    events.task_changed.send(sender=None, task=task, source=source, user=by, note=note)
     return task
 
 

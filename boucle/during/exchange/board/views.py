@@ -34,6 +34,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -79,7 +80,7 @@ def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
         "phone": find_help_phone(territory),
         "over": queries.list_recently_closed(territory, request.user),
         "shortages": queries.list_shortages(territory, request.user),
-        "ask_address": request.build_absolute_uri(reverse("exchange:offer_help", args=[territory.slug])),
+        "ask_address": build_shared_url(request, reverse("exchange:offer_help", args=[territory.slug])),
     }
     return render(request, "exchange/board/board.html", context)
 

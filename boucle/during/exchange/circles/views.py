@@ -19,6 +19,7 @@ from boucle.during.exchange.models import Circle, CircleNote, Member
 from boucle.foundation.core import ids, page_cache, tokens
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports
 from boucle.foundation.guard import rules as guard_rules
@@ -204,12 +205,12 @@ def leave_circle(request: HttpRequest, code: str) -> HttpResponseBase:
 def download_poster(request: HttpRequest, code: str) -> HttpResponse:
     """Download the circle's poster, with its code, as a PDF."""
     circle = _get_member_or_404(request, code).circle
-    url = request.build_absolute_uri(reverse("exchange:circle", args=[circle.code]))
+    url = build_shared_url(request, reverse("exchange:circle", args=[circle.code]))
     content = {
         "language": (get_language() or "fr")[:2],
         "name": circle.name,
         "code": circle.code,
-        "address": request.build_absolute_uri(reverse("exchange:circle_code")).partition("://")[2],
+        "address": build_shared_url(request, reverse("exchange:circle_code")).partition("://")[2],
         "words": {
             "title": _("Neighbours, let us help one another"),
             "how": _("Scan, or type the code. A nickname is enough."),

@@ -19,6 +19,7 @@ from boucle.during.exchange.needs.forms import RequestHelpForm, ReviseNeedForm, 
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
@@ -142,6 +143,6 @@ def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
         raise Http404
     # If a commune has no pages of its own, the slip shows its name and phone, but the enclosing territory's URL.
     home = layout.enter_territory(request, territories_queries.find_nearest_open(territory).slug)
-    url = request.build_absolute_uri(reverse("exchange:ask", args=[home.slug]))
+    url = build_shared_url(request, reverse("exchange:ask", args=[home.slug]))
     response = HttpResponse(paper.render_slip_pdf(territory, url), content_type="application/pdf")
     return downloads.as_file(response, "neighbours.pdf", inline=True)

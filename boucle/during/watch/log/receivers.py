@@ -51,6 +51,8 @@ def log_task_step(*, task: Task, source: str, user: User | None, note: str, **kw
 def _format_task_step(task: Task, source: str) -> str:
     if task.is_refused:
         return _("Task returned by %(to)s, to be reassigned: %(title)s. %(note)s")
+    if task.standing == source == TaskStatus.DONE:
+        return _("Note on a finished task: %(title)s. %(note)s")
     if task.standing == TaskStatus.DONE:
         return _("Task done: %(title)s. %(note)s")
     if task.standing == TaskStatus.DROPPED:

@@ -1,6 +1,7 @@
 """Query shelters and their registers."""
 
 import re
+from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
@@ -122,7 +123,19 @@ def build_name_key(name: str) -> str:
     return " ".join(sorted([word for word in words if word not in TITLES] or words)) or name
 
 
-def find_similar_stay(household: Household) -> Household | None:
+def find_twin(shelter: Shelter) -> Shelter | None:
+    """Return another open shelter that is the same plan entry, or has the same name and no other address."""
+    for other in select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk):
+        addresses = {build_name_key(each.address) for each in (shelter, other) if each.address}
+        is_namesake = build_name_key(other.name) == build_name_key(shelter.name) and len(addresses) < 2
+        if (shelter.refuge_id and shelter.refuge_id == other.refuge_id) or (
+            is_namesake and other.territory_id == shelter.territory_id
+        ):
+            return other
+    return None
+
+
+def find_similar_stay(household: Household, excluded: Collection[int] = ()) -> Household | None:
     """Return a stay with the household's name or phone number, in any of the room's shelters.
 
     A current stay is preferred, then the stay that ended last.
@@ -131,7 +144,7 @@ def find_similar_stay(household: Household) -> Household | None:
     if household.phone:
         is_same |= Q(phone=household.phone)
     stays = Household.objects.filter(is_same, shelter__in=select_shelters(household.shelter.room), is_superseded=False)
-    return stays.order_by(F("left_at").desc(nulls_first=True), "-id").first()
+    return stays.exclude(pk__in=excluded).order_by(F("left_at").desc(nulls_first=True), "-id").first()
 
 
 def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
@@ -177,11 +190,14 @@ def format_occupancy(shelter: Shelter) -> str:
 def list_item_sources() -> list[ItemSource]:
     shelters = Shelter.objects.filter(Q(closed_at=None) | Q(occupancy__gt=0))
     needy = Household.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
+    doubtful = Household.objects.filter(shelter=OuterRef("pk"), is_superseded=False, similar_to__isnull=False)
     return [
         ItemSource(
             kind="shelter",
             label=_("Shelters in use"),
-            rows=shelters.annotate(has_needs=Exists(needy)).select_related("room__situation"),
+            rows=shelters.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful)).select_related(
+                "room__situation"
+            ),
             build=_build_item,
             territory_field="room__situation__territory",
             situation_field="room__situation",
@@ -217,12 +233,12 @@ def _build_need_item(household: Household) -> OpenItem:
 
 def _build_item(shelter: Any) -> OpenItem:
     state = _("Shelter closed") if shelter.closed_at else _("Shelter full") if shelter.is_full else ""
+    needs = _("unmet needs") if shelter.has_needs else ""
+    doubts = _("a household may be counted twice") if shelter.has_doubts else ""
     return OpenItem(
         key=f"shelter:{shelter.pk}",
         title=shelter.name,
-        status=", ".join(
-            filter(None, [state, format_occupancy(shelter), _("unmet needs") if shelter.has_needs else ""])
-        ),
+        status=", ".join(filter(None, [state, format_occupancy(shelter), needs, doubts])),
         url=reverse("watch:shelter", args=[shelter.room_id, shelter.pk]),
         territory_id=shelter.room.situation.territory_id,
         situation_id=shelter.room_id,

@@ -18,6 +18,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
@@ -41,7 +42,7 @@ def tasks_to_confirm(context: template.Context, situation: Situation) -> dict[st
 @register.inclusion_tag("watch/shelters/links.html", takes_context=True)
 def shelter_links(context: template.Context, room: Room) -> dict[str, Any]:
     """Show each open shelter's check-in link, or the button that creates it. For members who may publish."""
-    return {"shelters": room.shelters.filter(closed_at=None), "origin": context["request"].build_absolute_uri("/")[:-1]}
+    return {"shelters": room.shelters.filter(closed_at=None), "origin": build_shared_url(context["request"], "/")[:-1]}
 
 
 @register.inclusion_tag("watch/workspace/start_buttons.html")

@@ -9,7 +9,8 @@ from django.utils.translation import gettext as _
 from boucle.during.watch.classification.classifier import Classification
 from boucle.during.watch.enums import MessageCategory, Topic, Urgency
 from boucle.during.watch.models import Household, LogEntry, Message, PublicAlert, Room, Shelter, Signal, SituationReport
-from boucle.during.watch.shelters.actions import publication
+from boucle.during.watch.shelters.actions import publication, register
+from boucle.during.watch.shelters.queries import find_similar_stay
 from boucle.during.watch.signals.actions import attention, source_counts
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.core import clock, wakeup
@@ -38,6 +39,9 @@ def repair_derived_data(merge: Merge) -> None:
             _repair_signal(signal, before["messages_count"])
     for shelter in _load(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
         _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
+    for kept, duplicate in merge.twins:
+        _withdraw_twin(kept, duplicate)
+    _flag_similar_households(merge)
     for alert in _load(merge, PublicAlert, {PublicAlert: "id"}):
         if alert.sent_at:
             dispatch.cancel_replaced(alert)
@@ -104,3 +108,26 @@ def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
         shelter.occupancy, shelter.peak = occupancy, max(shelter.peak, occupancy)
         shelter.save(update_fields=["occupancy", "peak"])
         publication.sync_fiche(shelter)
+
+
+def _withdraw_twin(kept: Shelter, duplicate: Shelter) -> None:
+    duplicate.closed_at = clock.now()  # never saved: this only archives its public fiche
+    publication.sync_fiche(duplicate)
+    text = _("Also opened on the standby laptop. The registers are merged; check the capacity and the phone number.")
+    register.log(kept, text, None)
+
+
+def _flag_similar_households(merge: Merge) -> None:
+    """Ask staff about the laptop's new households that resemble one of the site's, as a check-in does."""
+    new = [change.pk for change in merge.applied if change.model is Household and change.old is None]
+    flagged = set()
+    for household in Household.objects.select_related("shelter__room__situation__territory").in_bulk(new).values():
+        if household.name and not household.is_superseded and household.similar_to_id is None:
+            household.similar_to = find_similar_stay(household, excluded=new)
+            if household.similar_to is not None:
+                household.save(update_fields=["similar_to"])
+                flagged.add(household.shelter)
+    for shelter in flagged:
+        register.log(
+            shelter, _("A household may be registered on both the site and the laptop: see the register."), None
+        )

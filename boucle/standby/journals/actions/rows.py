@@ -8,8 +8,9 @@ from typing import Any
 from django.db import IntegrityError, InternalError, ProgrammingError, connection, models, transaction
 from django.db.models import Max
 
-from boucle.during.watch.models import LogEntry, SituationReport
+from boucle.during.watch.models import LogEntry, Shelter, SituationReport
 from boucle.during.watch.reports.sections import CITATION
+from boucle.during.watch.shelters.queries import find_twin
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import engine as lifecycle_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -37,6 +38,7 @@ class Merge:
         self.mapping = dict(mapping)
         self.chosen = chosen  # the row for which a coordinator has preferred the laptop's version
         self.applied: list[Change] = []
+        self.twins: list[tuple[Shelter, Shelter]] = []  # opened on both sides: the site's, and the laptop's unsaved
         self.contested: dict[Key, Row] = {}  # rows that both sides changed, as they were before
         self.renumbered: dict[int, list[tuple[int, int]]] = defaultdict(list)  # by room: laptop's and site's numbers
         self.waiting: set[Key] = set()  # new rows that are not written yet
@@ -136,6 +138,8 @@ class Merge:
         instance = change.model(**{**change.row, **change.policy.forced})
         if change.model is Situation and changes.find_duplicate(change):
             instance.slug = f"{instance.slug[:40]}-{instance.pk}"  # both sides started a crisis of that name
+        if isinstance(instance, Shelter) and self._adopt_twin(instance):
+            return
         last = None
         if change.policy.numbered_within and instance.number is not None:
             instance.number = _get_next_number(last := _lock_last_of_series(change))
@@ -146,6 +150,15 @@ class Merge:
         change.model._base_manager.bulk_create([instance])
         self.present.add(change.key)
         self._record(change, getattr(instance, "number", None))
+
+    def _adopt_twin(self, shelter: Shelter) -> bool:
+        """Let the site's shelter stand for the laptop's, if both sides have the same place open."""
+        twin = find_twin(shelter) if shelter.closed_at is None else None
+        if twin is None or any(change.key == ("watch.Shelter", twin.pk) and not change.old for change in self.applied):
+            return False
+        self.mapping[_format_key(("watch.Shelter", shelter.pk))] = twin.pk
+        self.twins.append((twin, shelter))
+        return True
 
     def _record(self, change: Change, number: int | None) -> None:
         self.applied.append(change)

@@ -11,6 +11,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots import validators
@@ -115,4 +116,4 @@ def _get_default_selection(consultation: Consultation, candidates: list[Panellis
 def _build_letter_context(request: HttpRequest, invitation: actions.Invitation) -> dict[str, str]:
     contact = invitation.panellist.contact
     path = reverse("consultations:take_part", args=[invitation.code])
-    return {"name": contact.name if contact else "", "code": invitation.code, "url": request.build_absolute_uri(path)}
+    return {"name": contact.name if contact else "", "code": invitation.code, "url": build_shared_url(request, path)}

@@ -16,6 +16,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import downloads
 from boucle.foundation.core.fields import DateTimeField
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.consultations.views.facilitate.layout import private_login_required
 from boucle.together.workshops.enums import DateAnswer
@@ -58,7 +59,7 @@ def prepare_meeting(request: HttpRequest, reference: str) -> HttpResponseBase:
         "wanted": "\n".join(f"{number} {role}" for role, number in workshop.wanted),
         "needs": workshop.needs.all(),
         "unsent_emails": emails.list_unsent_emails(workshop),
-        "address": request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code])),
+        "address": build_shared_url(request, reverse("workshops:take_part", args=[workshop.code])),
     }
     return render(request, "workshops/meeting/prepare.html", context, status=form_actions.get_form_status(form))
 
@@ -111,6 +112,6 @@ def download_calendar(request: HttpRequest, code: str) -> HttpResponse:
     workshop = get_workshop_or_404(request, code)
     if workshop.held_at is None:
         raise Http404
-    url = request.build_absolute_uri(reverse("workshops:take_part", args=[workshop.code]))
+    url = build_shared_url(request, reverse("workshops:take_part", args=[workshop.code]))
     response = HttpResponse(dates.render_ics(workshop, url), content_type="text/calendar; charset=utf-8")
     return downloads.as_file(response, "meeting.ics")

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.fields import EmailField
 from boucle.foundation.core.params import get_post_int, parse_int
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
@@ -235,5 +236,5 @@ def projector_screen(request: HttpRequest, code: str) -> HttpResponse:
     step = board.find_step(table.step) if table and table.breakout.number == workshop.step else board.current
     asked = board.find_step(parse_int(request.GET.get("step"), 0))
     context = steps_context.build_room_context(board, asked if asked and (asked.began_at or is_facilitator) else step)
-    context |= {"address": request.build_absolute_uri(f"/w/{workshop.code}/"), "slots": programme.list_slots(board)}
+    context |= {"address": build_shared_url(request, f"/w/{workshop.code}/"), "slots": programme.list_slots(board)}
     return page_cache.mark_private(render(request, "workshops/people/screen.html", context))

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.core import csv_writer, downloads, page_cache
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
@@ -105,7 +106,7 @@ def _get_step_result_or_404(result: Result, number: int) -> StepResult:
 
 
 def _build_join_url(request: HttpRequest, result: Result) -> str:
-    return request.build_absolute_uri(reverse("workshops:take_part", args=[result.board.workshop.code]))
+    return build_shared_url(request, reverse("workshops:take_part", args=[result.board.workshop.code]))
 
 
 def _attachment_response(content: bytes, content_type: str, name: str) -> HttpResponse:
@@ -158,7 +159,7 @@ def download_ballots(request: HttpRequest, reference: str, number: int) -> HttpR
 def download_report(request: HttpRequest, reference: str, form: str) -> HttpResponse:
     """Download a workshop's report as PDF or ODT."""
     result = _load_visible_result(request, reference)
-    url = request.build_absolute_uri(reverse("workshops:workshop", args=[reference]))
+    url = build_shared_url(request, reverse("workshops:workshop", args=[reference]))
     if form == "pdf":
         return _attachment_response(document.render_pdf(result, url), "application/pdf", "report.pdf")
     return _attachment_response(

@@ -21,6 +21,7 @@ from boucle.during.watch.shelters.actions import opening, register
 from boucle.during.watch.shelters.forms import EditShelterForm, SearchForm, ShelterForm
 from boucle.during.watch.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.views import form_actions
 
 MAX_RESULTS = 50
@@ -104,7 +105,7 @@ def shelter_settings(request: HttpRequest, number: int, pk: int) -> HttpResponse
         "shelter": shelter,
         "form": form,
         "destinations": destinations,
-        "link": has_link and request.build_absolute_uri(reverse("watch:shelter_link", args=[pk, shelter.link_key])),
+        "link": has_link and build_shared_url(request, reverse("watch:shelter_link", args=[pk, shelter.link_key])),
         "accesses": shelter.accesses.select_related("user")[:MAX_ACCESSES],
     }
     return render_room(request, ctx, "watch/shelters/settings.html", context, status=form_actions.get_form_status(form))

@@ -16,6 +16,7 @@ from boucle.during.watch.workspace.actions import field_staff
 from boucle.during.watch.workspace.forms import JoinForm, LinkForm
 from boucle.foundation.core import page_cache, tokens
 from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -47,7 +48,7 @@ def field_staff_list(request: HttpRequest, number: int) -> HttpResponseBase:
     members = list(room.field_members.select_related("contact"))
     lifecycle_actions.log_contact_access(contacts=[member.contact for member in members], reader=ctx.user)
     is_open = room.join_key and not room.situation.is_closed
-    link = request.build_absolute_uri(reverse("watch:join", args=[number, room.join_key])) if is_open else ""
+    link = build_shared_url(request, reverse("watch:join", args=[number, room.join_key])) if is_open else ""
     context = {"form": form, "members": members, "link": link}
     return render_room(
         request, ctx, "watch/workspace/field_staff.html", context, status=form_actions.get_form_status(form)

@@ -7,6 +7,7 @@
   const match = (url, cacheName = "boucle-plans") => caches.match(url, { cacheName, ignoreVary: true });
 
   async function listPages(list) {
+    list.hidden = true; // it says that there is no page, which is not known yet
     const rows = new Map(); // by title: a home page has two URLs
     for (const name of ["boucle-public", "boucle-own pages", "boucle-plans"]) {
       for (const { url } of await (await caches.open(name)).keys()) {
@@ -20,6 +21,7 @@
       }
     }
     if (rows.size) list.replaceChildren(...rows.values());
+    list.hidden = false;
   }
 
   async function runPlanButtons(box) {

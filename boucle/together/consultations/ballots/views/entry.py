@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from boucle.foundation.core import page_cache, tokens
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.actions import rate_limits
 from boucle.together.consultations.ballots import codes, cookies, queries
@@ -224,6 +225,6 @@ def merge_codes(request: HttpRequest, code: str) -> HttpResponseBase:
 def show_access_code(request: HttpRequest, participant: Participant, code: str) -> HttpResponseBase:
     """Show the participant's access code and link, to write down, print or scan."""
     consultation = layout.set_page_context(request, participant.consultation)
-    url = request.build_absolute_uri(reverse("consultations:take_part", args=[code]))
+    url = build_shared_url(request, reverse("consultations:take_part", args=[code]))
     context = {"row": consultation, "code": codes.format_code(codes.normalize_code(code)), "address": url}
     return render(request, "consultations/participate/link.html", context)
