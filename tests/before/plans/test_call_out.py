@@ -22,6 +22,7 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.tasks import actions as tasks_actions
 from tests.factories import accounts, plan_active, plan_entries, plans
 from tests.foundation.sms.helpers import reply, send
 
@@ -185,10 +186,24 @@ def test_the_end_stands_down_those_who_did_not_decline_and_their_ok_is_no_signal
     reply("Non", HOLDER)
     work(gateway)
     plan_active.ended(activation)
-    assert work(gateway) == [DEPUTY] and "plus à vous déplacer" in gateway.sent[0][1]
+    assert work(gateway) == [DEPUTY] and "plus à rejoindre" in gateway.sent[0][1]
     assert [each.to for each in mailoutbox if "Levée" in each.subject] == [["adjointe@example.org"]]
     assert call_out.read_reply(message=IncomingSms(number=DEPUTY, text="Ok"))
     assert not call_out.read_reply(message=IncomingSms(number=DEPUTY, text="Je suis bloquée par l’eau"))
+
+
+def test_the_end_does_not_send_home_somebody_on_a_rescue(gateway):
+    activation = activate()
+    work(gateway)
+    holder = activation.recipients.get(sms__number=HOLDER)
+    draft = tasks_actions.TaskDraft("Évacuer une habitante", role="Terrain", is_rescue=True)
+    situation = activation.situation
+    task = tasks_actions.create_task(territory=situation.territory, situation=situation, draft=draft, by=None)
+    tasks_actions.assign_to_contact(tasks=[task], contact=holder.contact)
+    plan_active.ended(activation)
+    work(gateway)
+    sent = {each[0]: each[1] for each in gateway.sent}
+    assert "1. Continuez" in sent[HOLDER] and "plus à rejoindre" not in sent[HOLDER]
 
 
 def test_the_end_of_an_exercise_does_not_send_home_those_called_for_a_real_crisis(gateway):

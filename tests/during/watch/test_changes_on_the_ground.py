@@ -13,9 +13,9 @@ from boucle.during.watch.board import debrief
 from boucle.during.watch.closure.actions import situation as closing
 from boucle.during.watch.enums import Origin, ZoneKind
 from boucle.during.watch.log.handover import actions as handover
-from boucle.during.watch.models import Notice
+from boucle.during.watch.models import Notice, Shelter
 from boucle.during.watch.reports import citations, people
-from boucle.during.watch.shelters.actions import opening
+from boucle.during.watch.shelters.actions import opening, register
 from boucle.during.watch.signals.actions import triage
 from boucle.during.watch.verification import actions as verification
 from boucle.during.watch.workspace.actions import field_staff
@@ -60,8 +60,11 @@ def test_an_alert_shows_that_its_road_has_reopened_and_its_shelter_has_closed(cr
     zone, shelter = close_road(crew), open_shelter(crew)
     send(crew, headline="Évitez le Quai-Bas, rejoignez le gymnase nord")
     assert "rouverte" not in read_public()
+    Shelter.objects.update(capacity=50)
+    register.check_in(shelter=shelter, user=None, drafts=[register.HouseholdDraft("Car", 500)], form_key=uuid4())
+    assert "désormais complet" in read_public()
     zones.end_zone(zone=zone, user=crew.mayor)
-    opening.close_shelter(shelter=shelter, user=crew.mayor)
+    opening.close_shelter(shelter=shelter, user=crew.mayor, departing=500)
     for path in ("/t/bron/", reverse("watch:public_alerts", args=["bron"]), "/t/bron/checked/"):
         page = read_public(path)
         assert "cette route est rouverte" in page and "ce centre d’accueil est fermé" in page

@@ -152,6 +152,15 @@ def test_a_denial_that_comes_true_after_closing_is_taken_back(crew, client, is_d
     assert "encore valable" not in page.text + client.get("/t/bron/checked/").text
 
 
+def test_a_closed_crisis_no_longer_vouches_for_its_denials(crew, client):
+    denial = publish_denial(crew)
+    closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+    for url in (reverse("watch:notice", args=[denial.contribution.reference]), "/t/bron/checked/"):
+        page = client.get(url).text
+        assert "Ancien démenti" in page and "ne vous y fiez plus" in page
+        assert "encore valable" not in page and "Ce qui est vrai" not in page
+
+
 def test_a_published_zone_reopens_the_denial_that_it_contradicts(crew, client):
     rumour = receive(crew, "On dit que le quai Bas est inondé", Origin.RESIDENT)
     deny(crew, rumour)

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from django.db.models import Exists, Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.alerts import display, queries
@@ -68,7 +68,8 @@ def list_all_clears(territory: Territory) -> list[AllClear]:
         if each.closed_at and not any(alert.room_id == each.pk for alert in shown)
     ]
     since = clock.now() - ALL_CLEAR_PERIOD
-    return sorted((each for each in found if each.at > since), key=lambda each: each.at, reverse=True)
+    latest = {each.text: each for each in sorted(found, key=lambda each: each.at) if each.at > since}
+    return sorted(latest.values(), key=lambda each: each.at, reverse=True)
 
 
 def _match_recent_cancel() -> Q:
@@ -84,7 +85,8 @@ def _select_recently_closed(place: Territory) -> QuerySet[Situation]:
 @territories_queries.cache_by_revision
 def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[Situation, ...]]:
     cancels = queries.select_public(place).filter(_match_recent_cancel())
-    return tuple(cancels), tuple(_select_recently_closed(place).distinct())
+    namesakes = Situation.objects.running().filter(territory=OuterRef("territory"), name=OuterRef("name"))
+    return tuple(cancels), tuple(_select_recently_closed(place).exclude(Exists(namesakes)).distinct())
 
 
 @territories_queries.cache_by_revision

@@ -16,18 +16,19 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-SHELTER = "shelter"
+SHELTER, FULL_SHELTER = "shelter", "full shelter"
 
 
 @dataclass(frozen=True)
 class Change:
-    kind: str  # a ZoneKind, or SHELTER
+    kind: str  # a ZoneKind, SHELTER or FULL_SHELTER
     name: str
     at: datetime
 
     def __str__(self) -> str:
         template = {
             SHELTER: _("Since %(day)s at %(time)s, this shelter is closed: %(name)s."),
+            FULL_SHELTER: _("This shelter is now full: %(name)s."),
             ZoneKind.ROAD: _("Since %(day)s at %(time)s, this road is open again: %(name)s."),
             ZoneKind.FLOOD: _("Since %(day)s at %(time)s, this zone is no longer reported as flooded: %(name)s."),
             ZoneKind.EVACUATED: _("Since %(day)s at %(time)s, the evacuation of this zone has ended: %(name)s."),
@@ -56,7 +57,9 @@ def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
 @territories_queries.cache_by_revision
 def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]:
     shelters = [
-        Change(SHELTER, each.name, each.closed_at) for each in named_shelters.list_named(alert) if each.closed_at
+        Change(SHELTER if each.closed_at else FULL_SHELTER, each.name, each.closed_at or each.opened_at)
+        for each in named_shelters.list_named(alert)
+        if each.closed_at or each.is_full
     ]
     closures = [*_list_zone_closures(territory, alert), *_list_road_notices(territory, alert)]
     in_force = {(kind, _build_key(name)) for kind, name, end in closures if end is None or end > clock.now()}

@@ -2,11 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from decimal import Decimal
 from functools import cached_property
 
 from django.conf import settings
 from django.urls import reverse
-from django.utils import timezone, translation
+from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -168,4 +169,5 @@ def format_area(alert: PublicAlert) -> str:
     circle = areas.parse_circle(alert.circle)
     if circle is None:
         return listed
-    return _("%(radius)s km around a point: %(where)s") % {"radius": f"{circle.kilometres:g}", "where": listed}
+    radius = formats.number_format(Decimal(f"{circle.kilometres:g}"))
+    return _("%(radius)s km around a point: %(where)s") % {"radius": radius, "where": listed}

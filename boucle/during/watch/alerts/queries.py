@@ -5,7 +5,7 @@ from datetime import timedelta
 from uuid import UUID, uuid5
 
 import shapely
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from boucle.during.watch.alerts.engine import areas, phrases
 from boucle.during.watch.enums import CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
@@ -102,10 +102,14 @@ def list_shown(territory: Territory) -> list[PublicAlert]:
 
 
 def _match_later_ending() -> Q:
-    """Match an alert if any shelter, zone or road closure has ended, or is due to, since its crisis began."""
+    """Match an alert if any shelter, zone or road closure has ended, or is due to, since its crisis began.
+
+    A full shelter matches too.
+    """
     start = OuterRef("room__situation__activated_at")
+    is_full = Q(is_declared_full=True) | Q(occupancy__gte=F("capacity"))
     return (
-        Q(Exists(Shelter.objects.filter(closed_at__gte=start)))
+        Q(Exists(Shelter.objects.filter(Q(closed_at__gte=start) | Q(is_full, closed_at=None))))
         | Q(Exists(Zone.objects.filter(ended_at__gte=start)))
         | Q(Exists(Notice.objects.filter(topic=Topic.ROAD, until__gte=start)))
     )

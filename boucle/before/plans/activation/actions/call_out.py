@@ -242,6 +242,7 @@ def record_answer(*, recipient: Recipient, is_coming: bool, minutes: int | None 
     )
     if recipient.answer != (CallOutAnswer.COMING if is_coming else CallOutAnswer.UNAVAILABLE):
         entry = _("Call-out: %(person)s is coming.") if is_coming else _("Call-out: %(person)s is unavailable.")
+        entry = _("Call-out: %(person)s is on site.") if is_coming and minutes == 0 else entry
         situation = recipient.activation.situation
         action_recorded.send(sender=None, situation=situation, text=entry % {"person": recipient}, user=None)
     if is_coming:

@@ -1,6 +1,7 @@
 """Tell the people who were called out that the crisis cell is stood down."""
 
 from django.conf import settings
+from django.db.models import Q
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -17,6 +18,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import Priority
+from boucle.foundation.tasks.enums import TaskStatus
 
 
 def send_stand_down(*, activation: Activation, user: User) -> None:
@@ -62,7 +64,7 @@ def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipi
     message = f"{subject} " + (
         _("You are still needed for the real crisis: %(situation)s.") % {"situation": other.activation.situation.name}
         if other
-        else _format_release(activation)
+        else _format_release(activation, recipient)
     )
     mobiles = call_out.list_mobiles(recipient, situation.territory.country) if sms_queries.has_gateway() else []
     if mobiles:
@@ -87,14 +89,26 @@ def _notify(recipient: Recipient, activation: Activation, elsewhere: list[Recipi
     return True
 
 
-def _format_release(activation: Activation) -> str:
-    """Release people only if no other real crisis runs here: its starter and staff may be in no call-out."""
+def _format_release(activation: Activation, recipient: Recipient) -> str:
+    """Release people only from coming: tasks, shelters and other crises outlast the crisis cell."""
+    if count := _count_open_tasks(activation, recipient):
+        return _("Your tasks under way or urgent: %(count)d. Carry on until you are relieved.") % {"count": count}
     others = Situation.objects.running().filter(territory=activation.situation.territory_id, nature=Nature.REAL)
     if other := others.exclude(pk=activation.situation_id).first():
         return _("Another crisis is still running: %(situation)s. If you work on it, carry on.") % {
             "situation": other.name
         }
-    return _("You no longer need to come.")
+    return _("You no longer need to come. If you are on a task or at a shelter, carry on until you are relieved.")
+
+
+def _count_open_tasks(activation: Activation, recipient: Recipient) -> int:
+    own = Q(role__in=recipient.roles, owner=None, is_refused=False)
+    if recipient.user_id:
+        own |= Q(owner=recipient.user_id)
+    if recipient.contact_id:
+        own |= Q(entrusted__contact=recipient.contact_id, is_refused=False)
+    begun_or_urgent = Q(standing=TaskStatus.UNDER_WAY) | Q(is_rescue=True)
+    return activation.situation.tasks.open().filter(own, begun_or_urgent).distinct().count()
 
 
 def _list_identifiers(recipient: Recipient, country: str) -> set[str]:

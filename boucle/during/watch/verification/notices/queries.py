@@ -64,6 +64,7 @@ class Change:
     at: datetime
     is_wrong: bool
     is_over: bool  # if this and `is_wrong` are both False, the notice may still be true
+    denied: str  # the rumour, if the notice is a denial
 
 
 def select_in_force() -> QuerySet[Notice]:
@@ -106,6 +107,7 @@ def list_changes(territory: Territory, situation: Situation | None) -> list[Chan
             each.at,
             is_wrong=each.reason == Reason.UNVERIFIABLE or each.contribution.notice.is_disputed,
             is_over=is_over(each.contribution.notice),
+            denied=each.contribution.notice.said,
         )
         for each in last.values()
     ]
