@@ -104,9 +104,9 @@ def seconds_until_next_send() -> float:
 
 
 def count_by_status(batch: str = "") -> dict[Status, int]:
-    """Count messages by status, in one batch or in all those still stored."""
+    """Count messages by status, in one batch or in all those still stored. Those withheld after STOP are left out."""
     messages = OutgoingSms.objects.filter(batch=batch) if batch else OutgoingSms.objects.all()
-    counts = dict(messages.order_by().values_list("status").annotate(Count("pk")))
+    counts = dict(messages.exclude(error=ErrorType.OPTED_OUT).order_by().values_list("status").annotate(Count("pk")))
     return {status: counts.get(status, 0) for status in Status}
 
 

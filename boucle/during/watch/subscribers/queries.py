@@ -59,8 +59,7 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
     if dispatch is None or alert.sent_at is None:
         return None
     sms = {str(status): count for status, count in sms_queries.count_by_status(get_batch(alert.pk)).items()}
-    opted_out = OutgoingSms.objects.filter(batch=get_batch(alert.pk), error=ErrorType.OPTED_OUT).count()
-    sms |= {"failed": sms["failed"] - opted_out, "opted_out": opted_out}
+    sms["opted_out"] = OutgoingSms.objects.filter(batch=get_batch(alert.pk), error=ErrorType.OPTED_OUT).count()
     email = select_emails(alert.pk).aggregate(
         queued=Count("pk", filter=Q(next_at__isnull=False)),
         sent=Count("pk", filter=Q(sent_at__isnull=False)),
