@@ -120,12 +120,6 @@ def test_choices_are_parsed_from_everyday_labels() -> None:
     assert engine.find_choice("fusée", known) == ""
 
 
-def test_legally_restricted_entries_are_imported_as_private(db: None) -> None:
-    section = plan_entries.section(Content.STAKES)
-    run_import(section, "Nom,Type,Adresse\nÉcole du Thier,school,rue A\nStation,priority,rue B\n")
-    assert list(Stake.objects.values_list("name", "is_open")) == [("École du Thier", True), ("Station", False)]
-
-
 def test_a_column_may_be_chosen(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     chosen = {"Qui": "function", "Où": ""}
@@ -315,7 +309,7 @@ def test_an_inventory_keeps_its_packs_and_remarks(db: None) -> None:
     run_import(section, text)
     assert list(Means.objects.order_by("position").values_list("name", "variety", "quantity")) == [
         ("Barrières", "sign", 50),
-        ("Sacs de sable", "water", 150),
+        ("Sacs de sable", "sign", 150),
         ("Générateur · en panne", "energy", 1),
     ]
     again = run_import(section, text.replace("en panne", "réparé"))
@@ -334,12 +328,13 @@ def test_the_preview_reports_the_marks_of_a_workbook(client: Client, db: None) -
     assert len(page.context["report"].notes) == 3 and "Fermé" in page.text
 
 
-def test_personal_or_closed_refuges_are_not_public_and_missing_ones_are_named(db: None) -> None:
+def test_refuges_missing_from_a_new_version_are_named(db: None) -> None:
     section = plan_entries.section(Content.REFUGES)
     header = "Nom;N°;Rue;Accès;Observations\nFoyer;3;rue Haute;;\n"
     run_import(section, f"{header}Gymnase;;;clé sous le pot;\nSalle;;;;fermée pour travaux\n")
-    assert list(Refuge.objects.values_list("address", "is_open")) == [("3 rue Haute", True), ("", False), ("", False)]
+    assert list(Refuge.objects.values_list("address", "is_open")) == [("3 rue Haute", False), ("", False), ("", False)]
     assert "Gymnase ; Salle" in run_import(section, header).notes[0]
+    assert not run_import(section, f"{header}Stade;;;;\nÉcole;;;;\n").notes
 
 
 def test_units_in_cells_and_headers_are_respected(db: None) -> None:

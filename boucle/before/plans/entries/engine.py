@@ -6,6 +6,7 @@ from itertools import takewhile
 from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
 NAME_HEADERS = "nom|name|intitule|libelle|designation|denomination"
+SITE_HEADERS = "etablissement|nom de l'etablissement|structure|raison sociale|site|nom du site|batiment"
 ADDRESS_HEADERS = "adresse|address|rue|lieu|emplacement"
 POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
 PEOPLE_HEADERS = "personnes|people|effectif|capacite|nombre de personnes"
@@ -28,7 +29,7 @@ CONTACT_HEADERS = {
 # Accepted headers by content type and field, separated by "|". The first one found in the file is used.
 HEADERS: Mapping[str, Mapping[str, str]] = {
     "stakes": {
-        "name": NAME_HEADERS,
+        "name": f"{NAME_HEADERS}|enjeu|{SITE_HEADERS}",
         "variety": TYPE_HEADERS,
         "address": ADDRESS_HEADERS,
         "point": POINT_HEADERS,
@@ -65,7 +66,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         **CONTACT_HEADERS,
     },
     "refuges": {
-        "name": f"{NAME_HEADERS}|batiment|salle",
+        "name": f"{NAME_HEADERS}|salle|{SITE_HEADERS}",
         "address": ADDRESS_HEADERS,
         "point": POINT_HEADERS,
         "seats": "places|places assises|capacite assis|seats|capacite|accueil",

@@ -1,8 +1,7 @@
 """Import entries from a file, or preview the import. Each row is reported as imported, corrected, known or rejected."""
 
-import re
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, BinaryIO
 
@@ -12,13 +11,11 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from boucle.before.plans.entries import actions, corrections, directory_import, engine, types
+from boucle.before.plans.entries import actions, corrections, directory_import, engine, publication, types
 from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser
 from boucle.before.plans.entries.types import EntryType
-from boucle.before.plans.enums import NEVER_OPEN_STAKES
 from boucle.before.plans.models import Entry, Means, Person, Section
 from boucle.commons.opendata.actions import rows as opendata_rows
-from boucle.commons.opendata.engine import privacy
 from boucle.commons.opendata.enums import Outcome
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -27,7 +24,6 @@ from boucle.foundation.files import queries as files_queries
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS, MAX_MISSING = 2000, 20
-PRIVATE_ACCESS = re.compile(r"\b(cl[ée]f?s?|code|digicode|badge)\b", re.IGNORECASE)
 CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
 
 
@@ -50,6 +46,7 @@ class ImportReport:
     notes: list[str] = field(default_factory=list)  # notes on the file as a whole
     variety: str = ""  # the default type, for rows that state none
     is_ranked_by_row: bool = False  # the file gives no call order, so that of its rows is used
+    offers: list[publication.Offer] = field(default_factory=list)
 
     @property
     def unused_columns(self) -> list[str]:
@@ -76,39 +73,49 @@ def import_entries(
     file: BinaryIO,
     columns: Mapping[str, str] | None = None,
     variety: str = "",
+    public: Container[str] = (),
     is_trial: bool,
 ) -> ImportReport:
     """Import a directory, inventory or list of places.
 
     `columns` maps the file's columns to fields. `variety` is the default type, for rows that state no type. Both are
-    guessed if omitted. Raises if the user cannot edit the section, the file is not a table, or the key column is
-    missing.
+    guessed if omitted. Entries are private, except those whose offer's token is in `public`. Raises if the user cannot
+    edit the section, the file is not a table, or the key column is missing (a preview only notes that).
     """
     actions.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]
     rows, header, notes = parse_file(file, section.content)
     mapping = dict(columns) if columns else engine.guess_column_mapping(header, section.content)
-    _validate_columns(type_, mapping)
     samples = files_queries.collect_samples([row.cells for row in rows], header)
     report = ImportReport(is_trial, mapping, samples, notes=notes)
-    row_importer = RowImporter(section, type_, mapping, rows, variety)
-    report.variety = row_importer.cells.variety
+    if problem := _format_missing_column(type_, mapping):
+        if not is_trial:
+            raise NotAllowedError(problem)
+        report.notes.append(problem)
+        return report
+    row_importer = RowImporter(section, type_, mapping, rows, variety, public)
+    report.variety, report.offers = row_importer.cells.variety, row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     report.notes += row_importer.format_missing_note()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
-    for each in () if is_trial else row_importer.corrections:
+    _save(row_importer, drafts, user, report)
+    return report
+
+
+def _save(row_importer: "RowImporter", drafts: list[actions.EntryDraft], user: User, report: ImportReport) -> None:
+    section = row_importer.section
+    for each in () if report.is_dry_run else row_importer.corrections:
         actions.update_entry(entry=each.entry, user=user, fields=each.fields, contact=each.contact)
     # A preview also links deputies, to report those who cannot be linked.
-    if not is_trial or any(row_importer.deputies):
-        created = actions.add_entries(section=section, user=user, model=type_.model, drafts=drafts)
+    if not report.is_dry_run or any(row_importer.deputies):
+        created = actions.add_entries(section=section, user=user, model=row_importer.type.model, drafts=drafts)
         if principals := {each.pk: label for each, label in zip(created, row_importer.deputies, strict=True) if label}:
             report.notes += _link_deputies(section, principals)
         if any(row_importer.deputy_cells):
             deputies = directory_import.build_deputies(created, drafts, row_importer.deputy_cells)
             actions.add_entries(section=section, user=user, model=Person, drafts=deputies)
-        transaction.set_rollback(is_trial)
-    return report
+        transaction.set_rollback(report.is_dry_run)
 
 
 def _link_deputies(section: Section, principals: Mapping[int, str]) -> list[str]:
@@ -131,20 +138,24 @@ def parse_file(file: BinaryIO, content: str) -> tuple[list[files.Row], list[str]
     return rows, table.columns, [_(note.message) % note.values for note in table.notes]
 
 
-def _validate_columns(type_: EntryType, mapping: Mapping[str, str]) -> None:
-    first = type_.key[0]
-    if first not in mapping.values():
-        raise NotAllowedError(
-            _("Say which column holds “%(field)s”: name it so in the first line, or choose it.")
-            % {"field": type_.labels[first]}
-        )
+def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:
+    message = _("Say which column holds “%(field)s”: name it so in the first line, or choose it.")
+    return "" if type_.key[0] in mapping.values() else message % {"field": type_.labels[type_.key[0]]}
 
 
 class RowImporter:
     def __init__(
-        self, section: Section, type_: EntryType, columns: Mapping[str, str], rows: Sequence[files.Row], variety: str
+        self,
+        section: Section,
+        type_: EntryType,
+        columns: Mapping[str, str],
+        rows: Sequence[files.Row],
+        variety: str,
+        public: Container[str],
     ) -> None:
-        self.section, self.type = section, type_
+        self.section, self.type, self.public = section, type_, public
+        self.check = publication.PublicationCheck(columns, rows, section.plan.territory.country)
+        self.offers: list[publication.Offer] = []
         self.form_class: Any = import_string(type_.form_class)
         choices = {
             name: _get_choice_labels(base_field)
@@ -178,9 +189,8 @@ class RowImporter:
             )
             return None
         parsed = self.cells.parse(row)
-        data = self.apply_default_visibility(parsed, is_withdrawn=row.is_withdrawn)
-        form = self.build_form(data, parsed.notes)
-        title = data.get(self.type.key[0], "")[:120]
+        form = self.build_form(parsed.data, parsed.notes)
+        title = parsed.data.get(self.type.key[0], "")[:120]
         if form.errors:
             report.rows.append(ImportedRow(row.line, title, Outcome.SKIPPED, _format_form_errors(form)))
             return None
@@ -192,26 +202,34 @@ class RowImporter:
             report.rows.append(ImportedRow(row.line, title, Outcome.KNOWN, sentence, has_altered_cell=True))
             return None
         if key in self.existing:
-            report.rows.append(ImportedRow(row.line, title, *self.correct(self.existing[key], form, parsed)))
+            report.rows.append(ImportedRow(row.line, title, *self.correct(self.existing[key], form, row, parsed)))
             return None
         is_altered = len(parsed.notes) > parsed.has_inferred_type
+        is_open = self.type.is_public_by_default and self.offer(form, row, parsed)
         report.rows.append(
             ImportedRow(row.line, title, Outcome.IMPORTED, " ".join(parsed.notes), has_altered_cell=is_altered)
         )
         self.deputies.append(parsed.deputy_of)
         self.deputy_cells.append(parsed.deputy)
-        return actions.EntryDraft(form.get_entry_values(), form.get_contact_details())
+        return actions.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
 
-    def correct(self, entry: Entry, form: Any, parsed: ParsedRow) -> tuple[Outcome, str]:
+    def correct(self, entry: Entry, form: Any, row: files.Row, parsed: ParsedRow) -> tuple[Outcome, str]:
         """Plan the row's changes to an entry of the list, ignoring what was only guessed."""
         mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
         correction = corrections.find_correction(entry, form, {name: parsed.data.get(name, "") for name in mapped})
-        if correction is None:
-            return Outcome.KNOWN, _format_ignored_remark(parsed.remark or parsed.closure)
-        if entry.is_open and self.type.is_public_by_default and "is_open" not in form.data:
+        is_public = entry.is_open and self.type.is_public_by_default
+        if is_public and (refusal := self.check.find_refusal(row)):
+            correction = correction or corrections.Correction(entry, {}, None, "")
             correction.fields["is_open"] = False
+            parsed.notes.append(refusal)
+        elif correction is None:
+            return Outcome.KNOWN, _format_ignored_remark(parsed.remark or parsed.closure) or " ".join(parsed.notes)
+        elif is_public and (parsed.closure or any(isinstance(each, str) for each in correction.fields.values())):
+            correction.fields["is_open"] = self.offer(form, row, parsed)
+            if self.offers and self.offers[-1].line == row.line:
+                parsed.notes.append(_("This public entry becomes private, unless you tick it below."))
         self.corrections.append(correction)
-        return Outcome.REVISED, " ".join([correction.note, *parsed.notes])
+        return Outcome.REVISED, " ".join([correction.note, *parsed.notes]).strip()
 
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
         """Return the entry form bound to a row.
@@ -231,29 +249,26 @@ class RowImporter:
             kept[name] = data[name] if len(data[name]) <= limit else data[name][: limit + 1].rsplit(",", 1)[0][:limit]
         return self.form_class({**data, **kept}, section=self.section, initial=kept) if kept else form
 
-    def apply_default_visibility(self, parsed: ParsedRow, *, is_withdrawn: bool) -> dict[str, str]:
-        """Make the entry public, unless its type or the law forbids it, or its row is personal or no longer holds."""
-        data = parsed.data
-        if not self.type.is_public_by_default or data.get("variety") in NEVER_OPEN_STAKES:
-            return data
-        shown = [value for name, value in data.items() if not name.startswith("contact_")]
-        is_personal = privacy.find_personal_text(shown, self.section.plan.territory.country) or (
-            privacy.is_person_name(data.get("name", "")) or PRIVATE_ACCESS.search(data.get("access", ""))
-        )
-        if is_personal:
-            parsed.notes.append(_("Not shown to the public: it may hold personal details, a code or a key’s place."))
-        elif is_withdrawn or parsed.closure:
-            parsed.notes.append(_("Not shown to the public, since it may no longer apply."))
-        else:
-            return {**data, "is_open": "on"}
-        return data
+    def offer(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
+        """Offer to publish the row, or note why it stays private. Return whether the user has ticked it."""
+        if obstacle := self.check.find_obstacle(row, parsed):
+            parsed.notes.append(obstacle)
+            return False
+        values = {name: parsed.data.get(name, "") for name in (*self.type.labels, "point")}
+        if "variety" in values:
+            values["variety"] = self.cells.choices["variety"][values["variety"]][0]
+        shown = tuple((str(form.fields[name].label), value) for name, value in values.items() if value)
+        self.offers.append(publication.Offer(row.line, shown))
+        return self.offers[-1].token in self.public
 
     def format_missing_note(self) -> list[str]:
         """Name the entries that a new version of the list no longer has, since importing removes nothing."""
         names = [_format_entry(entry) for key, entry in self.existing.items() if key not in self.first_lines]
-        if not names or not {key[0] for key in self.existing} & {key[0] for key in self.first_lines}:
+        known = {key[0] for key in self.existing}
+        shared = sum(key[0] in known for key in self.first_lines)
+        if not names or 2 * shared < max(len(self.first_lines), 1):  # another list, not a new version
             return []
-        note = _("In the plan but not in this file, and left unchanged: %(names)s. Remove those that no longer apply.")
+        note = _("In the plan but not in this file, and left unchanged: %(names)s. They may come from another list.")
         return [note % {"names": " ; ".join(names[:MAX_MISSING] + ["…"] * (len(names) > MAX_MISSING))}]
 
 
@@ -288,5 +303,6 @@ def _format_form_errors(form: Any) -> str:
     parts = []
     for name, errors in form.errors.items():
         label = f"{form.fields[name].label} : " if name in form.fields else ""
-        parts.append(label + " ".join(map(str, errors)))
+        cell = _("The cell says “%(cell)s”.") % {"cell": form.data[name][:120]} if form.data.get(name) else ""
+        parts.append(label + " ".join([*map(str, errors), cell]).strip())
     return " ".join(parts)

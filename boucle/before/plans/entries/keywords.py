@@ -31,8 +31,7 @@ MEANS: Mapping[str, str] = {
     "energy": "groupe electrogene|generateur|batterie|onduleur|chauffage|poele|radiateur|projecteur|eclairage|lampe"
     "|electricite|electrique|carburant|jerrican|rallonge|enrouleur|pile"
     "|cuve a fioul|cuve a gasoil|generator|heater",
-    "water": "pompe|motopompe|tonne a eau|citerne|eau|vide cave|water|pump|sac de sable|sac a sable|batardeau"
-    "|barriere anti inondation|boudin anti inondation|sandbag",
+    "water": "pompe|motopompe|tonne a eau|citerne|eau|vide cave|water|pump",
     "machine": "tracteur|pelle|pelleteuse|tractopelle|tronconneuse|chargeur|engin|outil|outillage|elevateur|nacelle"
     "|saleuse|lame|sel|debroussailleuse|echelle|brouette|balai|raclette|nettoyeur|machine|tractor|chainsaw",
     "transport": "camion|camionnette|vehicule|minibus|bus|autocar|car|remorque|voiture|fourgon|bateau|barque|4x4"
@@ -40,14 +39,15 @@ MEANS: Mapping[str, str] = {
     "lodging": "lit|lit de camp|matelas|couverture|tente|couchage|duvet|sac de couchage|hebergement|table|banc|chaise"
     "|barnum|chapiteau|tonnelle|bed|blanket",
     "supply": "nourriture|repas|vivre|ravitaillement|conserve|percolateur|marmite|vaisselle|food",
-    "sign": "barriere|panneau|cone|signalisation|rubalise|balise|barrier|road sign",
+    "sign": "barriere|panneau|cone|signalisation|rubalise|balise|barrier|road sign|sac de sable|sac a sable"
+    "|batardeau|barriere anti inondation|boudin anti inondation|sandbag",
     "radio": "radio|talkie walkie|megaphone|porte voix|sirene|sono|haut parleur|telephone|communication|loudspeaker",
     "care": "defibrillateur|trousse|brancard|premiers secours|secours|pharmacie|masque|first aid",
     "people": "agent|benevole|equipe|personnel|volontaire|volunteer|personne",
 }
 OWNERSHIP: Mapping[str, str] = {
     "own": "propre|a la commune|de la commune|commune|communal|communale|municipal|municipale|mairie|ville|cpas|ccas"
-    "|interne|service des travaux|services techniques|service technique|regie",
+    "|interne|service des travaux|services techniques|service technique|regie|voirie|espaces verts|cantine",
     "private": "prive|privee|particulier|entreprise|agriculteur|convention|sous convention|location|loue|gaec|earl|sarl"
     "|scea|ferme|garage|association|asbl|monsieur|madame|mme|mr|sprl|srl|sas|ets",
     "pooled": "mutualise|mutualisee|partage|partagee|intercommunal|intercommunale|intercommunalite|en commun",

@@ -104,7 +104,7 @@ class RowParser:
             self.fill_type(parsed)
         if "ownership" in self.choices and not parsed.data.get("ownership"):
             holder = parsed.data.get("holder", "")
-            usual = "private" if privacy.is_person_name(holder) else "own"
+            usual = "private" if holder else "own"
             parsed.data["ownership"] = kinds.guess_kind(holder, keywords.OWNERSHIP) or usual
             if parsed.data["ownership"] != "own":
                 label = self.choices["ownership"][parsed.data["ownership"]][0]
@@ -170,7 +170,9 @@ def _format_parsed_number(
 ) -> str:
     if parsed.note:
         notes.append(files_queries.format_cell_note(parsed))
-    return cell if parsed.is_unclear else "" if parsed.value is None else formatter(parsed.value)
+    if parsed.is_unclear:
+        notes.append(_("“%(cell)s” is not one number, and is left out: enter it by hand.") % {"cell": cell[:80]})
+    return "" if parsed.value is None else formatter(parsed.value)
 
 
 def _append_to_name(parsed: ParsedRow) -> None:

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
 from boucle.before.plans.entries import actions as entries_actions
-from boucle.before.plans.entries import importer, types
+from boucle.before.plans.entries import importer
 from boucle.before.plans.enums import Content
 from boucle.before.plans.importing.engine import blocks, outline, personal_data, tables
 from boucle.before.plans.importing.engine.blocks import Table
@@ -140,7 +140,6 @@ class _PlanBuilder:
             )
         except NotAllowedError:
             return False
-        types.BY_CONTENT[section.content].model._default_manager.filter(section=section).update(is_open=False)
         self.result.entries += report.count(Outcome.IMPORTED)
         has_unmapped_cell = any(not columns.get(column) for row in rows for column in row.cells)
         has_remark = report.notes or any(row.has_altered_cell for row in report.rows)

@@ -8,17 +8,20 @@ from boucle.foundation.files.engine.readers import OLE_MAGIC, ZIP_MAGIC, read_ta
 from boucle.foundation.files.engine.table import Note
 
 
-def read_as_csv(file: BinaryIO, notes: list[Note] | None = None) -> str:
+def read_as_csv(file: BinaryIO, notes: list[Note] | None = None, *, withdrawn_label: str = "") -> str:
     """Return a text file decoded, or a workbook's table as CSV. Raise UnreadableFileError.
 
-    What CSV cannot hold, such as a workbook's comments, is added to `notes`.
+    What CSV cannot hold, such as a workbook's comments, is added to `notes`. If `withdrawn_label` is given, an extra
+    column holds it for hidden and struck-through rows.
     """
     file.seek(0)
     if not file.read(8).startswith((ZIP_MAGIC, OLE_MAGIC)):
         return "".join(encodings.decode_lines(file, encodings.detect(file).name))
     table = read_table(file)
-    rows = ([row.cells.get(name, "") for name in table.columns] for row in table.rows)
-    text = csv_writer.format_rows([table.columns, *rows], escape=False)
+    rows = list(table.rows)
+    extra = [withdrawn_label] if withdrawn_label and any(row.is_withdrawn for row in rows) else []
+    lines = ([row.cells.get(name, "") for name in table.columns] + extra * row.is_withdrawn for row in rows)
+    text = csv_writer.format_rows([table.columns + extra, *lines], escape=False)
     if notes is not None:
         notes += table.notes
     return text

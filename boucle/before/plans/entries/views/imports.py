@@ -67,7 +67,7 @@ class UploadForm(forms.Form):
         if not file:
             return str(self.cleaned_data["pasted"])
         try:
-            return csv_text.read_as_csv(file.file, notes)
+            return csv_text.read_as_csv(file.file, notes, withdrawn_label=_("hidden or struck through"))
         except files.UnreadableFileError as error:
             raise NotAllowedError(_(error.message) % error.values) from error
 
@@ -130,6 +130,7 @@ class EntryImport(ImportWizard[str]):
             "row_count": len(rows),
             "elsewhere": sum(row.is_outside_plan for row in report.rows),
             "form": form,
+            "ticked": self.request.POST.getlist("public"),
             "varieties": self.varieties,
             "columns": form.list_columns(report.samples),
             "text": risk_import.drop_other_communes(upload, report) if self.is_national else upload,
@@ -148,8 +149,9 @@ class EntryImport(ImportWizard[str]):
         columns = form.get_mapping() if form.is_valid() else None
         variety = self.request.POST.get("variety", "")
         variety = variety if variety in dict(self.varieties) else ""
+        public = set(self.request.POST.getlist("public"))
         return importer.import_entries(
-            section=section, user=user, file=file, columns=columns, variety=variety, is_trial=is_trial
+            section=section, user=user, file=file, columns=columns, variety=variety, public=public, is_trial=is_trial
         )
 
     def render_error(self, upload: str, form: ColumnMappingForm) -> HttpResponse:

@@ -1,0 +1,90 @@
+"""Decide which imported stakes and refuges the preview may offer to publish. All the others stay private."""
+
+import hashlib
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.entries.row_parser import ParsedRow
+from boucle.before.plans.enums import NEVER_OPEN_STAKES
+from boucle.commons.opendata.engine import cells, privacy
+from boucle.foundation import files
+from boucle.foundation.core import text
+from boucle.foundation.files.cells import scalars
+from boucle.foundation.files.engine.headers import ROLE_WORDS, is_private_header
+
+PRIVATE_ACCESS = re.compile(r"\b(cl[ée]f?s?|code|digicode|badge)\b", re.IGNORECASE)
+HOME = re.compile(
+    r"^(familles?|epoux|consorts|domicile)\b|\b(chez|particuliers?|habitant|chambres? d.amis?|nounou)\b"
+    r"|\bassistante?s? (maternel|familial)"
+)
+CONFIDENTIAL = re.compile(r"\b(confidenti|non (publi|diffus|communi)|ne pas (publi|diffus|communi|affich))")
+# Columns with one of these header words say nothing about publication. Any other unread column may.
+NEUTRAL_WORDS = ROLE_WORDS | frozenset(
+    "cuisine douche douches sanitaires wc toilettes parking pmr chauffage electrogene inondable surface capacite"
+    " commune ville cp quartier".split()
+)
+
+
+@dataclass(frozen=True)
+class Offer:
+    """A row that is published only if the user ticks it. `fields` is all that the public would read."""
+
+    line: int
+    fields: tuple[tuple[str, str], ...]  # (label, value)
+
+    @property
+    def token(self) -> str:
+        """Return the checkbox's value, which no longer matches if other columns are chosen after the preview."""
+        return hashlib.sha256(repr((self.line, self.fields)).encode()).hexdigest()[:16]
+
+
+class PublicationCheck:
+    def __init__(self, columns: Mapping[str, str], rows: Sequence[files.Row], country: str) -> None:
+        self.columns, self.country = columns, country
+        self.flags = cells.list_flag_columns({column for row in rows for column in row.cells})
+
+    def find_refusal(self, row: files.Row) -> str:
+        """Return a note if the file says not to publish the row, else "". A blank consent cell is a refusal."""
+        answers = {**row.cells, **{column: "" for column in self.flags if column not in row.cells}}
+        confidential = (column for column, cell in row.cells.items() if CONFIDENTIAL.search(text.fold(cell)))
+        column = cells.find_excluding_column(answers, self.flags) or next(confidential, "")
+        return _quote(column, answers[column]) if column else ""
+
+    def find_obstacle(self, row: files.Row, parsed: ParsedRow) -> str:
+        """Return a note that says why the row stays private, or "" if it may be offered."""
+        data = parsed.data
+        if refusal := self.find_refusal(row):
+            return refusal
+        if data.get("variety") in NEVER_OPEN_STAKES:
+            return _("Priority sites and vulnerable people are never shown to the public.")
+        if self.is_personal(data):
+            return _("Not shown to the public: it may hold personal details, a code or a key’s place.")
+        if row.is_withdrawn or parsed.closure:
+            return _("Not shown to the public, since it may no longer apply.")
+        return next((_quote(*each) for each in row.cells.items() if self.is_free_text(*each)), "")
+
+    def is_personal(self, data: Mapping[str, str]) -> bool:
+        shown = [value for name, value in data.items() if not name.startswith("contact_")]
+        return bool(
+            privacy.find_personal_text(shown, self.country)
+            or privacy.is_person_name(data.get("name", ""))
+            or any(HOME.search(text.fold(value)) or is_private_header(value) for value in shown)
+            or PRIVATE_ACCESS.search(data.get("access", ""))
+        )
+
+    def is_free_text(self, column: str, cell: str) -> bool:
+        """Return whether a cell holds a need, or words that were not read and so may forbid publication."""
+        if field := self.columns.get(column):
+            return field == "need"
+        is_understood = column in self.flags and scalars.parse_boolean(cell) is not None
+        if is_understood or NEUTRAL_WORDS.intersection(text.tokenize(column)):
+            return False
+        return any(map(str.isalpha, cell)) or scalars.parse_boolean(cell) is not None
+
+
+def _quote(column: str, cell: str) -> str:
+    note = _("Not shown to the public, because of the cell “%(column)s”: “%(cell)s”.")
+    return note % {"column": column, "cell": cell[:120]}
