@@ -262,6 +262,11 @@ def test_a_week_without_an_opening_shows_the_next_one() -> None:
     assert output.replace("\xa0", " ") == "Fermé, ouvre le 1er février à 14 h"
 
 
+def test_hours_kept_as_a_remark_are_shown_once() -> None:
+    week = initiatives_queries_hours.build_week_table('"1er et 3e samedi"', date(2027, 1, 19))
+    assert initiatives_queries_hours.format_uniform_week(week, None) == "1er et 3e samedi"
+
+
 def test_the_state_is_displayed_in_english_too() -> None:
     with translation.override("en"):
         output = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)

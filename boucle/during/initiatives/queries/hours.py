@@ -43,6 +43,7 @@ class DayRow:
     name: str
     words: str
     is_today: bool
+    has_times: bool = True
 
 
 def get_open_badge(initiative: Initiative, at: datetime | None = None) -> OpenBadge | None:
@@ -156,7 +157,8 @@ def build_week_table(hours: str, day: date, country: str = "FR") -> list[DayRow]
         if spans != usual[n]:
             holiday = {"day": _format_day(monday + timedelta(days=n), day), "hours": _format_day_spans(spans).lower()}
             words += " " + _("(%(day)s, a public holiday: %(hours)s)") % holiday
-        rows.append(DayRow(capfirst(str(WEEKDAYS[n])), words, n == day.weekday()))
+        has_times = any(each.span != (0, MINUTES_PER_DAY) for each in spans)
+        rows.append(DayRow(capfirst(str(WEEKDAYS[n])), words, n == day.weekday(), has_times))
     return rows + [DayRow(_("School holidays"), words, False) for words in _format_school_holidays(hours, day)]
 
 
@@ -171,11 +173,11 @@ def _format_school_holidays(hours: str, day: date) -> list[str]:
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
     """Return the opening label that is the same on every day, such as `Jour et nuit`.
 
-    Return "" if the days differ or the label contains times. If every day is closed, return the text of the status
+    Return "" if the days differ or have opening times. If every day is closed, return the text of the status
     badge, which gives the next opening.
     """
     status = {row.words for row in rows}
-    if len(status) != 1 or any(character.isdigit() for character in rows[0].words):
+    if len(status) != 1 or rows[0].has_times:
         return ""
     return state.full if state is not None and status == {_("Closed")} else status.pop()
 
