@@ -180,3 +180,19 @@ def test_an_entry_is_announced_as_expiring_then_deleted(staff):
     with clock.freeze(clock.now() + timedelta(days=732)):
         assert (actions.purge_register(), Contact.objects.count()) == (1, 0)
     assert RegisterAccess.objects.first().action == Access.EXPIRE
+
+
+def test_remarks_and_relatives_never_join_the_name():
+    assert [each.name for each in parse("Quartier;Foyer;Téléphone;Remarques\nNord;ROUX;0465712001;sourd\n")] == ["ROUX"]
+    [paul] = parse("Nom;Prénom;Adresse;Nom;Prénom;Téléphone;Lien\nYUNG;Paul;4 rue Neuve;ROY;Anne;0639982003;nièce\n")
+    assert (paul.name, paul.phones, "0639982003" in paul.remarks) == ("Paul YUNG", (), True)
+
+
+def test_a_corrected_list_replaces_values_and_flags_likely_duplicates(staff):
+    row = "Foyer;Adresse;Téléphone;GIR\n{};1 rue Haute;04 65 71 20 02 ou 03;{}\n"
+    report = upload(staff, row.format("SICARD", 1))
+    assert "nom de la personne" in report and "pas été lu en entier" in report
+    upload(staff, row.format("SICARD", 2))
+    remarks = Contact.objects.get().registration.remarks
+    assert (remarks.count("GIR"), remarks[-1], "ou 03" in remarks) == (1, "2", True)
+    assert "même adresse que SICARD" in upload(staff, row.format("SICART", 2))

@@ -17,7 +17,7 @@ from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPers
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
 from boucle.during.exchange.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock, phones, text
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -45,6 +45,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     for entry in entries:
         known[to_listed_person(entry).build_key(country)].append(entry)
     names = {ListedPerson(person.contact.name).build_key(country) for person in entries}
+    homes = {key: each.contact.name for each in entries for key in _list_home_keys(to_listed_person(each), country)}
     sources: dict[int, str] = {}
     rows = []
     for listed in people:
@@ -54,6 +55,8 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
             person = RegisteredPerson(territory=territory)
             known[key].append(person)
             result = _("added; another entry has the same name") if name in names else pgettext("register", "added")
+            if other := next((homes[each] for each in _list_home_keys(listed, country) if each in homes), ""):
+                result = _("added; same phone and address as %(name)s: check for a duplicate") % {"name": other}
             _save_person_and_callees(person, listed)
         else:
             is_repeated = person.pk in sources
@@ -63,10 +66,8 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
                 else pgettext("register", "updated")
             )
             stored = to_listed_person(person)
-            _save_person_and_callees(
-                person,
-                _merge_people(stored, listed, country) if is_repeated else _merge_people(listed, stored, country),
-            )
+            pair = (stored, listed) if is_repeated else (listed, _drop_corrected_remarks(stored, listed))
+            _save_person_and_callees(person, _merge_people(*pair, country))
         names.add(name)
         sources.setdefault(person.pk, listed.source)
         rows.append(ImportedRow(listed, person, result))
@@ -140,6 +141,17 @@ def _find_duplicate(
         if numbers & {phones.normalize(phone, country) for phone in person.phones} or not (numbers or person.phones):
             return person
     return next((person for person in namesakes if person.pk not in in_this_file), None)
+
+
+def _list_home_keys(person: ListedPerson, country: str) -> list[tuple[str, ...]]:
+    return [(phones.normalize(phone, country), *sorted(text.tokenize(person.address))) for phone in person.phones]
+
+
+def _drop_corrected_remarks(stored: ListedPerson, listed: ListedPerson) -> ListedPerson:
+    """Remove the stored remarks, such as "GIR : 1", whose column has a value in the new row."""
+    filled = {column for column, cell in listed.cells.items() if cell}
+    lines = [line for line in stored.remarks.splitlines() if line.partition(":")[0].strip() not in filled]
+    return replace(stored, remarks="\n".join(lines))
 
 
 def _merge_people(first: ListedPerson, second: ListedPerson, country: str) -> ListedPerson:

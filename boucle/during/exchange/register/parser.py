@@ -2,10 +2,12 @@
 
 import re
 from dataclasses import dataclass, field
+from itertools import chain, islice, takewhile
 from typing import BinaryIO
 
 from django.utils.translation import gettext as _
 
+from boucle.during.exchange.register import columns
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
 from boucle.foundation.files.cells import scalars
@@ -13,6 +15,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_PEOPLE = 5000
 MAX_WORKSHEETS = 50
+SAMPLE_ROWS = 50
 # Finds numbers in free text, including those that lack a digit, so that staff are warned about them.
 _GAP = r"[ ./()\-\u00a0\u202f]{0,2}"
 PHONE = re.compile(
@@ -36,38 +39,6 @@ PRIVATE_NUMBER = re.compile(
     r"|\d\d\.\d\d\.\d\d-\d{3}\.\d\d)(?!\d)"
     r"|\b[A-Z]{2}\d\d(?: ?\d{4}){3}(?: ?[\dA-Z]{4}\b){0,4}(?: ?\d{1,3}\b)?"
 )
-THIRD_PARTY = re.compile(
-    r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b|infirmi"
-    r"|\b(aides?|soins?|repas) (a domicile|menagere)|auxiliaire|^contact (pre)?nom"
-)
-# The first pattern that matches a folded header gives the role of its column.
-COLUMN_ROLES = {
-    "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"
-    r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact"
-    r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
-    r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme",
-    "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
-    "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$|^(huis|haus)(nummer|nr)$",
-    "flat": r"^(n |no |numero )?(de |d )?(bte|boite|bus|app?t|appart|appartement|etage|bat|batiment|esc|escalier|porte"
-    r"|chambre|complement( d adresse)?)$",
-    "street": r"adres|address|\b(rue|voie|domicile|lieu dit|hameau|street|straat|strasse)\b",
-    "full_name": r"\bnoms?\b.*\bprenoms?\b|\bprenoms?\b.*\bnoms?\b|nom complet|full name",
-    "first_name": r"\b(prenoms?|first name|voornaam|vorname)\b",
-    "town": r"\b(commune|ville|localite|village|cp|code postal|town|city|gemeente)\b",
-    "last_name": r"\b(noms?|name|surname|naam|achternaam|nachname|patronyme)\b"
-    r"|^(personne|beneficiaire|identite|usager|administre|habitant|resident|inscrit)s?( concernee?s?)?$",
-    "remarks": r"^(remarque|note|observation|commentaire|a savoir|remark|comment)s?$",
-    "unlabelled": r"^(\d*|contact|coordonnees)$",
-}
-
-
-class _KnownHeaders:
-    def __contains__(self, header: object) -> bool:
-        return _classify_header(str(header)) in ("phone", "full_name", "first_name", "last_name") or header in (
-            "adresse",
-            "rue",
-            "observations",
-        )
 
 
 @dataclass(frozen=True)
@@ -77,6 +48,7 @@ class ListedPerson:
     phones: tuple[str, ...] = ()
     remarks: str = ""
     source: str = ""  # position in the file
+    cells: dict[str, str] = field(default_factory=dict, compare=False)  # the row, with its blank cells
 
     def build_key(self, country: str) -> tuple[str, ...]:
         """Return the person's deduplication key, made of their name and address.
@@ -92,13 +64,15 @@ class ParsedRegister:
     people: list[ListedPerson] = field(default_factory=list)
     skipped: list[ListedPerson] = field(default_factory=list)  # from a worksheet or a section of former entries
     warnings: list[str] = field(default_factory=list)
+    phone_warnings: list[str] = field(default_factory=list)
+    columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
 
 
 def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegister:
     """Parse every worksheet. Raise NotAllowedError if the file lists nobody, or too many people."""
     parsed = ParsedRegister()
     try:
-        first = files.read_table(file, name=name, known=_KnownHeaders(), has_headings=False)
+        first = files.read_table(file, name=name, known=columns.KnownHeaders(), has_headings=False)
     except files.UnreadableFileError as error:
         raise NotAllowedError(_(error.message) % error.values) from error
     if len(first.worksheets) > MAX_WORKSHEETS:
@@ -108,7 +82,7 @@ def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegi
     for sheet in first.worksheets if len(first.worksheets) > 1 else ():
         try:
             _parse_table(
-                files.read_table(file, name=name, sheet=sheet, known=_KnownHeaders(), has_headings=False),
+                files.read_table(file, name=name, sheet=sheet, known=columns.KnownHeaders(), has_headings=False),
                 sheet,
                 country,
                 parsed,
@@ -128,26 +102,6 @@ def parse_phones(cell: str, country: str) -> list[str]:
     return PHONE.findall(cell) + PHONE.findall(rest)
 
 
-def _classify_header(header: str) -> str:
-    folded = " ".join(text.tokenize(header))
-    return next((role for role, pattern in COLUMN_ROLES.items() if re.search(pattern, folded)), "other")
-
-
-def _classify_columns(columns: list[str]) -> dict[str, str]:
-    """Map each column to the kind of data it holds.
-
-    A "Nom" or "Tél." column repeated after "Personne à prévenir" describes the emergency contact.
-    """
-    roles: dict[str, str] = {}
-    before_third_party: set[str] = set()
-    for column in columns:
-        role = _classify_header(column)
-        if THIRD_PARTY.search(text.fold(column)):
-            before_third_party = set(roles.values()) - {"remarks", "unlabelled"}
-        roles[column] = "other" if role in before_third_party else role
-    return roles
-
-
 def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
     warnings = []
     if "[…]" in f"{person.name} {person.address} {person.remarks}":
@@ -159,16 +113,26 @@ def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
     return [warning % {"name": person.name, "source": person.source} for warning in warnings]
 
 
+def _list_phone_warnings(person: ListedPerson, roles: dict[str, str], country: str) -> list[str]:
+    warning = _("%(name)s (%(source)s): check the phone number “%(cell)s”, which was not read in full.")
+    cells = [cell for column, cell in person.cells.items() if roles.get(column) == "phone"]
+    unread = [cell for cell in cells if _has_unread_digits(cell, parse_phones(cell, country))]
+    return [warning % {"name": person.name, "source": person.source, "cell": cell[:80]} for cell in unread]
+
+
 def _format_skipped_worksheet(sheet: str) -> str:
     return _("The sheet “%(sheet)s” has no names or phone numbers, and was not imported.") % {"sheet": sheet}
 
 
 def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedRegister) -> None:
-    roles = _classify_columns(table.columns)
+    rows = iter(table.rows)
+    first = list(islice(rows, SAMPLE_ROWS))
+    by_header = columns.classify_columns(table.columns)
+    roles = columns.guess_name_column(by_header, [row.cells for row in first])
     people: list[ListedPerson] = []
     former: list[ListedPerson] = []
     section = people
-    for row in table.rows:
+    for row in chain(first, rows):
         source = _("line %(line)d") % {"line": row.line}
         source = f"{sheet}, {source}" if sheet else source
         if row.problem in ("quote", "cells", "json"):
@@ -180,18 +144,26 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             parsed.warnings.append(warning % {"heading": heading, "source": source})
             section = former if FORMER_HEADING.match(text.fold(heading)) else people
         elif row.cells:
-            own_roles = _classify_columns(list(row.cells)) if row.problem == "table" else roles
+            own_roles = columns.classify_columns(list(row.cells)) if row.problem == "table" else roles
             section.append(_parse_row(row.cells, own_roles, source, country))
             parsed.warnings += _list_row_warnings(section[-1], country)
+            parsed.phone_warnings += _list_phone_warnings(section[-1], own_roles, country)
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
             raise NotAllowedError(
                 _("The list has more than %(most)d people: cut it by district.") % {"most": MAX_PEOPLE}
             )
-    if not {"full_name", "last_name", "first_name"} & set(roles.values()) and not any(each.phones for each in people):
+    if not columns.NAME_ROLES & set(by_header.values()) and not any(each.phones for each in people):
         parsed.warnings.append(_format_skipped_worksheet(sheet))
         return
     (parsed.skipped if ARCHIVE_WORKSHEET.search(text.fold(sheet)) else parsed.people).extend(people)
     parsed.skipped += former
+    _report_columns(table, roles, sheet, parsed)
+
+
+def _report_columns(table: files.Table, roles: dict[str, str], sheet: str, parsed: ParsedRegister) -> None:
+    for column, role in roles.items():
+        if not PRIVATE_COLUMN.search(text.fold(column)):
+            parsed.columns.setdefault(column, str(columns.ROLE_LABELS.get(role) or _("a remark")))
     warning = _("The column “%(column)s” is not needed for calls, and was not imported.")
     parsed.warnings += [warning % {"column": each} for each in table.columns if PRIVATE_COLUMN.search(text.fold(each))]
     notes = [_(note.message) % note.values for note in table.notes if note.code not in ("sheet", "unnamed")]
@@ -206,32 +178,53 @@ def _find_heading(row: files.Row) -> str:
     )
 
 
-def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, country: str) -> ListedPerson:
-    parts: dict[str, list[str]] = {role: [] for role in COLUMN_ROLES}
-    for column, raw in cells.items():
-        role, cell = roles.get(column, "other"), PRIVATE_NUMBER.sub("[…]", text.clean_line(raw))
-        if PRIVATE_COLUMN.search(text.fold(column)):
-            continue
+def _sort_cells(cells: dict[str, str], roles: dict[str, str], country: str) -> dict[str, list[str]]:
+    """Group a row's values by role. What is not wholly read as a phone number is also kept as a remark."""
+    parts: dict[str, list[str]] = {role: [] for role in columns.COLUMN_ROLES}
+    for column, cell in cells.items():
+        role = roles.get(column, "other")
         numbers = parse_phones(cell, country) if role in ("phone", "number", "unlabelled") else []
         parts["phone"] += numbers
-        if numbers and not re.search(r"[^\W\d_]{3}", cell) and len(re.findall(r"\d", cell)) <= 12 * len(numbers):
+        if numbers and not re.search(r"[^\W\d_]{3}", cell) and not _has_unread_digits(cell, numbers):
             continue
         if role == "number" and HOUSE_NUMBER.fullmatch(cell) and _is_next_to_street(column, roles):
             parts["number"].append(cell)
-        elif role in ("other", "phone", "number", "unlabelled"):
+        elif role in ("other", "phone", "number", "unlabelled", "third_party"):
             value = (
                 scalars.restore_phone_prefix(cell, country)
-                if re.search(COLUMN_ROLES["phone"], text.fold(column))
+                if re.search(columns.COLUMN_ROLES["phone"], text.fold(column))
                 else cell
             )
+            who = f"{_('Emergency contact')}, {column}" if role == "third_party" else column
             parts["other"].append(
-                value if column.startswith("#") else _("%(who)s: %(words)s") % {"who": column, "words": value}
+                value if who.startswith("#") else _("%(who)s: %(words)s") % {"who": who, "words": value}
             )
         else:
             parts[role].append(f"{column} {cell}" if role == "flat" else cell)
+    return parts
+
+
+def _has_unread_digits(cell: str, numbers: list[str]) -> bool:
+    return sum(map(str.isdigit, cell.removesuffix(".0"))) > sum(map(str.isdigit, "".join(numbers)))
+
+
+def _guess_unlabelled_name(cells: dict[str, str]) -> str:
+    """Return the first one or two adjacent cells without digits, among the columns that have no header."""
+    values = [cell if column.startswith("#") and not re.search(r"\d|@", cell) else "" for column, cell in cells.items()]
+    start = next((index for index, value in enumerate(values) if value), 0)
+    return " ".join(takewhile(bool, values[start : start + 2]))
+
+
+def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country: str) -> ListedPerson:
+    cells = {
+        column: PRIVATE_NUMBER.sub("[…]", text.clean_line(cell))
+        for column, cell in raw.items()
+        if not PRIVATE_COLUMN.search(text.fold(column))
+    }
+    parts = _sort_cells(cells, roles, country)
     name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])
     if not name and not {"full_name", "last_name"} & set(roles.values()):
-        name = " ".join([cell for cell in cells.values() if not re.search(r"\d", cell)][:2])
+        name = _guess_unlabelled_name(cells)
     street = ", ".join(parts["street"])
     if re.match(r"\d", street):  # the street already starts with a house number, so the number column holds row numbers
         parts["number"] = []
@@ -245,6 +238,7 @@ def _parse_row(cells: dict[str, str], roles: dict[str, str], source: str, countr
         phones=tuple({phones.normalize(phone, country): phone for phone in parts["phone"]}.values()),
         remarks="\n".join(parts["remarks"] + parts["other"] + overflow),
         source=source,
+        cells=dict.fromkeys(roles, "") | cells,
     )
 
 

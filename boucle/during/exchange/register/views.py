@@ -63,7 +63,8 @@ def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[s
     parsed = parser.parse_register(file, file.name, territory.country)
     rows = actions.import_people(territory=territory, user=current_user.get_member(request), people=parsed.people)
     people = list(dict.fromkeys(row.person for row in rows))
-    return {"rows": rows, "people": people, "skipped": parsed.skipped, "warnings": parsed.warnings}
+    warnings = parsed.warnings + parsed.phone_warnings
+    return {"rows": rows, "people": people, "skipped": parsed.skipped, "warnings": warnings, "columns": parsed.columns}
 
 
 def render_import_report(

@@ -1,24 +1,22 @@
 """Read a subscriber's details from a spreadsheet row.
 
-The row comes from the parser of the register of vulnerable people. That parser leaves emails, language and consent in
+The row comes from the parser of the register of vulnerable people. That parser leaves emails and language in
 the row's remarks, and this module extracts them.
 """
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.register import parser
+from boucle.during.exchange.register import columns, parser
 from boucle.during.watch.alerts.engine import phrases
-from boucle.during.watch.subscribers import streets
+from boucle.during.watch.subscribers import consent, streets
 from boucle.foundation.core import phones, text
 
 EMAIL = re.compile(r"(?<![\w.+'-])[\w.+'-]{1,64}@(?:[a-z\d-]{1,60}\.){1,3}[a-z]{2,20}(?![\w@-])")
-EMAIL_COLUMN = re.compile(r"mail|courriel|^mel")
 LANGUAGE_COLUMN = re.compile(r"\b(langues?|lang|language|taal|sprache)\b")
-CONSENT_COLUMN = re.compile(r"\b(accord|consentement|consent|alertes?|inscrite?|opt in|rgpd)\b")
-OPT_OUT_COLUMN = re.compile(r"\b(desinscri\w+|desabonn\w+|refus|stop|opt out)\b")
 REFUSAL = re.compile(
     r"\bne (veu|souhaite|desire)\w* (plus|pas) (\w+ ){0,4}?(recevoir|alert|sms|message|inscri|contact|appel|preven)"
     r"|\bne (plus|pas) (contacter|alerter|inscrire|envoyer)$|\b(desinscri|desabonn|unsubscrib|uitgeschreven)"
@@ -29,7 +27,6 @@ CALLS_ONLY = re.compile(  # a refusal of calls that leaves SMS welcome
     r"(?!.*\b(alert|ni\b)).*\bappel\w*.*\b(fixe|(sms|textos?) (uniquement|seulement)|(uniquement|seulement) (par )?sms)"
 )
 SMS_ONLY = re.compile(r"(?!.*\balert).*\b(sms|textos?)\b.*")
-OTHER_SUBJECT = re.compile(r"^(?!.*\balert).*\b(bulletin|journal|magazine|papier|newsletter)\b")
 YES, NO = ("oui", "o", "x", "1", "vrai", "true", "yes", "ja"), ("non", "n", "0", "faux", "false", "no", "nee")
 LANGUAGE_NAMES = {
     "fr": "french frans", "nl": "neerlandais flamand dutch vlaams", "de": "allemand german duits",
@@ -50,13 +47,15 @@ class Row:
     problems: list[str] = field(default_factory=list)
 
 
-def parse_row(person: parser.ListedPerson, country: str) -> Row:
+def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequence[str]) -> Row:
     numbers = [number for each in person.phones if (number := phones.to_e164(each, country))]
     row = Row(person.address, phrases.list_languages(country)[0][0], list(dict.fromkeys(numbers)))
     if REFUSAL.search(_normalize(person.name)):
         row.refusal = person.name
     for line in person.remarks.splitlines():  # "column: value", or only the value if its column has no header
         header, _colon, value = (part.strip() for part in line.partition(":")) if ":" in line else ("", "", line)
+        if any(line.startswith(each) and line.endswith(person.cells.get(each) or "\n") for each in consent_columns):
+            continue
         column = _normalize(header)
         is_refusal = _is_refusal(column, _normalize(value))
         landlines = [number for number in row.numbers if not phones.is_mobile(number)]
@@ -67,19 +66,54 @@ def parse_row(person: parser.ListedPerson, country: str) -> Row:
             row.problems.append(_("refuses SMS, so only the landline is kept"))
         elif is_refusal:
             row.refusal = line
-        elif not parser.THIRD_PARTY.search(column):
+        elif not columns.THIRD_PARTY.search(column):
             _parse_cell(row, column, value, country)
         if value != row.address and _is_remark(column, value):
             row.remarks.append(line)
+    _apply_consent(row, {column: person.cells[column] for column in consent_columns if column in person.cells})
     return row
+
+
+def _apply_consent(row: Row, answers: dict[str, str]) -> None:
+    """Refuse the row unless each answer is a clear yes. A column about one channel may only remove that channel."""
+    has_yes = any(map(consent.is_yes, answers.values()))
+    landlines = [number for number in row.numbers if not phones.is_mobile(number)]
+    for column, cell in answers.items():
+        if consent.is_yes(cell):
+            continue
+        header, quoted = (
+            _normalize(column),
+            _("%(who)s: %(words)s") % {"who": column, "words": cell[:120] or _("blank")},
+        )
+        is_email, is_sms = columns.EMAIL_COLUMN.search(header), re.search(r"\b(sms|textos?)\b", header)
+        if is_email and not is_sms and has_yes:
+            row.emails = []
+        elif is_sms and not is_email and (has_yes or (landlines and SMS_ONLY.fullmatch(header))):
+            row.numbers = landlines
+        else:
+            row.refusal = row.refusal or quoted
+        row.problems.append(_("the row says “%(words)s”") % {"words": quoted})
+
+
+def describe_column(header: str, reading: str) -> str:
+    """Return how a column is read here, given how the register's parser read it."""
+    column = _normalize(header)
+    if reading != _("a remark") or columns.THIRD_PARTY.search(column):
+        return reading
+    readings = {
+        consent.OPT_OUT_COLUMN: _("refusal: anything but a no keeps the person out"),
+        columns.EMAIL_COLUMN: _("their email address"),
+        LANGUAGE_COLUMN: _("the language of their alerts"),
+    }
+    return next((label for pattern, label in readings.items() if pattern.search(column)), reading)
 
 
 def _is_remark(column: str, value: str) -> bool:
     """Return whether a cell may help a caller. Dates, file numbers and the subscription's own details do not."""
-    if parser.THIRD_PARTY.search(column):
+    if columns.THIRD_PARTY.search(column):
         return True
     is_tick = _normalize(value) in (*YES, *NO)
-    if LANGUAGE_COLUMN.search(column) or (is_tick and (CONSENT_COLUMN.search(column) or OPT_OUT_COLUMN.search(column))):
+    if LANGUAGE_COLUMN.search(column) or (is_tick and consent.OPT_OUT_COLUMN.search(column)):
         return False
     return is_tick or any(map(str.isalpha, EMAIL.sub("", value.lower())))
 
@@ -89,14 +123,13 @@ def _normalize(cell: str) -> str:
 
 
 def _is_refusal(column: str, value: str) -> bool:
-    if OPT_OUT_COLUMN.search(column):
-        return value in YES or (value[:1].isdigit() and value not in NO)  # a tick, or the date of the request
-    is_worded = bool(REFUSAL.search(value)) and not OTHER_SUBJECT.search(value)
-    return is_worded or (bool(CONSENT_COLUMN.search(column)) and value in NO)
+    if consent.OPT_OUT_COLUMN.search(column):
+        return value not in NO and bool(value)
+    return bool(REFUSAL.search(value)) and not consent.OTHER_SUBJECT.search(value)
 
 
 def _parse_cell(row: Row, column: str, value: str, country: str) -> None:
-    if EMAIL_COLUMN.search(column) or (not column and "@" in value):
+    if columns.EMAIL_COLUMN.search(column) or (not column and "@" in value):
         emails = EMAIL.findall(value.lower())
         row.emails += emails
         if len(emails) < max(value.count("@"), "." in value) or (not emails and len(value) > 8):
@@ -127,5 +160,5 @@ def _find_language(value: str, country: str) -> str:
 def _is_broken_number(column: str, value: str, country: str) -> bool:
     if not column:
         return bool(re.fullmatch(r"[0+][\d .]{6,}", value))
-    is_own = re.search(parser.COLUMN_ROLES["phone"], column) and not re.search(parser.COLUMN_ROLES["other"], column)
+    is_own = re.search(columns.COLUMN_ROLES["phone"], column) and not re.search(columns.COLUMN_ROLES["other"], column)
     return bool(is_own and re.search(r"\d\D?\d\D?\d\D?\d", value)) and not phones.is_acceptable(value, country)

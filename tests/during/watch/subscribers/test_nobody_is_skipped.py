@@ -120,3 +120,18 @@ def test_imported_remarks_reach_the_call_list_and_a_later_import_corrects_them(c
     client.force_login(crew.mayor)
     page = client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/calls/").text
     assert "sourde" in page and "sa fille" in page and "1940" not in page
+
+
+def test_only_a_clear_yes_enrols_and_a_relative_is_not_enrolled(crew):
+    answers = ["Oui, je souhaite les recevoir", "Non merci", "Sans façon", "oui mais plus tard", ""]
+    header = "Nom;Portable;Souhaitez-vous les alertes de la commune ?;Nom;Portable;Courriel\n"
+    lines = [f"Essai;063998000{n};{answer};Roy;0639980099;roy@example.org\n" for n, answer in enumerate(answers)]
+    report = run_import(crew, header + "".join(lines))
+    assert list(AlertSubscriber.objects.values_list("name", "destination")) == [("Essai", "+33639980000")]
+    assert all((answer or "vide") in line for answer, line in zip(answers[1:], report.skipped, strict=True))
+    assert "consentement" in report.columns["Souhaitez-vous les alertes de la commune ?"]
+
+
+def test_consent_may_be_given_for_one_channel(crew):
+    run_import(crew, "Nom;Portable;Courriel;Alerte SMS;Alerte mail\nAnne;0639980001;a@example.org;non;x\n")
+    assert AlertSubscriber.objects.get().destination == "a@example.org"

@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange.register import parser
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.subscribers import queries, rows
+from boucle.during.watch.subscribers import consent, queries, rows
 from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
@@ -24,16 +24,18 @@ class ImportReport:
     known: int = 0
     skipped: list[str] = field(default_factory=list)  # also at the top of `warnings`
     warnings: list[str] = field(default_factory=list)
+    columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
 
 
 def import_subscribers(*, territory: Territory, user: User, file: BinaryIO, name: str) -> ImportReport:
     """Enrol the people in a file; nobody is removed. Raise NotAllowedError if the file cannot be read."""
     parsed = parser.parse_register(file, name, territory.country)
-    report = ImportReport(warnings=list(parsed.warnings))
+    consent_columns = consent.find_columns(parsed.people)
+    report = ImportReport(warnings=list(parsed.warnings), columns=_describe_columns(parsed, consent_columns))
     for person in parsed.skipped:
         _report_skipped(report, person, _("on a sheet of former entries"))
     for person in parsed.people:
-        row = rows.parse_row(person, territory.country)
+        row = rows.parse_row(person, territory.country, consent_columns)
         if row.refusal:
             _report_refusal(report, person, row, territory)
             continue
@@ -47,6 +49,11 @@ def import_subscribers(*, territory: Territory, user: User, file: BinaryIO, name
             _report_skipped(report, person, _("no usable phone number or email address"))
     report.warnings[:0] = report.skipped
     return report
+
+
+def _describe_columns(parsed: parser.ParsedRegister, consent_columns: list[str]) -> dict[str, str]:
+    readings = {column: rows.describe_column(column, reading) for column, reading in parsed.columns.items()}
+    return readings | dict.fromkeys(consent_columns, _("consent: only a clear yes enrols"))
 
 
 def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: str) -> None:

@@ -1,0 +1,107 @@
+"""Tell what each column of a list of people holds, from its header and its first cells."""
+
+import re
+from collections.abc import Mapping, Sequence
+
+from django.utils.translation import gettext_lazy
+
+from boucle.foundation import files
+from boucle.foundation.core import text
+
+THIRD_PARTY = re.compile(
+    r"prevenir|urgence|referent|medecin|tut(eur|rice)|voisin|aidant|proche|confiance|\blien\b|infirmi"
+    r"|\b(aides?|soins?|repas) (a domicile|menagere)|auxiliaire|emergency|^contact (pre)?nom"
+)
+# The first pattern that matches a folded header gives the role of its column.
+COLUMN_ROLES = {
+    "other": r"prevenir|urgence|referent|medecin|tut(eur|rice|elle)|voisin|aidant|proche|infirmi|confiance|\bfille\b"
+    r"|\bfils\b|enfant|conjoint|(?<!nom de )famille|(nom|tel|telephone|prenom|adresse) (du )?contact"
+    r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
+    r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme",
+    "phone": r"\b(tel\d?|telephones?|telephonique|phone|portable|port|mobile|gsm|fixe|telefoon|telefon)\b",
+    "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$|^(huis|haus)(nummer|nr)$",
+    "flat": r"^(n |no |numero )?(de |d )?(bte|boite|bus|app?t|appart|appartement|etage|bat|batiment|esc|escalier|porte"
+    r"|chambre|complement( d adresse)?)$",
+    "street": r"adres|address|\b(rue|voie|domicile|lieu dit|hameau|street|straat|strasse)\b",
+    "full_name": r"\bnoms?\b.*\bprenoms?\b|\bprenoms?\b.*\bnoms?\b|nom complet|full name",
+    "first_name": r"\b(prenoms?|first name|voornaam|vorname)\b",
+    "town": r"\b(commune|ville|localite|village|cp|code postal|town|city|gemeente)\b",
+    "last_name": r"\b(noms?|name|surname|naam|achternaam|nachname|patronyme)\b"
+    r"|^(personne|beneficiaire|identite|usager|administre|habitant|resident|inscrit)s?( concernee?s?)?$",
+    "remarks": r"^(remarque|note|observation|commentaire|a savoir|remark|comment)s?$",
+    "unlabelled": r"^(\d*|contact|coordonnees)$",
+}
+NAME_ROLES = frozenset({"full_name", "first_name", "last_name"})
+DETAIL_ROLES = frozenset({"phone", "number", "flat", "street", "town"})
+CONSENT = re.compile(r"\b(accord|consent|souhait|voulez|desirez|accept|autoris|recevoir|opt in|rgpd)")
+EMAIL_COLUMN = re.compile(r"mail|courriel|^mel")
+NOT_A_NAME = re.compile(r"civilite|titre|sexe|quartier|secteur|zone|tournee|langue|sante|etat|situation|statut|alerte")
+ROLE_LABELS = {
+    **dict.fromkeys(NAME_ROLES, gettext_lazy("the person’s name")),
+    **dict.fromkeys(DETAIL_ROLES, gettext_lazy("their address")),
+    "phone": gettext_lazy("their phone number"),
+    "third_party": gettext_lazy("somebody else’s details, kept in the remarks"),
+    "unlabelled": gettext_lazy("phone numbers or remarks"),
+}
+
+
+class KnownHeaders:
+    def __contains__(self, header: object) -> bool:
+        return classify_header(str(header)) in ("phone", "full_name", "first_name", "last_name") or header in (
+            "adresse",
+            "rue",
+            "observations",
+        )
+
+
+def classify_header(header: str) -> str:
+    folded = " ".join(text.tokenize(header))
+    for role, pattern in COLUMN_ROLES.items():
+        if found := re.search(pattern, folded):
+            # “Souhaitez-vous les alertes de la commune ?” does not hold a town.
+            return "other" if role != "phone" and CONSENT.search(folded[: found.start()]) else role
+    return "other"
+
+
+def classify_columns(columns: Sequence[str]) -> dict[str, str]:
+    """Map each column to the kind of data it holds.
+
+    A "Nom" or "Tél." column repeated after "Personne à prévenir" describes the emergency contact. So does a second
+    name, with the details that follow it if the person's own came before.
+    """
+    roles: dict[str, str] = {}
+    taken: set[str] = set()  # roles that now describe a third party
+    for column in columns:
+        role, seen = classify_header(column), set(roles.values())
+        is_second_name = role in NAME_ROLES and bool(seen & {role, "full_name"})
+        if is_second_name and seen & {"phone", "street"}:
+            taken |= NAME_ROLES | DETAIL_ROLES
+        elif is_second_name or THIRD_PARTY.search(text.fold(column)):
+            taken |= seen & (NAME_ROLES | DETAIL_ROLES) | ({role} & NAME_ROLES if is_second_name else set())
+        is_repeated = files.normalize_header(column) in map(files.normalize_header, roles)
+        is_their_email = EMAIL_COLUMN.search(text.fold(column)) and taken and (is_repeated or taken >= DETAIL_ROLES)
+        roles[column] = "third_party" if role in taken or is_their_email else role
+    return roles
+
+
+def guess_name_column(roles: Mapping[str, str], rows: Sequence[Mapping[str, str]]) -> dict[str, str]:
+    """Return `roles` with one column of unknown header, such as "Foyer", read as the name if no other column is."""
+    if {"full_name", "last_name"} & set(roles.values()):
+        return dict(roles)
+    counts: dict[str, int] = {}
+    for index, column in enumerate(roles):
+        before = list(roles.values())[:index]
+        if counts and DETAIL_ROLES.intersection(before):
+            break
+        cells = [row[column] for row in rows if row.get(column)]
+        names = [cell for cell in cells if not re.search(r"\d|@", cell) and (cell[0].isupper() or not index)]
+        is_apart = "first_name" in before and before[-1] != "first_name"
+        if _is_unknown_header(column) and 2 * len(names) > len(cells) and not is_apart:
+            counts[column] = len(set(names))
+    return {**roles, max(counts, key=counts.__getitem__): "last_name"} if counts else dict(roles)
+
+
+def _is_unknown_header(column: str) -> bool:
+    folded = " ".join(text.tokenize(column))
+    patterns = (*COLUMN_ROLES.values(), THIRD_PARTY.pattern, CONSENT.pattern, NOT_A_NAME.pattern)
+    return folded in ("famille", "familles", "contact") or not any(re.search(each, folded) for each in patterns)

@@ -1,0 +1,54 @@
+"""Find the consent columns of an imported list. In such a column, only a clear yes enrols."""
+
+import re
+from collections.abc import Sequence
+
+from boucle.during.exchange.register import columns, parser
+from boucle.foundation.core import text
+from boucle.foundation.files.cells import scalars
+
+# These headers ask for consent only if some cell answers yes or no: “Inscrit le” and “Type d'alerte” do not.
+POSSIBLE_CONSENT = re.compile(
+    r"\b(alert|inscri|abonn|adhe|sms|textos?|averti|prevenu|informe|contacte|particip|interess|diffusion|liste|ok\b"
+    r"|reponse|choix)"
+)
+OPT_OUT_COLUMN = re.compile(
+    r"\b(desinscri\w+|desabonn\w+|refus\w*|stop|opt out|opposition|ne (souhaite|veu|desire)\w* (pas|plus)"
+    r"|ne (pas|plus) (contacter|alerter|inscrire))\b"
+)
+OTHER_SUBJECT = re.compile(r"^(?!.*\balert).*\b(bulletin|journal|magazine|papier|newsletter|photos?|image)\b")
+AFFIRMATIONS = frozenset("oui yes ja ok accepte accord souhaite autorise consens signe inscrit inscrite".split())
+# An answer with any other word may restrict or deny, so it is not a clear yes.
+NEUTRAL_WORDS = frozenset(
+    "je j d l le la les des de a m etre suis veux bien sur merci volontiers svp recevoir alerte alertes inscrire"
+    " commune mairie par sms please".split()
+)
+DATE = re.compile(r"\d{1,4}[/.-]\d{1,2}[/.-]\d{1,4}([ T][\d:]+)?")
+
+
+def find_columns(people: Sequence[parser.ListedPerson]) -> list[str]:
+    answers: dict[str, set[str]] = {}
+    for person in people:
+        for column, cell in person.cells.items():
+            answers.setdefault(column, set()).update(filter(None, [cell]))
+    return [column for column, cells in answers.items() if cells and _asks_for_consent(column, cells)]
+
+
+def is_yes(cell: str) -> bool:
+    """Return whether a cell is a tick, the date of an agreement, or a yes without reservation."""
+    if text.fold(cell) in scalars.YES or DATE.fullmatch(cell):
+        return True
+    words = set(text.tokenize(DATE.sub("", cell)))
+    return "?" not in cell and bool(words & AFFIRMATIONS) and words <= AFFIRMATIONS | NEUTRAL_WORDS
+
+
+def _asks_for_consent(column: str, cells: set[str]) -> bool:
+    header = " ".join(text.tokenize(column))
+    if OPT_OUT_COLUMN.search(header) or OTHER_SUBJECT.search(header):
+        return False
+    has_details = any("@" in cell or parser.PHONE.search(cell) for cell in cells)
+    if has_details or columns.classify_header(column) not in ("other", "phone"):
+        return False
+    first_words = (next(iter(text.tokenize(cell)), cell) for cell in cells if not DATE.fullmatch(cell))
+    has_answer = any(scalars.parse_boolean(word) is not None for word in first_words)
+    return bool(columns.CONSENT.search(header) or (has_answer and POSSIBLE_CONSENT.search(header)))
