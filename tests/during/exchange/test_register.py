@@ -1,6 +1,7 @@
 """The register of vulnerable people: every row is accounted for, every access logged."""
 
 import io
+import re
 from datetime import timedelta
 
 import pytest
@@ -196,3 +197,14 @@ def test_a_corrected_list_replaces_values_and_flags_likely_duplicates(staff):
     remarks = Contact.objects.get().registration.remarks
     assert (remarks.count("GIR"), remarks[-1], "ou 03" in remarks) == (1, "2", True)
     assert "même adresse que SICARD" in upload(staff, row.format("SICART", 2))
+
+
+def test_the_preview_saves_nothing_and_columns_can_be_chosen(staff):
+    file = io.BytesIO("Nom;Tel;Où;Revenus\nIda Roux;0465712001;1 rue Basse;900\n".encode())
+    page = staff.post(URL, {"list": file, "preview": "1"})
+    assert '<option value="" selected>nom de la personne</option>' in page.text and not Contact.objects.exists()
+    sent = {"column_2": ["street"], "column_3": ["ignored"]}
+    for name, value in re.findall(r'type="hidden" name="(\w+)" value="([^"]*)"', page.text):
+        sent.setdefault(name, []).append(value)
+    staff.post(URL, sent)
+    assert list(RegisteredPerson.objects.values_list("contact__street", "remarks")) == [("1 rue Basse", "")]

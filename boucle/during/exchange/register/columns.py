@@ -1,7 +1,7 @@
 """Tell what each column of a list of people holds, from its header and its first cells."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 
 from django.utils.translation import gettext_lazy
 
@@ -41,6 +41,7 @@ ROLE_LABELS = {
     **dict.fromkeys(DETAIL_ROLES, gettext_lazy("their address")),
     "phone": gettext_lazy("their phone number"),
     "third_party": gettext_lazy("somebody else’s details, kept in the remarks"),
+    "ignored": gettext_lazy("left out"),
     "unlabelled": gettext_lazy("phone numbers or remarks"),
 }
 
@@ -84,7 +85,9 @@ def classify_columns(columns: Sequence[str]) -> dict[str, str]:
     return roles
 
 
-def guess_name_column(roles: Mapping[str, str], rows: Sequence[Mapping[str, str]]) -> dict[str, str]:
+def guess_name_column(
+    roles: Mapping[str, str], rows: Sequence[Mapping[str, str]], chosen: Container[str]
+) -> dict[str, str]:
     """Return `roles` with one column of unknown header, such as "Foyer", read as the name if no other column is."""
     if {"full_name", "last_name"} & set(roles.values()):
         return dict(roles)
@@ -96,7 +99,7 @@ def guess_name_column(roles: Mapping[str, str], rows: Sequence[Mapping[str, str]
         cells = [row[column] for row in rows if row.get(column)]
         names = [cell for cell in cells if not re.search(r"\d|@", cell) and (cell[0].isupper() or not index)]
         is_apart = "first_name" in before and before[-1] != "first_name"
-        if _is_unknown_header(column) and 2 * len(names) > len(cells) and not is_apart:
+        if column not in chosen and _is_unknown_header(column) and 2 * len(names) > len(cells) and not is_apart:
             counts[column] = len(set(names))
     return {**roles, max(counts, key=counts.__getitem__): "last_name"} if counts else dict(roles)
 

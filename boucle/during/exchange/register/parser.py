@@ -1,6 +1,7 @@
 """Parse a social service's spreadsheet of vulnerable people. Unrecognised columns go into each person's remarks."""
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from itertools import chain, islice, takewhile
 from typing import BinaryIO
@@ -66,11 +67,14 @@ class ParsedRegister:
     warnings: list[str] = field(default_factory=list)
     phone_warnings: list[str] = field(default_factory=list)
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
+    chosen: Mapping[str, str] = field(default_factory=dict)  # header → the role that the user gave it
 
 
-def parse_register(file: BinaryIO, name: str, country: str = "FR") -> ParsedRegister:
+def parse_register(
+    file: BinaryIO, name: str, country: str = "FR", chosen: Mapping[str, str] | None = None
+) -> ParsedRegister:
     """Parse every worksheet. Raise NotAllowedError if the file lists nobody, or too many people."""
-    parsed = ParsedRegister()
+    parsed = ParsedRegister(chosen=chosen or {})
     try:
         first = files.read_table(file, name=name, known=columns.KnownHeaders(), has_headings=False)
     except files.UnreadableFileError as error:
@@ -127,8 +131,8 @@ def _format_skipped_worksheet(sheet: str) -> str:
 def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedRegister) -> None:
     rows = iter(table.rows)
     first = list(islice(rows, SAMPLE_ROWS))
-    by_header = columns.classify_columns(table.columns)
-    roles = columns.guess_name_column(by_header, [row.cells for row in first])
+    by_header = {each: parsed.chosen.get(each, role) for each, role in columns.classify_columns(table.columns).items()}
+    roles = columns.guess_name_column(by_header, [row.cells for row in first], parsed.chosen)
     people: list[ListedPerson] = []
     former: list[ListedPerson] = []
     section = people
@@ -189,7 +193,7 @@ def _sort_cells(cells: dict[str, str], roles: dict[str, str], country: str) -> d
             continue
         if role == "number" and HOUSE_NUMBER.fullmatch(cell) and _is_next_to_street(column, roles):
             parts["number"].append(cell)
-        elif role in ("other", "phone", "number", "unlabelled", "third_party"):
+        elif role in ("other", "phone", "number", "unlabelled", "third_party", "consent"):
             value = (
                 scalars.restore_phone_prefix(cell, country)
                 if re.search(columns.COLUMN_ROLES["phone"], text.fold(column))
@@ -219,7 +223,7 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
     cells = {
         column: PRIVATE_NUMBER.sub("[…]", text.clean_line(cell))
         for column, cell in raw.items()
-        if not PRIVATE_COLUMN.search(text.fold(column))
+        if not PRIVATE_COLUMN.search(text.fold(column)) and roles.get(column) != "ignored"
     }
     parts = _sort_cells(cells, roles, country)
     name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])

@@ -15,7 +15,7 @@ from boucle.during.exchange.board.views import get_board_territory, private_logi
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
-from boucle.during.exchange.register import actions, parser
+from boucle.during.exchange.register import actions, parser, preview
 from boucle.during.exchange.register.forms import ImportForm, PersonForm
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -34,13 +34,13 @@ def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List the register of vulnerable people, and import a file into it."""
     territory, form = (
         get_board_territory(request, slug),
-        ImportForm(form_actions.get_post_data(request), request.FILES or None),
+        ImportForm(form_actions.get_post_data(request), preview.get_uploads(request) or None),
     )
-    report: dict[str, Any] = {}
+    pages: list[HttpResponse] = []
     if form_actions.run_form_action(
-        form, lambda: report.update(import_file(request, territory, form.cleaned_data["list"]))
+        form, lambda: pages.append(_handle_file(request, territory, form.cleaned_data["list"]))
     ):
-        return render_import_report(request, territory, report)
+        return pages[0]
     people = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
     page = Paginator(people.order_by("confirmed_on", "contact__name", "pk"), PAGE_SIZE).get_page(
         request.GET.get("page")
@@ -59,8 +59,18 @@ def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "exchange/register/register.html", context, status=form_actions.get_form_status(form))
 
 
+def _handle_file(request: HttpRequest, territory: Territory, file: Any) -> HttpResponse:
+    if "preview" in request.POST:
+        return preview.render_preview(request, territory, file, _parse_file(request, territory, file))
+    return render_import_report(request, territory, import_file(request, territory, file))
+
+
+def _parse_file(request: HttpRequest, territory: Territory, file: Any) -> parser.ParsedRegister:
+    return parser.parse_register(file, file.name, territory.country, preview.get_chosen_roles(request))
+
+
 def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[str, Any]:
-    parsed = parser.parse_register(file, file.name, territory.country)
+    parsed = _parse_file(request, territory, file)
     rows = actions.import_people(territory=territory, user=current_user.get_member(request), people=parsed.people)
     people = list(dict.fromkeys(row.person for row in rows))
     warnings = parsed.warnings + parsed.phone_warnings

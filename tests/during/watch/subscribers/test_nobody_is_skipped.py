@@ -135,3 +135,14 @@ def test_only_a_clear_yes_enrols_and_a_relative_is_not_enrolled(crew):
 def test_consent_may_be_given_for_one_channel(crew):
     run_import(crew, "Nom;Portable;Courriel;Alerte SMS;Alerte mail\nAnne;0639980001;a@example.org;non;x\n")
     assert AlertSubscriber.objects.get().destination == "a@example.org"
+
+
+def test_the_preview_saves_nothing_and_its_chosen_columns_are_used(crew, client):
+    client.force_login(crew.mayor)
+    file = io.BytesIO(b"Nom;Portable;Case B\nAnne;0639980001;oui\nPaul;0639980002;bof\n")
+    path = "/t/bron/alerts/subscribers/"
+    page = client.post(path, {"do": "import", "have_agreed": "on", "list": file, "preview": "1"})
+    assert len(page.context["people"]) == 2 and not AlertSubscriber.objects.exists()
+    hidden = {**page.context["kept"], "file_content": page.context["file_content"]}
+    client.post(path, {**hidden, "header": list(page.context["parsed"].columns), "column_2": "consent"})
+    assert AlertSubscriber.objects.get().name == "Anne"

@@ -1,6 +1,7 @@
 """Import subscribers from a town's spreadsheet, and report each row that could not be used."""
 
-from dataclasses import dataclass, field
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
 from typing import Any, BinaryIO
 
 from django.utils.translation import gettext as _
@@ -27,11 +28,30 @@ class ImportReport:
     columns: dict[str, str] = field(default_factory=dict)  # header → how it was read
 
 
-def import_subscribers(*, territory: Territory, user: User, file: BinaryIO, name: str) -> ImportReport:
+def import_subscribers(
+    *, territory: Territory, user: User, file: BinaryIO, name: str, chosen: Mapping[str, str] | None = None
+) -> ImportReport:
     """Enrol the people in a file; nobody is removed. Raise NotAllowedError if the file cannot be read."""
-    parsed = parser.parse_register(file, name, territory.country)
-    consent_columns = consent.find_columns(parsed.people)
+    report, accepted = _read_rows(parser.parse_register(file, name, territory.country, chosen), territory)
+    for person, row in accepted:
+        _enrol_person(report, person, row, territory, user)
+    return report
+
+
+def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parser.ParsedRegister:
+    """Return a parsed list with only the people who would be enrolled, and warnings about the others."""
+    report, accepted = _read_rows(parsed, territory)
+    people = [person for person, _row in accepted]
+    return replace(parsed, people=people, warnings=report.warnings, phone_warnings=[], columns=report.columns)
+
+
+def _read_rows(
+    parsed: parser.ParsedRegister, territory: Territory
+) -> tuple[ImportReport, list[tuple[parser.ListedPerson, rows.Row]]]:
+    consent_columns = [each for each in consent.find_columns(parsed.people) if each not in parsed.chosen]
+    consent_columns += [each for each, role in parsed.chosen.items() if role == "consent"]
     report = ImportReport(warnings=list(parsed.warnings), columns=_describe_columns(parsed, consent_columns))
+    accepted = []
     for person in parsed.skipped:
         _report_skipped(report, person, _("on a sheet of former entries"))
     for person in parsed.people:
@@ -44,11 +64,11 @@ def import_subscribers(*, territory: Territory, user: User, file: BinaryIO, name
         if any(map(queries.has_unsubscribed, [*row.numbers, *row.emails])):
             _report_skipped(report, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
         elif row.numbers or row.emails:
-            _enrol_person(report, person, row, territory, user)
+            accepted.append((person, row))
         else:
             _report_skipped(report, person, _("no usable phone number or email address"))
     report.warnings[:0] = report.skipped
-    return report
+    return report, accepted
 
 
 def _describe_columns(parsed: parser.ParsedRegister, consent_columns: list[str]) -> dict[str, str]:

@@ -7,8 +7,10 @@ from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods
 
+from boucle.during.exchange.register import parser, preview
 from boucle.during.watch.alerts import display
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.subscribers import queries
@@ -28,6 +30,7 @@ from boucle.foundation.territories.models import Territory
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
 PAGE_SIZE = 50
+IMPORT_TARGETS = {**preview.TARGETS, "consent": gettext_lazy("consent: only a clear yes enrols")}
 
 
 @require_http_methods(FORM_METHODS)
@@ -49,6 +52,9 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     # Searched by POST, since names and numbers must stay out of URLs.
     search = text.clean_line(request.POST.get("search", ""))[:100]
     context = _run_import(request, territory, user)
+    if parsed := context.get("parsed"):
+        file = context["import_form"].cleaned_data["list"]
+        return preview.render_preview(request, territory, file, parsed, IMPORT_TARGETS)
     counts, opted_out = queries.count_reachable(subscribers)
     context |= {
         "place": territory,
@@ -74,12 +80,20 @@ def _enrol(request: HttpRequest, form: EnrolForm, user: User) -> None:
 
 
 def _run_import(request: HttpRequest, territory: Territory, user: User) -> dict[str, Any]:
-    form = ImportForm(request.POST, request.FILES) if request.POST.get("do") == "import" else ImportForm()
+    form = (
+        ImportForm(request.POST, preview.get_uploads(request)) if request.POST.get("do") == "import" else ImportForm()
+    )
     context: dict[str, Any] = {"import_form": form}
 
     def run() -> None:
-        file = form.cleaned_data["list"]
-        context["report"] = importer.import_subscribers(territory=territory, user=user, file=file, name=file.name)
+        file, chosen = form.cleaned_data["list"], preview.get_chosen_roles(request, IMPORT_TARGETS)
+        if "preview" in request.POST:
+            parsed = parser.parse_register(file, file.name, territory.country, chosen)
+            context["parsed"] = importer.preview_import(parsed, territory)
+        else:
+            context["report"] = importer.import_subscribers(
+                territory=territory, user=user, file=file, name=file.name, chosen=chosen
+            )
 
     form_actions.run_form_action(form, run)
     return context

@@ -1,0 +1,75 @@
+"""Preview a list of people and let staff choose its columns.
+
+The list is private, so it is not stored: the preview's form posts the file again.
+"""
+
+import base64
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from django import forms
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.http import HttpRequest, HttpResponse
+from django.shortcuts import render
+from django.utils.datastructures import MultiValueDict
+from django.utils.translation import gettext_lazy, pgettext_lazy
+
+from boucle.during.exchange.register import columns, parser
+from boucle.foundation.files import queries as files_queries
+from boucle.foundation.files.forms import ColumnMappingForm
+from boucle.foundation.territories.models import Territory
+
+MAX_PEOPLE_SHOWN = 20
+TARGETS: Mapping[str, Any] = {
+    "last_name": pgettext_lazy("column", "surname or full name"),
+    "first_name": pgettext_lazy("column", "first name"),
+    "street": pgettext_lazy("column", "street address"),
+    "town": pgettext_lazy("column", "postal code or town"),
+    "phone": columns.ROLE_LABELS["phone"],
+    "other": gettext_lazy("a remark"),
+    "third_party": columns.ROLE_LABELS["third_party"],
+    "ignored": columns.ROLE_LABELS["ignored"],
+}
+
+
+def get_uploads(request: HttpRequest) -> Any:
+    """Return the uploaded files, or the list that a preview has posted again."""
+    try:
+        content = base64.b64decode(request.POST.get("file_content", ""))
+    except ValueError:
+        content = b""
+    name = "list" + "".join(re.findall(r"\.\w{1,8}$", request.POST.get("file_name", "")))
+    return MultiValueDict({"list": [SimpleUploadedFile(name, content)]}) if content else request.FILES
+
+
+def get_chosen_roles(request: HttpRequest, targets: Mapping[str, Any] = TARGETS) -> dict[str, str]:
+    """Return the role of each column whose reading the user has changed."""
+    form = ColumnMappingForm(request.POST, mapping=dict.fromkeys(request.POST.getlist("header"), ""), targets=targets)
+    return {column: role for column, role in form.get_mapping().items() if role} if form.is_valid() else {}
+
+
+def render_preview(
+    request: HttpRequest,
+    territory: Territory,
+    file: Any,
+    parsed: parser.ParsedRegister,
+    targets: Mapping[str, Any] = TARGETS,
+) -> HttpResponse:
+    chosen = get_chosen_roles(request, targets)
+    form = ColumnMappingForm(mapping={each: chosen.get(each, "") for each in parsed.columns}, targets=targets)
+    for name, column in form.columns.items():
+        if column not in chosen:
+            form.fields[name].widget = forms.Select(choices=[("", parsed.columns[column]), *targets.items()])
+    file.seek(0)
+    people = parsed.people[:MAX_PEOPLE_SHOWN]
+    context = {
+        "place": territory,
+        "parsed": parsed,
+        "people": people,
+        "columns": form.list_columns(files_queries.collect_samples([each.cells for each in people], parsed.columns)),
+        "file_content": base64.b64encode(file.read()).decode(),
+        "kept": {name: request.POST[name] for name in ("do", "have_agreed") if name in request.POST}
+        | {"file_name": file.name},
+    }
+    return render(request, "exchange/register/preview.html", context)
