@@ -28,7 +28,7 @@ POST_FORM = re.compile(r'(<form\b[^>]*\bmethod="post"[^>]*>)(.*?)</form>', re.S)
 ACTION = re.compile(r'\saction="([^"]*)"')
 BODY = re.compile(r'<a class="skip".*?</a>', re.S)
 UUID_TEXT = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-TECHNICAL_FIELD = re.compile(r"csrf|key$|^(uid|seen|stamp|proof|next|do)$")
+TECHNICAL_FIELD = re.compile(r"csrf|key$|^(uid|seen|stamp|proof|next|do|kind|direction)$")
 SCREEN_VIEWS = {"standby:laptop", "standby:laptop_sms"}
 SIGN_IN_VIEWS = {"account_login", "account_request_login_code", "account_reauthenticate", "account_reset_password"}
 

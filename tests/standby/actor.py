@@ -229,6 +229,24 @@ class Actor:
         signatures.sign_report(report=report, user=self.user, version=report.version, override_reason=mark)
         yield "watch.SituationReport", {"override_reason": mark, "signed_at": self.now}
 
+    def draft_alert(self, mark):
+        alert = publication.create_alert(draft=alert_draft(hours=6, headline="Fuite de gaz"), **self.common)
+        alert.communes.set([self.place])
+        return []
+
+    def approve_draft(self, mark):
+        publication.approve_alert(alert=self.room.alerts.get(sent_at=None), user=self.user, override_reason=mark)
+        yield "watch.PublicAlert", {"override_reason": mark, "communes": self.place.pk}
+
+    def discard_draft(self, mark):
+        publication.discard_alert(alert=self.room.alerts.get(sent_at=None), user=self.user)
+        return []
+
+    def call_first(self, mark):
+        outcome = Outcome.EMERGENCY if state.is_laptop() else Outcome.FINE
+        calls.record_call(callee=Callee.objects.get(pk=1), outcome=outcome, heard=mark, user=self.user)
+        yield "exchange.CallAttempt", {"note": mark}
+
     def write_lines(self, mark):
         for number in range(int(mark.split()[-1])):
             entries.create_entry(draft=entries.EntryDraft(f"{mark} {number}"), **self.common)

@@ -30,6 +30,7 @@ def town(tmp_path):
 def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
     """One test, because starting the processes takes most of its time."""
     town.open_crisis()
+    town.operate(town.site, "draft_alert")
     basemaps = [Path(side.environment["BOUCLE_DATA"]) / "basemap.sqlite3" for side in (town.site, town.laptop)]
     basemaps[0].write_bytes(b"tiles" * 1000)
     assert "On standby" in town.press("synchronize")
@@ -60,8 +61,8 @@ def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
     assert "On standby" in town.press("synchronize")
     assert town.list_violations() == []
     assert town.site.call("select", "watch.Signal", "ended_at", {"pk": 1}) == [None], "the laptop had news of it"
-    assert [len(gateway.sent) for gateway in town.gateways] == [0, 2]
-    check_duplicates(town)
+    assert [len(gateway.sent) for gateway in town.gateways] == [2, 2]
+    check_merged_rows(town)
     settle_the_task(town)
     assert town.run_outage(seed=0, steps=8) == []
 
@@ -80,6 +81,9 @@ def check_sign_in_and_refusals(town):
 
 
 def work_on_both_sides(town):
+    town.operate(town.laptop, "discard_draft")
+    assert town.operate(town.site, "approve_draft")
+    assert town.operate(town.laptop, "call_first") and town.operate(town.site, "call_first")
     for side, name in [(town.site, "finish_task"), (town.laptop, "drop_task"), (town.site, "end_signal")]:
         assert town.operate(side, name)
     for name in ("check_in", "sign_report", "start_crisis"):
@@ -91,11 +95,13 @@ def work_on_both_sides(town):
     town.wait_for_sms(town.laptop)
 
 
-def check_duplicates(town):
+def check_merged_rows(town):
     select = partial(town.site.call, "select")
     assert select("watch.Shelter", "occupancy", {"name": "Gymnase du Port"}) == [8]
     assert select("watch.Household", "name", {"similar_to__name": "Marie Cadic"}) == ["Marie Cadic"]
     assert select("lifecycle.Contribution", "state", {"title__endswith": "du Port"}).count("published") == 1
+    assert select("exchange.Callee", "outcome", {"pk": 1}) == ["emergency"]
+    assert select("watch.LogEntry", "pk", {"text__contains": "signé sur le portable de secours, devient le n°\u00a02"})
     assert "a household may be counted twice" in town.site.read("/open-items/")
 
 

@@ -115,6 +115,14 @@ def load_row(model: Any, pk: Any, *, lock: bool = False) -> Row | None:
     return row and {name: bytes(value) if isinstance(value, memoryview) else value for name, value in row.items()}
 
 
+def is_draft_published_on_site(change: Change) -> bool:
+    """Return whether the laptop changed a draft, such as an alert, that the site has published since the copy."""
+    column = change.policy.published_in
+    if not column or change.old is None or change.old[column] is not None:
+        return False
+    return (load_row(change.model, change.pk) or {}).get(column) is not None
+
+
 def find_duplicate(change: Change) -> Any:
     """Return the site's row that has one of the unique keys of a new row, or None."""
     options = change.model._meta

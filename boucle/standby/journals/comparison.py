@@ -46,7 +46,12 @@ COLUMN_LABELS = {
         "title name": gettext_lazy("Title"),
         "text texts sentences detail introduction banner instructions": gettext_lazy("Text"),
         "owner role": gettext_lazy("Assigned to"),
-        "outcome evidence heard answer reply": gettext_lazy("Outcome"),
+        "outcome evidence answer": gettext_lazy("Outcome"),
+        "heard reply": gettext_lazy("Note"),
+        "severity": gettext_lazy("Severity"),
+        "urgency": gettext_lazy("Urgency"),
+        "evacuated": gettext_lazy("People evacuated"),
+        "begins_at from_at": gettext_lazy("Start"),
         "reason override_reason": gettext_lazy("Reason"),
         "by written_by created_by started_by proposed_by": gettext_lazy("Author"),
         "at written_at created_at started_at proposed_at": gettext_lazy("Date"),
@@ -58,11 +63,13 @@ COLUMN_LABELS = {
         "place address": gettext_lazy("Address or place"),
         "phone field_phone": gettext_lazy("Phone number"),
         "capacity size quantity": gettext_lazy("Quantity"),
-        "topic reading": gettext_lazy("Category"),
+        "topic reading event": gettext_lazy("Category"),
         "entry correction": gettext_lazy("Log line"),
     }.items()
     for name in names.split()
 }
+# Derived from other columns, and unreadable as they are stored.
+HIDDEN_COLUMNS = {"uid", "figures", "to_at", "version", "responses", "category", "ready_at"}
 SECRET_ENDINGS = ("_key", "_keys", "hash")  # the keys of private links are never shown
 
 
@@ -97,7 +104,7 @@ def list_lines(change: Change) -> list[Line]:
             _format_value(field, laptop.get(field.attname)),
         )
         for field in change.model._meta.concrete_fields
-        if not (field.primary_key or field.name.endswith(SECRET_ENDINGS) or field.name == "uid")
+        if not (field.primary_key or field.name.endswith(SECRET_ENDINGS) or field.name in HIDDEN_COLUMNS)
         and (field.name in COLUMN_LABELS or field.attname not in change.policy.combined)
     ]
     return [line for line in lines if line.site != line.laptop]

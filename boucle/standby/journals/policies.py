@@ -4,12 +4,14 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from boucle.during.exchange.enums import Outcome
 from boucle.standby.copies import tables
 
 Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
 
 # The laptop's changes to these are indexes, counters and sign-in times, which the site keeps for itself.
 LOCAL_APPS, LOCAL_MODELS = {"search", "territories"}, {"accounts.User"}
+CALL_GRAVITY: dict[str, int] = {Outcome.VISIT: 1, Outcome.EMERGENCY: 2}
 
 
 def keep_site(site: Any, laptop: Any) -> Any:
@@ -26,6 +28,10 @@ def _least(site: Any, laptop: Any) -> Any:
 
 def _union(site: Any, laptop: Any) -> Any:
     return list(dict.fromkeys([*site, *laptop]))
+
+
+def _is_call_graver(site: Mapping[str, Any], laptop: Mapping[str, Any]) -> bool:
+    return CALL_GRAVITY.get(laptop["outcome"], 0) > CALL_GRAVITY.get(site["outcome"], 0)
 
 
 def _site_wins(names: str) -> dict[str, Combine]:
@@ -45,6 +51,9 @@ class Policy:
     )
     forced: Mapping[str, Any] = field(default_factory=dict)  # set on every row that is written
     is_deletion_final: bool = False  # personal data: a deletion on either side wins over a change
+    published_in: str = ""  # once the site has filled this column, the laptop's draft cannot replace or delete the row
+    # Given the site's row and the laptop's, whether the laptop's applies without waiting for a decision.
+    is_graver: Callable[[Mapping[str, Any], Mapping[str, Any]], bool] | None = None
 
 
 BOOKKEEPING, SAME, PERSONAL = (
@@ -78,7 +87,8 @@ POLICIES = {
     "exchange.Offer": Policy({"times_asked": _greatest, "last_asked_at": _greatest}),
     "exchange.Callee": Policy(
         _site_wins("taken_by_id taken_until")
-        | {"calls": _greatest, "unanswered": _greatest, "due_at": _least, "attention_at": _least}
+        | {"calls": _greatest, "unanswered": _greatest, "due_at": _least, "attention_at": _least},
+        is_graver=_is_call_graver,
     ),
     "exchange.Notification": SAME,
     "exchange.SuspendedContact": SAME,
@@ -96,7 +106,8 @@ POLICIES = {
         {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site}, is_duplicate_same=True
     ),
     "watch.SimilarityKey": BOOKKEEPING,
-    "watch.SituationReport": Policy({"sent_to": _greatest}, numbered_within="room"),
+    "watch.SituationReport": Policy({"sent_to": _greatest}, numbered_within="room", published_in="signed_at"),
+    "watch.PublicAlert": Policy(published_in="sent_at"),
     "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
     "watch.Household": Policy({"left_at": _least, "needs_met_at": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),

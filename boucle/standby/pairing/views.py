@@ -56,6 +56,7 @@ def _describe_conflict(conflict: Conflict) -> dict[str, Any]:
         "tables": [(comparison.describe_row(each), comparison.list_lines(each)) for each in group],
         "seen": comparison.compute_digest(group[0]),
         "is_deleted_on_laptop": group[0].new is None,
+        "is_published_on_site": changes.is_draft_published_on_site(group[0]),
         "is_missing_on_site": comparison.load_site_row(group[0]) is None,
     }
 

@@ -32,7 +32,8 @@ def find_draft(room: Room) -> SituationReport | None:
 def find_last_signed(room: Room, before: SituationReport | None = None) -> SituationReport | None:
     signed = select_reports(room).exclude(signed_at=None)
     if before is not None and before.number is not None:
-        signed = signed.filter(number__lt=before.number)
+        # The period matters after a hand-back, where a report follows one that its writer never saw.
+        signed = signed.filter(number__lt=before.number, to_at__lte=before.from_at)
     return signed.order_by("-number").first()
 
 

@@ -122,3 +122,7 @@ def _log_hand_back(merge: rows.Merge) -> None:
         if (old_first, old_last) != (first, last):
             text += " " + _("There they were numbered %(first)d to %(last)d.") % {"first": old_first, "last": old_last}
         entries.create_entry(room=Room.objects.get(pk=room_id), draft=entries.EntryDraft(text, is_follow_up=True))
+    for room_id, old, new in merge.renumbered_reports:
+        text = _("Situation report %(old)d, signed on the standby laptop, is now report %(new)d.")
+        draft = entries.EntryDraft(text % {"old": old, "new": new}, is_follow_up=True)
+        entries.create_entry(room=Room.objects.get(pk=room_id), draft=draft)

@@ -43,9 +43,12 @@ class Merge:
         self.renumbered: dict[int, list[tuple[int, int]]] = defaultdict(list)  # by room: laptop's and site's numbers
         self.waiting: set[Key] = set()  # new rows that are not written yet
         self.present: set[Key] = set()
+        self.published: set[Key] = set()  # drafts on the laptop
+        self.renumbered_reports: list[tuple[int, int, int]] = []  # room, laptop's number, site's number
 
     def apply_all(self, journal: Iterable[Change]) -> list[Change]:
         """Apply what can be, and return the rest. Changes are retried, because one may make room for another."""
+        journal = self._protect_publications(list(journal))
         # Reports come after the log, because they cite its new numbers.
         pending = sorted(journal, key=lambda change: (change.new is None, change.model is SituationReport))
         self.waiting = {change.key for change in pending if change.old is None}
@@ -59,6 +62,16 @@ class Merge:
             elif change.key in self.contested and change.new:
                 self._combine_despite_conflict(change)
         return pending
+
+    def _protect_publications(self, journal: list[Change]) -> list[Change]:
+        """Drop the deletion of a draft that the site has published, and any change to that draft's communes."""
+        self.published = {change.key for change in journal if changes.is_draft_published_on_site(change)}
+        return [
+            change
+            for change in journal
+            if not (change.key in self.published and change.new is None)
+            and not (change.model._meta.auto_created and self.published & {key for _, key in change.list_references()})
+        ]
 
     def _attempt(self, change: Change, accepts_duplicates: bool) -> bool:
         try:
@@ -165,6 +178,8 @@ class Merge:
         if (parent := change.policy.numbered_within) and number != change.row["number"]:
             parent_id = change.row[f"{parent}_id"]
             self.mapping[f"{change.key[0]}:{parent_id}#{change.row['number']}"] = number
+            if change.model is SituationReport and number and not (change.old and change.old["number"]):
+                self.renumbered_reports.append((parent_id, change.row["number"], number))
         if change.model is LogEntry and number:
             self.renumbered[change.row["room_id"]].append((change.row["number"], number))
 
@@ -175,9 +190,11 @@ class Merge:
             self.contested[change.key] = old
         if theirs and policy.is_bookkeeping:
             return
+        if change.key in self.published:
+            raise NotAppliedError
         values = {name: new[name] for name in ours if current[name] != new[name]}
         site_edits = {name for name in theirs if current[name] != new[name]}
-        if change.key == self.chosen:
+        if change.key == self.chosen or (site_edits and policy.is_graver and policy.is_graver(current, new)):
             values |= {name: new[name] for name in site_edits} | _combine(change, current)
         elif site_edits - set(policy.combined) and set(values) - set(policy.combined):
             raise NotAppliedError
