@@ -221,7 +221,7 @@ def test_the_end_does_not_send_home_somebody_who_may_work_on_another_crisis(gate
     plan_active.ended(first)
     work(gateway)
     texts = " ".join(text for _number, text in gateway.sent)
-    assert "autre crise reste en cours" in texts and "plus à vous" not in texts
+    assert "autre crise reste en cours" in texts and "plus à rejoindre" not in texts
 
 
 def test_a_future_start_delays_the_sms_and_a_planned_event_sends_none(gateway):

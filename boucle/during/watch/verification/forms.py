@@ -58,7 +58,7 @@ class DecisionForm(forms.Form):
         **options: Any,
     ) -> None:
         super().__init__(*args, **options)
-        self.fields["note"].is_conditional = is_denial  # type: ignore[attr-defined]  # read by site/field.html
+        self.fields["note"].is_conditional = True  # type: ignore[attr-defined]  # read by site/field.html
         self.said = said
         messages = self.fields["messages"]
         assert isinstance(messages, forms.MultipleChoiceField)
