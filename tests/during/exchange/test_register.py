@@ -9,7 +9,7 @@ from django.test import Client
 from odfdo import Document, Element, Table
 
 from boucle.during.exchange.enums import Access
-from boucle.during.exchange.models import RegisterAccess, RegisteredPerson
+from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.register import actions, parser
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -18,6 +18,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.conftest import SHARED
 from tests.factories import accounts, exchange
+from tests.html_forms import read_form
 
 URL = "/t/bron/neighbours/register/"
 
@@ -189,13 +190,15 @@ def test_remarks_and_relatives_never_join_the_name():
     assert (paul.name, paul.phones, "0639982003" in paul.remarks) == ("Paul YUNG", (), True)
 
 
-def test_a_corrected_list_replaces_values_and_flags_likely_duplicates(staff):
+def test_a_corrected_list_dates_earlier_values_and_flags_likely_duplicates(staff):
     row = "Foyer;Adresse;Téléphone;GIR\n{};1 rue Haute;04 65 71 20 02 ou 03;{}\n"
     report = upload(staff, row.format("SICARD", 1))
     assert "nom de la personne" in report and "pas été lu en entier" in report
     upload(staff, row.format("SICARD", 2))
     remarks = Contact.objects.get().registration.remarks
-    assert (remarks.count("GIR"), remarks[-1], "ou 03" in remarks) == (1, "2", True)
+    assert re.findall(r"GIR\W+(\d)( \[valeur précédente)?", remarks) == [("2", ""), ("1", " [valeur précédente")]
+    assert "ou 03" in remarks
+    upload(staff, row.format("ABEL", 2))
     assert "même adresse que SICARD" in upload(staff, row.format("SICART", 2))
 
 
@@ -208,3 +211,28 @@ def test_the_preview_saves_nothing_and_columns_can_be_chosen(staff):
         sent.setdefault(name, []).append(value)
     staff.post(URL, sent)
     assert list(RegisteredPerson.objects.values_list("contact__street", "remarks")) == [("1 rue Basse", "")]
+
+
+def test_a_second_list_erases_nothing_and_its_preview_says_what_changes(staff):
+    row = "Nom;Adresse;Personne à prévenir;Santé\n{};1 rue Neuve;{};{}\n"
+    upload(staff, row.format("Rose LE GUEN", "Luc 06 39 98 16 91", "sous oxygène"))
+    second = row.format("Mme LE GUEN Rose", "sa voisine", "diabétique")
+    page = staff.post(URL, {"list": io.BytesIO(second.encode()), "preview": "1"})
+    assert "déjà au registre" in page.text and "sous oxygène [valeur précédente" in page.text
+    assert "diabétique" not in RegisteredPerson.objects.get().remarks
+    assert "sous oxygène [valeur précédente" in staff.post(URL, read_form(page, "file_content")).text
+    assert "aucun changement" in upload(staff, second)
+    remarks = RegisteredPerson.objects.get().remarks
+    assert remarks.count("[") == 2 and "16 91" in remarks and Callee(known=remarks).is_on_life_support
+
+
+def test_titles_keep_spouses_apart(staff):
+    names = ["M. LE BRIS", "Mme LE BRIS", "Madame Le Bris", "Jean Roux", "M. Roux Jean", "Mme Jean Roux"]
+    upload(staff, "Nom;Adresse\n" + "".join(f"{name};1 rue Neuve\n" for name in names))
+    assert [each.contact.name for each in RegisteredPerson.objects.all()] == [*names[:2], *names[4:]]
+
+
+def test_street_headings_departures_and_workbook_values():
+    rows = "Quai Surcouf\nEven Odile;2;true;1934-03-04\nEntrés en EHPAD\nHamon Lucie;3 rue Isole;false;\n"
+    [odile] = parse(f"Nom;Adresse;Vit seul;Né le\n{rows}")
+    assert odile.address == "2 Quai Surcouf" and "oui" in odile.remarks and "04/03/1934" in odile.remarks

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
+from difflib import SequenceMatcher
 from itertools import groupby
 from operator import attrgetter
 
@@ -15,6 +16,7 @@ from django.utils.translation import pgettext
 from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
 from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
+from boucle.during.exchange.register import names, remarks
 from boucle.during.exchange.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
@@ -32,6 +34,8 @@ class ImportedRow:
     listed: ListedPerson
     person: RegisteredPerson
     result: str
+    changes: tuple[str, ...] = ()  # what is new in an existing entry
+    is_known: bool = False  # the row matches or resembles an entry
 
 
 @transaction.atomic
@@ -44,34 +48,38 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     known: dict[tuple[str, ...], list[RegisteredPerson]] = defaultdict(list)
     for entry in entries:
         known[to_listed_person(entry).build_key(country)].append(entry)
-    names = {ListedPerson(person.contact.name).build_key(country) for person in entries}
-    homes = {key: each.contact.name for each in entries for key in _list_home_keys(to_listed_person(each), country)}
+    name_keys = {names.build_key(person.contact.name) for person in entries}
+    homes: dict[tuple[str, ...], list[str]] = defaultdict(list)
+    for entry in entries:
+        for key in _list_home_keys(to_listed_person(entry), country):
+            homes[key].append(entry.contact.name)
     sources: dict[int, str] = {}
     rows = []
     for listed in people:
-        name, key = ListedPerson(listed.name).build_key(country), listed.build_key(country)
+        name, key = names.build_key(listed.name), listed.build_key(country)
         person = _find_duplicate(listed, known[key], country, in_this_file=sources)
         if person is None:
             person = RegisteredPerson(territory=territory)
             known[key].append(person)
-            result = _("added; another entry has the same name") if name in names else pgettext("register", "added")
-            if other := next((homes[each] for each in _list_home_keys(listed, country) if each in homes), ""):
-                result = _("added; same phone and address as %(name)s: check for a duplicate") % {"name": other}
+            housemates = [other for each in _list_home_keys(listed, country) for other in homes[each]]
+            warning = _format_duplicate_warning(listed.name, housemates, has_namesake=name in name_keys)
             _save_person_and_callees(person, listed)
+            rows.append(ImportedRow(listed, person, warning or pgettext("register", "added"), is_known=bool(warning)))
         else:
-            is_repeated = person.pk in sources
-            result = (
-                _("same person as %(source)s") % {"source": sources[person.pk]}
-                if is_repeated
-                else pgettext("register", "updated")
-            )
-            stored = to_listed_person(person)
-            pair = (stored, listed) if is_repeated else (listed, _drop_corrected_remarks(stored, listed))
-            _save_person_and_callees(person, _merge_people(*pair, country))
-        names.add(name)
+            rows.append(_update_person(person, listed, country, first_source=sources.get(person.pk)))
+        name_keys.add(name)
         sources.setdefault(person.pk, listed.source)
-        rows.append(ImportedRow(listed, person, result))
     log_access(territory=territory, user=user, action=Access.IMPORT, contacts=[row.person.contact for row in rows])
+    return rows
+
+
+def preview_import(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
+    """Return the rows that match or resemble an entry, as the import would report them. No entry is changed."""
+    with transaction.atomic():
+        rows = [row for row in import_people(territory=territory, user=user, people=people) if row.is_known]
+        transaction.set_rollback(True)
+    shown = {row.person.contact_id for row in rows}
+    log_access(territory=territory, user=user, action=Access.VIEW, contacts=Contact.objects.filter(pk__in=shown))
     return rows
 
 
@@ -137,6 +145,7 @@ def _find_duplicate(
     as safe.
     """
     numbers = {phones.normalize(phone, country) for phone in listed.phones}
+    namesakes = [person for person in namesakes if names.is_same(person.contact.name, listed.name)]
     for person in namesakes:
         if numbers & {phones.normalize(phone, country) for phone in person.phones} or not (numbers or person.phones):
             return person
@@ -147,19 +156,43 @@ def _list_home_keys(person: ListedPerson, country: str) -> list[tuple[str, ...]]
     return [(phones.normalize(phone, country), *sorted(text.tokenize(person.address))) for phone in person.phones]
 
 
-def _drop_corrected_remarks(stored: ListedPerson, listed: ListedPerson) -> ListedPerson:
-    """Remove the stored remarks, such as "GIR : 1", whose column has a value in the new row."""
-    filled = {column for column, cell in listed.cells.items() if cell}
-    lines = [line for line in stored.remarks.splitlines() if line.partition(":")[0].strip() not in filled]
-    return replace(stored, remarks="\n".join(lines))
+def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake: bool) -> str:
+    if not housemates:
+        return _("added; another entry has the same name") if has_namesake else ""
+    words = " ".join(names.build_key(name))
+    closest = max(housemates, key=lambda each: SequenceMatcher(None, words, " ".join(names.build_key(each))).ratio())
+    return _("added; same phone and address as %(name)s: check for a duplicate") % {"name": closest}
+
+
+def _update_person(
+    person: RegisteredPerson, listed: ListedPerson, country: str, first_source: str | None
+) -> ImportedRow:
+    """Merge a row into an entry. `first_source` is the row of the same file that already matched it, if any."""
+    stored = to_listed_person(person)
+    if first_source is None:
+        kept = remarks.merge(stored.remarks, listed.remarks, person.confirmed_on)
+        merged = replace(_merge_people(listed, stored, country), remarks=kept)
+    else:
+        merged = _merge_people(stored, listed, country)
+    # The title is kept, so that a spouse listed later under the same name is not merged.
+    merged = replace(merged, name=max(stored.name, listed.name, key=lambda each: bool(names.find_titles(each))))
+    numbers = {phones.normalize(phone, country) for phone in stored.phones}
+    changes = [phone for phone in merged.phones if phones.normalize(phone, country) not in numbers]
+    changes += [line for line in merged.remarks.splitlines() if line not in stored.remarks.splitlines()]
+    if first_source is None:
+        result = _("already registered: updated") if changes else _("already registered: no change")
+    else:
+        result = _("same person as %(source)s") % {"source": first_source}
+    _save_person_and_callees(person, merged)
+    return ImportedRow(listed, person, result, tuple(changes), is_known=True)
 
 
 def _merge_people(first: ListedPerson, second: ListedPerson, country: str) -> ListedPerson:
     numbers: dict[str, str] = {}
     for phone in first.phones + second.phones:
         numbers.setdefault(phones.normalize(phone, country), phone)
-    remarks = dict.fromkeys(first.remarks.splitlines() + second.remarks.splitlines())
-    return replace(first, phones=tuple(numbers.values()), remarks="\n".join(remarks))
+    lines = dict.fromkeys(first.remarks.splitlines() + second.remarks.splitlines())
+    return replace(first, phones=tuple(numbers.values()), remarks="\n".join(lines))
 
 
 def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> None:

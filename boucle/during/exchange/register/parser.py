@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import chain, islice, takewhile
 from typing import BinaryIO
 
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.register import columns
+from boucle.during.exchange.register import columns, names
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
 from boucle.foundation.files.cells import scalars
@@ -25,10 +25,20 @@ PHONE = re.compile(
 )
 HOUSE_NUMBER = re.compile(r"\d{1,4} ?(bis|ter|[a-z]|/\w+)?", re.IGNORECASE)
 # This must not match "Sorties d'hôpital", which lists some of the frailest people.
-ARCHIVE_WORKSHEET = re.compile(r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?)\b|^sortie?s( \d+)?$")
+MOVED_OUT = r"(entree?|partie?|placee?|admise?|depart)s? en (ehpad|etablissement|institution|maison de re)|demenagee?s"
+ARCHIVE_WORKSHEET = re.compile(
+    r"\b(archives?|archivee?s|decedee?s?|deces|radiee?s?|radiations?|desinscri\w+|desabonn\w+|inacti[fv]e?s)\b"
+    rf"|^(sortie?s|departs|anciens( inscrits)?)( \d+)?$|\b({MOVED_OUT})"
+)
+STREET_HEADING = re.compile(
+    r"(rue|ruelle|quai|avenue|boulevard|bd|place|impasse|allee|chemin|route|chaussee|square|cite|venelle|lotissement"
+    r"|lieu.dit) \w"
+)
+ISO_DATE = re.compile(r"(\d{4})-(\d\d)-(\d\d)")
 SECTION_HEADING = re.compile(r"(quartier|secteur|hameau|zone|tournee|village|residence|commune|section)\b")
 FORMER_HEADING = re.compile(
     r"(personnes )?(decedee?s|radiee?s|sortie?s (du registre|de la liste))\b|(archives|radiations|anciens inscrits)\b"
+    rf"|(personnes )?({MOVED_OUT})"
 )
 DECEASED = re.compile(r"\b(dcd|decedee?|deces)\b|†|✝")
 PRIVATE_COLUMN = re.compile(
@@ -57,7 +67,7 @@ class ListedPerson:
         Without an address, the first phone number is used instead.
         """
         place = text.tokenize(self.address) or [phones.normalize(phone, country) for phone in self.phones[:1]]
-        return (*sorted(text.tokenize(self.name)), "@", *sorted(place))
+        return (*names.build_key(self.name), "@", *sorted(place))
 
 
 @dataclass
@@ -112,6 +122,8 @@ def _list_row_warnings(person: ListedPerson, country: str) -> list[str]:
         warnings.append(_("%(name)s (%(source)s): a social security or bank number was left out."))
     if DECEASED.search(text.fold(f"{person.name} {person.address} {person.remarks}")):
         warnings.append(_("%(name)s (%(source)s): the row mentions a death. Check it before calling."))
+    if HOUSE_NUMBER.fullmatch(person.address):
+        warnings.append(_("%(name)s (%(source)s): the address has no street."))
     if not all(phones.to_e164(phone, country) for phone in person.phones):
         warnings.append(_("%(name)s (%(source)s): a phone number seems to lack a digit."))
     return [warning % {"name": person.name, "source": person.source} for warning in warnings]
@@ -135,7 +147,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
     roles = columns.guess_name_column(by_header, [row.cells for row in first], parsed.chosen)
     people: list[ListedPerson] = []
     former: list[ListedPerson] = []
-    section = people
+    section, street = people, ""
     for row in chain(first, rows):
         source = _("line %(line)d") % {"line": row.line}
         source = f"{sheet}, {source}" if sheet else source
@@ -147,9 +159,10 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
             warning = _("“%(heading)s” (%(source)s) was read as a heading, not as a person.")
             parsed.warnings.append(warning % {"heading": heading, "source": source})
             section = former if FORMER_HEADING.match(text.fold(heading)) else people
+            street = heading if STREET_HEADING.match(text.fold(heading)) else ""
         elif row.cells:
             own_roles = columns.classify_columns(list(row.cells)) if row.problem == "table" else roles
-            section.append(_parse_row(row.cells, own_roles, source, country))
+            section.append(_add_street(_parse_row(row.cells, own_roles, source, country), street))
             parsed.warnings += _list_row_warnings(section[-1], country)
             parsed.phone_warnings += _list_phone_warnings(section[-1], own_roles, country)
         if len(parsed.people) + len(parsed.skipped) + len(people) + len(former) > MAX_PEOPLE:
@@ -177,9 +190,22 @@ def _report_columns(table: files.Table, roles: dict[str, str], sheet: str, parse
 
 def _find_heading(row: files.Row) -> str:
     cell = next(iter(row.cells.values())) if len(row.cells) == 1 else ""
-    return (
-        cell if row.heading or SECTION_HEADING.match(text.fold(cell)) or FORMER_HEADING.match(text.fold(cell)) else ""
-    )
+    patterns = (SECTION_HEADING, FORMER_HEADING, STREET_HEADING)
+    return cell if row.heading or any(each.match(text.fold(cell)) for each in patterns) else ""
+
+
+def _add_street(person: ListedPerson, street: str) -> ListedPerson:
+    """Complete a lone house number with the street named by the heading above it."""
+    number, comma, rest = person.address.partition(",")
+    is_lone = street and HOUSE_NUMBER.fullmatch(number) and not STREET_HEADING.search(text.fold(rest))
+    return replace(person, address=f"{number} {street}{comma}{rest}"[:200]) if is_lone else person
+
+
+def _format_cell(cell: str) -> str:
+    """Write a workbook's booleans and dates as its author saw them."""
+    if cell in ("true", "false"):
+        return _("yes") if cell == "true" else _("no")
+    return "/".join(found.groups()[::-1]) if (found := ISO_DATE.fullmatch(cell)) else text.clean_line(cell)
 
 
 def _sort_cells(cells: dict[str, str], roles: dict[str, str], country: str) -> dict[str, list[str]]:
@@ -221,7 +247,7 @@ def _guess_unlabelled_name(cells: dict[str, str]) -> str:
 
 def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country: str) -> ListedPerson:
     cells = {
-        column: PRIVATE_NUMBER.sub("[…]", text.clean_line(cell))
+        column: PRIVATE_NUMBER.sub("[…]", _format_cell(cell))
         for column, cell in raw.items()
         if not PRIVATE_COLUMN.search(text.fold(column)) and roles.get(column) != "ignored"
     }

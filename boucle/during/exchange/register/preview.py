@@ -5,7 +5,7 @@ The list is private, so it is not stored: the preview's form posts the file agai
 
 import base64
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from django import forms
@@ -15,7 +15,7 @@ from django.shortcuts import render
 from django.utils.datastructures import MultiValueDict
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.during.exchange.register import columns, parser
+from boucle.during.exchange.register import actions, columns, parser
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.forms import ColumnMappingForm
 from boucle.foundation.territories.models import Territory
@@ -55,6 +55,7 @@ def render_preview(
     file: Any,
     parsed: parser.ParsedRegister,
     targets: Mapping[str, Any] = TARGETS,
+    known: Sequence[actions.ImportedRow] = (),
 ) -> HttpResponse:
     chosen = get_chosen_roles(request, targets)
     form = ColumnMappingForm(mapping={each: chosen.get(each, "") for each in parsed.columns}, targets=targets)
@@ -67,6 +68,7 @@ def render_preview(
         "place": territory,
         "parsed": parsed,
         "people": people,
+        "known": known,
         "columns": form.list_columns(files_queries.collect_samples([each.cells for each in people], parsed.columns)),
         "file_content": base64.b64encode(file.read()).decode(),
         "kept": {name: request.POST[name] for name in ("do", "have_agreed") if name in request.POST}

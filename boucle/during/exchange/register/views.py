@@ -61,7 +61,9 @@ def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
 def _handle_file(request: HttpRequest, territory: Territory, file: Any) -> HttpResponse:
     if "preview" in request.POST:
-        return preview.render_preview(request, territory, file, _parse_file(request, territory, file))
+        parsed = _parse_file(request, territory, file)
+        known = actions.preview_import(territory=territory, user=current_user.get_member(request), people=parsed.people)
+        return preview.render_preview(request, territory, file, parsed, known=known)
     return render_import_report(request, territory, import_file(request, territory, file))
 
 

@@ -43,8 +43,13 @@ class Row:
     numbers: list[str]  # in E.164
     emails: list[str] = field(default_factory=list)
     refusal: str = ""  # the cell that says that this person wants no alerts
+    refused: list[str] = field(default_factory=list)  # the numbers and emails that this row declines
     remarks: list[str] = field(default_factory=list)  # for whoever phones this person
     problems: list[str] = field(default_factory=list)
+
+    @property
+    def destinations(self) -> list[str]:
+        return [*self.numbers, *self.emails]
 
 
 def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequence[str]) -> Row:
@@ -70,7 +75,9 @@ def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequen
             _parse_cell(row, column, value, country)
         if value != row.address and _is_remark(column, value):
             row.remarks.append(line)
+    listed = [*numbers, *row.emails]
     _apply_consent(row, {column: person.cells[column] for column in consent_columns if column in person.cells})
+    row.refused = [each for each in listed if row.refusal or each not in row.destinations]
     return row
 
 

@@ -13,6 +13,7 @@ from tests.during.watch.subscribers.helpers import subscribe, work
 from tests.during.watch.test_alerts import send
 from tests.factories import watch
 from tests.foundation.sms.helpers import reply
+from tests.html_forms import read_form
 
 MOBILE = "+33639980001"
 VAGUE = [
@@ -146,3 +147,17 @@ def test_the_preview_saves_nothing_and_its_chosen_columns_are_used(crew, client)
     hidden = {**page.context["kept"], "file_content": page.context["file_content"]}
     client.post(path, {**hidden, "header": list(page.context["parsed"].columns), "column_2": "consent"})
     assert AlertSubscriber.objects.get().name == "Anne"
+
+
+def test_a_refusal_anywhere_in_the_file_wins(crew, client):
+    client.force_login(crew.mayor)
+    rows = (
+        "Nom;Portable;Fixe;Courriel;Accord\nIda Neuve;0639980001;;ida@example.org;oui\nMme NEUVE Ida;639980001;;;non\n"
+        "Luc Roy;;0465712001;;non\nEva Roy;0639980002;0465712001;;oui\nMme ROY Eva;0639980002;;;oui\n"
+    )
+    path = "/t/bron/alerts/subscribers/"
+    page = client.post(path, {"do": "import", "have_agreed": "on", "list": io.BytesIO(rows.encode()), "preview": "1"})
+    assert [each.phones for each in page.context["people"]] == [("0639980002",)] * 2
+    report = client.post(path, read_form(page, "file_content")).context["report"]
+    assert list(AlertSubscriber.objects.values_list("name", "other_numbers")) == [("Eva Roy", [])]
+    assert (report.added, len(report.skipped), report.warnings) == (1, 3, page.context["parsed"].warnings)

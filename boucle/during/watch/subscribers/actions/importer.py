@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.exchange.register import parser
 from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.subscribers import consent, queries, rows
+from boucle.during.watch.subscribers import consent, queries, refusals, rows
 from boucle.during.watch.subscribers.actions import subscriptions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import phones
@@ -41,8 +41,14 @@ def import_subscribers(
 def preview_import(parsed: parser.ParsedRegister, territory: Territory) -> parser.ParsedRegister:
     """Return a parsed list with only the people who would be enrolled, and warnings about the others."""
     report, accepted = _read_rows(parsed, territory)
-    people = [person for person, _row in accepted]
-    return replace(parsed, people=people, warnings=report.warnings, phone_warnings=[], columns=report.columns)
+    people = [_drop_unused_phones(person, row, territory.country) for person, row in accepted]
+    return replace(
+        parsed, people=people, skipped=[], warnings=report.warnings, phone_warnings=[], columns=report.columns
+    )
+
+
+def _drop_unused_phones(person: parser.ListedPerson, row: rows.Row, country: str) -> parser.ListedPerson:
+    return replace(person, phones=tuple(each for each in person.phones if phones.to_e164(each, country) in row.numbers))
 
 
 def _read_rows(
@@ -54,16 +60,27 @@ def _read_rows(
     accepted = []
     for person in parsed.skipped:
         _report_skipped(report, person, _("on a sheet of former entries"))
-    for person in parsed.people:
-        row = rows.parse_row(person, territory.country, consent_columns)
+    listed, former = (
+        [(person, rows.parse_row(person, territory.country, consent_columns)) for person in people]
+        for people in (parsed.people, parsed.skipped)
+    )
+    in_file = refusals.Refusals(listed, former)
+    for person, row in listed:
         if row.refusal:
-            _report_refusal(report, person, row, territory)
+            _report_skipped(report, person, _("the row says “%(words)s”") % {"words": row.refusal})
+            _report_still_subscribed(report, person, row.refused, territory)
             continue
+        if source := in_file.find_withdrawal(person, row):
+            _report_skipped(report, person, _("the refusal on %(source)s prevails") % {"source": source})
+            _report_still_subscribed(report, person, row.destinations, territory)
+            continue
+        _report_still_subscribed(report, person, row.refused, territory)
+        in_file.remove_refused(row)
         template = _("%(name)s (%(source)s): %(problem)s.")
         report.warnings += [template % {**vars(person), "problem": problem} for problem in row.problems]
-        if any(map(queries.has_unsubscribed, [*row.numbers, *row.emails])):
+        if any(map(queries.has_unsubscribed, row.destinations)):
             _report_skipped(report, person, _("they unsubscribed or were removed; enrol them by hand if they ask"))
-        elif row.numbers or row.emails:
+        elif row.destinations:
             accepted.append((person, row))
         else:
             _report_skipped(report, person, _("no usable phone number or email address"))
@@ -80,9 +97,10 @@ def _report_skipped(report: ImportReport, person: parser.ListedPerson, reason: s
     report.skipped.append(_("%(name)s (%(source)s) was not enrolled: %(reason)s.") % {**vars(person), "reason": reason})
 
 
-def _report_refusal(report: ImportReport, person: parser.ListedPerson, row: rows.Row, territory: Territory) -> None:
-    _report_skipped(report, person, _("the row says “%(words)s”") % {"words": row.refusal})
-    if queries.select_subscribers(territory).filter(destination__in=[*row.numbers, *row.emails]).exists():
+def _report_still_subscribed(
+    report: ImportReport, person: parser.ListedPerson, destinations: list[str], territory: Territory
+) -> None:
+    if destinations and queries.select_subscribers(territory).filter(destination__in=destinations).exists():
         warning = _("%(name)s (%(source)s): these details are still subscribed. Delete them if nobody else uses them.")
         report.warnings.append(warning % vars(person))
 

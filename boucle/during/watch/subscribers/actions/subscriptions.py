@@ -7,10 +7,12 @@ from django.conf import settings
 from django.db import transaction
 from django.db.models import F, Q, QuerySet
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from boucle.during.exchange.register import names, remarks
 from boucle.during.watch.alerts.engine import phrases
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.models import AlertSubscriber, Unsubscription
@@ -161,15 +163,25 @@ def enrol(details: Details, *, user: User) -> bool:
         AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
         dispatch.queue_current_alerts(created.pk)
         return True
-    is_correction = details.remarks and details.name == same.name
-    same.remarks = details.remarks if is_correction else _merge_lines(same.remarks, details.remarks)
-    if details.name and f", {details.name}, " not in f", {same.name}, ":
+    if names.is_same(details.name, same.name):
+        same.remarks = remarks.merge(
+            same.remarks, details.remarks, timezone.localdate(same.confirmed_at or clock.now())
+        )
+    else:
+        same.remarks = _merge_lines(same.remarks, details.remarks)
+    if details.name and not _has_name(same, details.name):
         same.name = ", ".join(filter(None, [same.name, details.name]))
     same.other_numbers = list(dict.fromkeys([*same.other_numbers, *details.other_numbers]))
     if details.lat is not None:  # addresses may have been loaded since
         same.lat, same.lon = details.lat, details.lon
     same.save(update_fields=["name", "remarks", "other_numbers", "lat", "lon"])
     return False
+
+
+def _has_name(subscriber: AlertSubscriber, name: str) -> bool:
+    """Return whether a name is among the comma-separated names of those who share a subscription."""
+    listed = [subscriber.name, *subscriber.name.split(", ")]
+    return f", {name}, " in f", {subscriber.name}, " or any(names.is_same(name, each) for each in listed)
 
 
 def _merge_lines(*texts: str) -> str:

@@ -1,0 +1,28 @@
+"""Compare people's names, ignoring titles and word order."""
+
+from boucle.foundation.core import text
+
+TITLES = {
+    **dict.fromkeys(("m", "mr", "monsieur", "dhr", "meneer", "herr"), "m"),
+    **dict.fromkeys(
+        ("mme", "madame", "mlle", "melle", "mademoiselle", "veuve", "vve", "mrs", "mevr", "mevrouw", "frau"), "mme"
+    ),
+}
+PARTICLES = frozenset("le la l de du des d van von der den el al ben da di dos saint st".split())
+
+
+def build_key(name: str) -> tuple[str, ...]:
+    """Return a name's sorted words. Titles count only beside a lone surname, where they tell spouses apart."""
+    words = sorted(word for word in text.tokenize(name) if word not in TITLES)
+    has_given_name = sum(word not in PARTICLES for word in words) > 1
+    return tuple(words if has_given_name else words + sorted(find_titles(name)))
+
+
+def find_titles(name: str) -> set[str]:
+    return {TITLES[word] for word in text.tokenize(name) if word in TITLES}
+
+
+def is_same(first: str, second: str) -> bool:
+    """Return whether two names match. “M. Jean Roux” and “Mme Jean Roux” do not."""
+    titles = find_titles(first), find_titles(second)
+    return build_key(first) == build_key(second) and (not all(titles) or titles[0] == titles[1])

@@ -1,0 +1,24 @@
+"""Merge the remarks of two lists. Nothing is erased, because each service knows different things about a person."""
+
+import re
+from datetime import date
+
+from django.utils.translation import gettext as _
+
+EARLIER_MARK = re.compile(r" \[[^\[\]]+ \d\d/\d\d/\d{4}\]$")
+
+
+def merge(stored: str, new: str, stored_on: date) -> str:
+    """Return the new lines, then the stored ones. A stored line is dated if its column has a new value."""
+    lines = new.splitlines()
+    labels = set(map(_get_label, lines)) - {""}
+    mark = _("earlier value, %(date)s") % {"date": f"{stored_on:%d/%m/%Y}"}
+    for line in stored.splitlines():
+        if EARLIER_MARK.sub("", line) not in lines:
+            is_superseded = _get_label(line) in labels and not EARLIER_MARK.search(line)
+            lines.append(f"{line} [{mark}]" if is_superseded else line)
+    return "\n".join(dict.fromkeys(lines))
+
+
+def _get_label(line: str) -> str:
+    return line.partition(":")[0].strip().casefold() if ":" in line else ""
