@@ -31,8 +31,11 @@ class ColumnMappingForm(forms.Form):
         super().__init__(*args, **options)
         self.columns = {f"column_{index}": column for index, column in enumerate(mapping)}
         for name, column in self.columns.items():
+            # Without an option for the initial value, a browser would post the first option instead.
+            initial = mapping[column]
+            choices = {**targets, initial: targets.get(initial, initial)} if initial else targets
             self.fields[name] = forms.ChoiceField(
-                label=column, choices=list(targets.items()), required=False, initial=mapping[column]
+                label=column, choices=list(choices.items()), required=False, initial=initial
             )
 
     def list_columns(self, samples: Mapping[str, Sequence[str]]) -> list[tuple[forms.BoundField, Sequence[str]]]:

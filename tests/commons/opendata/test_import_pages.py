@@ -13,6 +13,7 @@ from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts
+from tests.html_forms import read_form
 
 TEXT = "Nom;Description;Catégorie\nSoupe;Une soupe chaude.;nourriture\nSommeil;Mieux dormir.;chronobiologie\n"
 
@@ -30,8 +31,7 @@ def upload(client: Client, territory: Territory, text: str = TEXT, name: str = "
 
 def get_default_mapping(client: Client, address: str) -> dict[str, Any]:
     """Return the column form's data as it was guessed."""
-    form = client.get(address).context["form"]
-    return {bound.html_name: bound.value() or "" for bound in form if bound.value() not in (None, False)}
+    return {name: values[0] for name, values in read_form(client.get(address), "column_0").items()}
 
 
 def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> None:

@@ -215,3 +215,9 @@ def test_a_file_that_is_no_list_is_refused_with_its_reason(data: bytes, code: st
     with pytest.raises(files.UnreadableFileError) as error:
         read(data)
     assert error.value.code == code
+
+
+def test_idem_in_a_weekday_column_repeats_the_previous_day():
+    content = b"Nom;Lieu;Lundi;Mardi;Mercredi\nCCAS;Mairie;9h-12h;10h-11h;\nAccueil;idem;8h-12h;idem;idem\n"
+    row = list(files.read_table(io.BytesIO(content)).rows)[1]
+    assert list(row.cells.values()) == ["Accueil", "Mairie", "8h-12h", "8h-12h", "8h-12h"]

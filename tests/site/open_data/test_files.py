@@ -102,4 +102,5 @@ def test_the_inclusion_export_is_valid(flood, client):
         assert [error.message for row in tables[name] for error in validator.iter_errors(row)] == []
     assert [row["structure_id"] for row in tables["service"]] == [row["id"] for row in tables["structure"]]
     assert next(row["publics"] for row in tables["service"] if row["nom"] == "Écoute") == ["seniors"]
+    assert ["tous-publics"] not in [row["publics"] for row in tables["service"]]
     assert len(tables["service"]) == 6

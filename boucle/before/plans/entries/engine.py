@@ -1,5 +1,6 @@
 """Match the column headers and cell values of imported files to entry fields and choices."""
 
+import re
 from collections.abc import Mapping, Sequence
 from itertools import takewhile
 
@@ -9,18 +10,21 @@ NAME_HEADERS = "nom|name|intitule|libelle|designation|denomination"
 SITE_HEADERS = "etablissement|nom de l'etablissement|structure|raison sociale|site|nom du site|batiment"
 ADDRESS_HEADERS = "adresse|address|rue|lieu|emplacement"
 POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
-PEOPLE_HEADERS = "personnes|people|effectif|capacite|nombre de personnes"
+PEOPLE_HEADERS = "personnes|people|effectif|capacite|nombre de personnes|effectifs|capacite d'accueil"
+SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
 PHONE_HEADERS = "telephone|tel|phone|numero"  # they do not say whose number it is
 PHONE_WORDS = frozenset("tel telephone portable gsm mobile".split())
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
+FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
 POSITION_WORDS = (frozenset({"lat", "latitude"}), frozenset({"lon", "long", "lng", "longitude"}))
 ADDRESS_FIELDS = ("address", "place")
 HOUSE_NUMBER_HEADERS, TOWN_HEADERS = ("n", "no", "numero"), ("cp", "code postal", "commune", "ville", "localite")
 CONTACT_HEADERS = {
     "contact_first_name": "prenom|first name|prenom du contact",
     "contact_name": "nom du contact|contact|personne|nom et prenom|titulaire|responsable|nom prenom"
-    "|nom du responsable|referent|nom du referent|gardien|detenteur des cles|personne a contacter",
+    "|nom du responsable|referent|nom du referent|gardien|detenteur des cles|personne a contacter"
+    "|directeur|directrice|directeur/trice|chef d'etablissement|gerant|exploitant",
     "contact_phone": "portable|mobile|telephone prive|tel portable|telephone portable|tel mobile|telephone du contact"
     "|gsm|portable perso|portable personnel|tel perso",
     "contact_email": "courriel|email|e-mail|mail|adresse mail",
@@ -69,10 +73,10 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "name": f"{NAME_HEADERS}|salle|{SITE_HEADERS}",
         "address": ADDRESS_HEADERS,
         "point": POINT_HEADERS,
-        "seats": "places|places assises|capacite assis|seats|capacite|accueil",
+        "seats": "places|places assises|capacite assis|capacite assise|seats|capacite|capacite d'accueil|accueil",
         "beds": "lits|couchages|capacite couchage|capacite couches|beds|lits de camp",
         "hours_without_power": "autonomie|heures|autonomie en heures|hours",
-        "access": "acces|accessibilite|access",
+        "access": "acces|accessibilite|access|acces pmr|accessibilite pmr|accessible pmr|pmr",
         **CONTACT_HEADERS,
     },
 }
@@ -101,9 +105,24 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
     position = [each for words in POSITION_WORDS for each in columns if folded[each] and folded[each] <= words]
     if len(position) == 2 and "point" in HEADERS[content] and "point" not in fields:
         fields_by_column |= dict.fromkeys(position, "point")
+    if "people" in HEADERS[content]:
+        fields_by_column |= {each: "people" for each in columns if folded[each] - SHIFT_WORDS == {"effectif"}}
     if "quantity" in fields:
         fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
     return {column: fields_by_column.get(column, "") for column in columns}
+
+
+def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Map the unrecognised columns that hold only phone numbers, such as “Domicile”, to the private phone."""
+    unused = [each for each, field in mapping.items() if not field and not _list_words(each) & OTHER_PHONE_WORDS]
+    found = [each for each in unused if _holds_phones(each, samples.get(each, ()))]
+    return {**mapping, **dict.fromkeys(found, "contact_phone")}
+
+
+def _holds_phones(column: str, cells: Sequence[str]) -> bool:
+    """Nine digits without a leading zero may be a company number, so they need another clue."""
+    has_clue = any(cell.startswith(("0", "+")) or "domicile" in _list_words(column) for cell in cells)
+    return has_clue and all(map(FULL_PHONE_NUMBER.fullmatch, cells))
 
 
 def _list_words(header: str) -> frozenset[str]:

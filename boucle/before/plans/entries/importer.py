@@ -85,8 +85,8 @@ def import_entries(
     actions.check_can_edit(section, user)
     type_ = types.BY_CONTENT[section.content]
     rows, header, notes = parse_file(file, section.content)
-    mapping = dict(columns) if columns else engine.guess_column_mapping(header, section.content)
     samples = files_queries.collect_samples([row.cells for row in rows], header)
+    mapping = dict(columns or engine.add_phone_columns(engine.guess_column_mapping(header, section.content), samples))
     report = ImportReport(is_trial, mapping, samples, notes=notes)
     if problem := _format_missing_column(type_, mapping):
         if not is_trial:

@@ -22,9 +22,12 @@ COUNT_FIELDS = frozenset({"quantity", "people", "seats", "beds", "rank"})
 PHONE_FIELDS = frozenset({"public_phone", "contact_phone"})
 ALWAYS_ON_CALL = frozenset({"oui", "x", "yes", "toujours", "permanente", "24h/24", "24/7", "h24"})
 AMOUNT_WITH_UNIT = re.compile(
-    r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}|\d[\d ]{0,8}(t|tonnes?|kg|l|litres?|m[23²³]?|ml|m[èe]tres?|st[èe]res?)",
+    r"\d+[.,]\d+ ?[^\W\d_][\w³² .]{0,20}|\d[\d ]{0,8}(t|tonnes?|kg|l|litres?|m[23²³]?|ml|m[èe]tres?|st[èe]res?)"
+    r"|\d[\d ]{0,8}(palette|carton|lot|rouleau|caisse|bo[iî]te|pack|paquet|colis|big.?bag|bidon|f[uû]t)[sx]?",
     re.IGNORECASE,
 )
+COUNT_UNITS = frozenset("u unite unites piece pieces pce pces pc pcs nb nombre ex".split())
+PARTIAL_STATE = re.compile(r"\b(\d+) (?:sont |est )?(\D+)")
 AREA = re.compile(r"(?<![^\W\d])m[2²]")
 DURATION_UNITS = {"minutes": "min", "hours_without_power": "h"}
 HEADER_UNIT = re.compile(r"\b(heures?|h|jours?|j|minutes?|min)\b")
@@ -86,7 +89,12 @@ class RowParser:
         for name, columns in self.columns_by_field.items():
             cells = [row.cells[column] for column in columns if column in row.cells]
             cells = [line for cell in cells for line in cell.splitlines()] if name == "on_call" else cells
-            if cell := text.clean_line(SEPARATORS.get(name, " ").join(cells)):
+            if name == "people" and len(cells) > 1:  # by day and by night: the plan must provide for the larger
+                counts = [self.parse_cell(each, name, row.cells.get(each, ""), parsed.notes) for each in columns]
+                parsed.data[name] = max(counts, key=lambda count: int(count or -1))
+            elif name == "quantity" and _has_own_unit(cells):
+                parsed.data[name] = text.clean_line(" ".join(cells))
+            elif cell := text.clean_line(SEPARATORS.get(name, " ").join(cells)):
                 parsed.data[name] = self.parse_cell(columns[0], name, cell, parsed.notes)
         parsed.closure = next(filter(None, (statuses.find_closure(cell) for cell in self.list_remarks(row))), "")
         for column, cell in row.cells.items():
@@ -130,6 +138,8 @@ class RowParser:
                 return ""
             parsed = parse(cell, self.decimal_separators[column])
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
+        if name == "access" and (answer := scalars.parse_boolean(cell)) is not None:
+            return f"{column} : {_('yes') if answer else _('no')}"
         if name in PHONE_FIELDS:
             return scalars.format_phones(cell, most=100 if name == "contact_phone" else 30)
         if name in self.choices and name != "variety":
@@ -153,6 +163,19 @@ class RowParser:
                 parsed.notes.append(note % {"kind": self.choices["variety"][found][0]})
                 parsed.has_inferred_type = not cell
         parsed.data["variety"] = found or cell
+
+
+def _has_own_unit(cells: Sequence[str]) -> bool:
+    """Return whether a quantity's unit column names something other than single items."""
+    return len(cells) == 2 and cells[0].isdigit() and not COUNT_UNITS.issuperset(text.tokenize(cells[1]))
+
+
+def _find_state(remark: str) -> str:
+    """Return the words that say that a means, or some of its items (“1 HS”), cannot be used."""
+    for count, words in PARTIAL_STATE.findall(remark):
+        if (state := statuses.find_closure(words)) and words.startswith(state):
+            return f"{count} {state}"
+    return statuses.find_closure(remark)
 
 
 def _parse_duration(column: str, name: str, cell: str, notes: list[str]) -> str:
@@ -180,9 +203,9 @@ def _append_to_name(parsed: ParsedRow) -> None:
 
     The name may become public, so the rest of a remark is only quoted in the report.
     """
-    amount = parsed.data.pop("quantity") if AMOUNT_WITH_UNIT.fullmatch(parsed.data.get("quantity", "")) else ""
+    amount = parsed.data.pop("quantity") if any(map(str.isalpha, parsed.data.get("quantity", ""))) else ""
     remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
-    state = statuses.find_closure(remark)
+    state = _find_state(remark)
     if name and (added := ", ".join(filter(None, [amount, state]))):
         parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{added}"[:MAX_NAME_LENGTH]
         parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": added})

@@ -18,6 +18,8 @@ DATE = re.compile(r"(\d{1,2})([/-])(\d{1,2})(\2(?:\d{4}|\d{2})(?:,? .{0,14})?)")
 DATE_SAMPLE_ROWS = 2000
 EAST_WORDS, NORTH_WORDS = frozenset({"x", "lon", "long", "lng", "longitude"}), frozenset({"y", "lat", "latitude"})
 DITTO_NOTE = _("Line %(line)s and any like it: “%(mark)s” is read as the cell above.")
+WEEKDAY_DITTO_NOTE = _("Line %(line)s and any like it: “%(mark)s” is read as the previous day’s cell.")
+WEEKDAY = re.compile(r"\b(lun|mar|mer|jeu|ven|sam|dim|lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche)\b")
 MONTH_FIRST_NOTE = _("Dates are read with the month first, as “%(cell)s” on line %(line)s shows.")
 MIXED_DATES_NOTE = _("Line %(line)s: “%(cell)s” puts day and month in another order than the rest. Check the dates.")
 SWAPPED_NOTE = _("Line %(line)s and any like it: latitude and longitude were swapped, and are put back in order.")
@@ -39,11 +41,24 @@ def _repeat_above(rows: Iterable[Row], notes: list[Note]) -> Iterator[Row]:
     above: dict[str, str] = {}
     for row in rows:
         for column, cell in row.cells.items():
-            if len(cell) < 16 and cell.lower() in DITTO_MARKS and column in above:
+            if len(cell) >= 16 or cell.lower() not in DITTO_MARKS:
+                continue
+            if previous := _find_previous_day(row, column):
+                row.cells[column] = previous
+                _add_once(notes, Note("weekday ditto", WEEKDAY_DITTO_NOTE, {"line": row.line, "mark": cell}))
+            elif column in above:
                 row.cells[column] = above[column]
                 _add_once(notes, Note("ditto", DITTO_NOTE, {"line": row.line, "mark": cell}))
         above = dict(row.cells)
         yield row
+
+
+def _find_previous_day(row: Row, column: str) -> str:
+    """Return the last filled weekday cell before a weekday column's ditto mark, unless the mark points upwards."""
+    days = [each for each in row.cells if WEEKDAY.search(text.fold(each))]
+    if column not in days[1:] or re.search("dessus|↑", row.cells[column]):
+        return ""
+    return row.cells[days[days.index(column) - 1]]
 
 
 def _list_dates(row: Row) -> list[tuple[str, re.Match[str]]]:

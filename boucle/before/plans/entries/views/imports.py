@@ -35,9 +35,12 @@ CONTACT_LABELS = {
     "contact_email": gettext_lazy("Their email address"),
 }
 DEPUTY_LABELS = {"deputy_name": gettext_lazy("Name of the deputy"), "deputy_phone": gettext_lazy("Phone of the deputy")}
+POINT_LABELS = {"point": gettext_lazy("Coordinates (latitude, longitude or both)")}
 EXTRA_LABELS: dict[str, dict[str, Any]] = {
+    Content.STAKES: POINT_LABELS,
+    Content.REFUGES: POINT_LABELS,
     Content.DIRECTORY: DEPUTY_LABELS,
-    Content.MEANS: {"remark": gettext_lazy("Remark, added to the name")},
+    Content.MEANS: {**POINT_LABELS, "remark": gettext_lazy("Remark, added to the name")},
 }
 
 
@@ -121,6 +124,7 @@ class EntryImport(ImportWizard[str]):
     def build_preview_context(self, upload: str, form: ColumnMappingForm) -> dict[str, Any]:
         report = self.run_import(upload, form, is_trial=True)
         report.notes[:0] = [_(note.message) % note.values for note in self.workbook_notes]
+        report.notes += self.list_cancelled_ticks(report)
         rows = [row for row in report.rows if row.sentence and not row.is_outside_plan]
         form = ColumnMappingForm(mapping=report.columns, targets=self.targets)
         return {
@@ -137,10 +141,21 @@ class EntryImport(ImportWizard[str]):
         }
 
     def save(self, upload: str, form: ColumnMappingForm) -> HttpResponse:
-        count = self.run_import(upload, form, is_trial=False).saved_count
+        report = self.run_import(upload, form, is_trial=False)
+        count = report.saved_count
         message = ngettext("%(count)s line came in.", "%(count)s lines came in.", count)
         messages.success(self.request, message % {"count": count})
+        for warning in self.list_cancelled_ticks(report):
+            messages.warning(self.request, warning)
         return detail.redirect_to_entries(self.section)
+
+    def list_cancelled_ticks(self, report: ImportReport) -> list[str]:
+        """Return a warning if ticked rows no longer read as they did in the preview."""
+        count = len(set(self.request.POST.getlist("public")) - {offer.token for offer in report.offers})
+        warning = _(
+            "Ticks cancelled because the rows changed since the preview: %(count)s. These rows are not published."
+        )
+        return [warning % {"count": count}] if count else []
 
     def run_import(self, text: str, form: ColumnMappingForm, *, is_trial: bool) -> ImportReport:
         section, user, file = self.section, self.user, io.BytesIO(text.encode())

@@ -1,0 +1,52 @@
+"""Submitting an import's preview unchanged imports what it showed."""
+
+import pytest
+from django.urls import reverse
+
+from boucle.before.plans.entries import engine
+from boucle.before.plans.enums import Content
+from boucle.before.plans.models import Means, Refuge, Stake
+from tests.before.plans.test_entries_import import run_import
+from tests.factories import plan_entries, plans
+from tests.html_forms import read_form
+
+
+def preview(client, content, text):
+    section = plan_entries.section(content)
+    client.force_login(plans.manager(section.plan))
+    address = reverse("plans:entries_import", args=[section.contribution.reference])
+    return address, client.post(address, {"pasted": text})
+
+
+@pytest.mark.parametrize("content", engine.HEADERS)
+def test_every_guessed_column_survives_the_form(client, db, content):
+    headers = [each.split("|")[0] for each in engine.HEADERS[content].values()]
+    address, page = preview(client, Content(content), ";".join(headers) + "\n" + ";".join(["Dojo"] * len(headers)))
+    guessed, again = page.context["report"], client.post(address, read_form(page, "text"))
+    assert set(guessed.columns.values()) == set(engine.HEADERS[content])
+    assert again.context["report"] == guessed
+    assert all(f'">{field}</option>' not in page.text for field in engine.HEADERS[content] if field != "discipline")
+
+
+def test_positions_and_ticks_are_kept_and_a_cancelled_tick_is_reported(client, db):
+    text = "Nom;Capacité assise;Accès PMR;Latitude;Longitude\nDojo;100;true;45.7331;4.9112"
+    address, page = preview(client, Content.REFUGES, text)
+    sent = read_form(page, "text", tick="public")
+    assert "Cases décochées" in client.post(address, sent | {"column_1": ""}).text
+    client.post(address, sent | {"go": "1"})
+    saved = Refuge.objects.values_list("seats", "access", "lat", "lon", "is_open").get()
+    assert saved == (100, "Accès PMR : oui", 45.7331, 4.9112, True)
+
+
+def test_units_and_partial_states_join_the_name(db):
+    text = "Matériel;Qté;Unité;État\nSacs de sable;3;palettes;\nPompe;2;pièces;1 HS\nSel;4;godets;"
+    run_import(plan_entries.section(Content.MEANS), text)
+    saved = set(Means.objects.values_list("name", "quantity"))
+    assert saved == {("Sacs de sable · 3 palettes", None), ("Pompe · 1 HS", 2), ("Sel · 4 godets", None)}
+
+
+def test_headcounts_directors_and_unnamed_phone_columns_are_read(db):
+    text = "Nom;Effectif jour;Effectif nuit;Directeur;Domicile\nInternat du lycée;40;95;Mme Pichon;04 65 71 20 01"
+    run_import(plan_entries.section(Content.STAKES), text)
+    stake = Stake.objects.get()
+    assert (stake.people, stake.contact.name, stake.contact.phone) == (95, "Mme Pichon", "04 65 71 20 01")
