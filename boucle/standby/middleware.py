@@ -28,7 +28,7 @@ POST_FORM = re.compile(r'(<form\b[^>]*\bmethod="post"[^>]*>)(.*?)</form>', re.S)
 ACTION = re.compile(r'\saction="([^"]*)"')
 BODY = re.compile(r'<a class="skip".*?</a>', re.S)
 UUID_TEXT = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
-TECHNICAL_FIELD = re.compile(r"csrf|key$|^(uid|seen|stamp|proof|next|do|kind|direction)$")
+TECHNICAL_FIELD = re.compile(r"csrf|password|secret|token|key$|_FORMS$|^(uid|seen|stamp|proof|next|do|kind|direction)$")
 SCREEN_VIEWS = {"standby:laptop", "standby:laptop_sms"}
 SIGN_IN_VIEWS = {"account_login", "account_request_login_code", "account_reauthenticate", "account_reset_password"}
 
@@ -76,20 +76,25 @@ def _refuse(request: HttpRequest, view: str, current: state.State) -> HttpRespon
     else:
         return None
     context = {"reason": reason, "site": current.site, "is_submission": is_submission}
+    context["typed"] = _list_typed(request) if reason != "sign_in" and view not in SIGN_IN_VIEWS else []
     return render(
         request, "standby/unavailable.html", context | {"is_own_screen": rules.is_own_screen(request)}, status=status
     )
+
+
+def _list_typed(request: HttpRequest) -> list[str]:
+    """Return what was typed in a refused form, so that its author can enter it again."""
+    return [str(value) for name, value in request.POST.items() if value and not TECHNICAL_FIELD.search(name)]
 
 
 def _refuse_late_item(request: HttpRequest) -> HttpResponse:
     """Tell a phone's outbox that waiting is useless. The item stays on the phone, with what was typed."""
     key = UUID(request.headers["Outbox-Key"])
     late_items.record(key)
-    typed = (str(value) for name, value in request.POST.items() if value and not TECHNICAL_FIELD.search(name))
     error = _(
         "Not saved: the standby laptop is no longer in use. Enter this again on the usual site, or ask for the laptop "
         "to be reopened and send it again: %(typed)s"
-    ) % {"typed": " · ".join(typed)}
+    ) % {"typed": " · ".join(_list_typed(request))}
     return JsonResponse({"key": str(key), "status": 410, "error": error}, status=410)
 
 

@@ -109,7 +109,8 @@ def check_full_disk_on_the_laptop(town):
     folder = Path(town.laptop.environment["BOUCLE_DATA"])
     (folder / f"journal-{town.state['takeover']}-1.json.gz.partial").symlink_to("/dev/full")
     assert "its disk may be full" in town.press("hand_back")
-    assert "nobody has received it" in town.laptop.read(f"/room/{town.room}/log/", {"text": "Trop tard"})
+    page = town.laptop.read(f"/room/{town.room}/log/", {"text": "Trop tard", "password": "confidentiel"})
+    assert "nobody has received it" in page and "<li>Trop tard</li>" in page and "confidentiel" not in page
 
 
 def check_refused_files(town):

@@ -134,18 +134,22 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
     if locked.standing == TaskStatus.DONE and cleaned_evidence in ("", locked.evidence):
         return locked
     if locked.standing == TaskStatus.DONE:
-        if locked.ended_by == by:
-            locked.evidence = cleaned_evidence
-        elif cleaned_evidence in locked.evidence:
-            return locked
-        else:
-            added = filter(None, [locked.evidence, f"{cleaned_evidence} ({by})"])
-            locked.evidence = _clean_field("evidence", " ; ".join(added))
-        locked.save(update_fields=["evidence"])
-        return _append_step(locked, TaskStatus.DONE, by, cleaned_evidence)
+        return _amend_evidence(locked, by, cleaned_evidence)
     locked.evidence = cleaned_evidence or locked.evidence
     locked.ended_at, locked.ended_by = _get_action_time(locked), by
     return _set_status(locked, TaskStatus.DONE, by, cleaned_evidence)
+
+
+def _amend_evidence(task: Task, by: User, evidence: str) -> Task:
+    """Record a note on a finished task. One that waited on a phone while a later one arrived only joins the history."""
+    is_outdated = task.evidence and task.steps.filter(at__gt=_get_action_time(task)).exclude(note="").exists()
+    if not is_outdated:
+        if task.ended_by != by and evidence in task.evidence:
+            return task
+        added = " ; ".join(filter(None, [task.evidence, f"{evidence} ({by})"]))
+        task.evidence = _clean_field("evidence", evidence if task.ended_by == by else added)
+        task.save(update_fields=["evidence"])
+    return _append_step(task, TaskStatus.DONE, by, evidence)
 
 
 @transaction.atomic

@@ -78,6 +78,12 @@ def test_a_title_names_its_act(title, acts):
     assert {act for act in Act if matches(act, title)} == acts
 
 
+def test_closing_one_street_does_not_count_for_a_task_that_names_another():
+    assert not matches(Act.ROAD, "Barrer le quai Brizeux", "quai Surcouf")
+    assert matches(Act.ROAD, "Barrer la rue de la Gare", "quai Surcouf, rue de la gare")
+    assert matches(Act.ROAD, "Barrer les voies sur berge", "quai Surcouf")
+
+
 def test_opening_a_shelter_offers_to_tick_its_task_and_ticks_nothing(crew, mayor):
     task, other = add_task(crew, "Ouvrir la Ruche"), add_task(crew, "Distribuer des sacs de sable")
     open_typed(mayor, crew.room, name="La Ruche")

@@ -63,6 +63,18 @@ def test_evidence_is_added_after_the_tick() -> None:
     assert list_history(task)[-1] == ("done", "done", "Une photo est au poste.")
 
 
+def test_a_note_that_waited_on_a_phone_does_not_replace_a_later_one():
+    task, user = tasks_factories.task(), accounts.coordinator(contributions.commune())
+    with clock.freeze(task.created_at + timedelta(minutes=10)):
+        actions.finish_task(task=task, by=user, evidence="15 couvertures")
+        with clock.backdate(task.created_at + timedelta(minutes=5)):
+            assert actions.finish_task(task=task, by=user, evidence="80 couvertures").evidence == "15 couvertures"
+    assert list_history(task)[-1] == ("done", "done", "80 couvertures")
+    other = accounts.coordinator(task.territory)
+    with clock.freeze(task.created_at + timedelta(minutes=20)):
+        assert actions.finish_task(task=task, by=other, evidence="12").evidence == f"15 couvertures ; 12 ({other})"
+
+
 def test_a_dropped_task_has_a_reason_and_cannot_be_ticked() -> None:
     task, user = tasks_factories.task(), accounts.coordinator(contributions.commune())
     with pytest.raises(NotAllowedError):

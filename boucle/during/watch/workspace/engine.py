@@ -34,6 +34,9 @@ PATTERNS = {
     ),
     Act.REPORT: (r"point|rapport|compte.rendu|report|sitrep", r"situation|prefe|gouverneur|sitrep"),
 }
+NAMED_STREET = re.compile(
+    r"\b(?i:route|rue|pont|quai|chemin|avenue|boulevard)\s+(?:d[eu]s? |la |l['’]|d['’])*([A-ZÀ-Ý][\w-]+)"
+)
 
 
 def matches(act: Act, title: str, name: str = "") -> bool:
@@ -41,4 +44,6 @@ def matches(act: Act, title: str, name: str = "") -> bool:
     verb, thing = PATTERNS[act]
     folded = fold(title)
     is_named = bool(name) and fold(name) in folded
+    if act == Act.ROAD and name and not is_named and (street := NAMED_STREET.search(title)):
+        return fold(street[1]) in fold(name) and bool(re.search(rf"\b(?:{verb})", folded))
     return bool(re.search(rf"\b(?:{verb})", folded) and (is_named or re.search(rf"\b(?:{thing})", folded)))

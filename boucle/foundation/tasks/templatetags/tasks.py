@@ -56,6 +56,8 @@ def step_words(step: Step) -> str:
     if step.number == 1 or step.source == step.target:
         if step.number > 1 and step.target == TaskStatus.DONE:
             return _("Evidence added")
+        if step.number > 1 and step.target == TaskStatus.DROPPED:
+            return _("Note added")
         assignee = " · ".join(filter(None, (step.role, str(step.owner or ""))))
         return _("Given: %(who)s") % {"who": assignee}
     return {
