@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.commons.opendata.engine import mapping
+from boucle.commons.opendata.engine import cells, mapping
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.situations import actions as situations_actions
 
@@ -59,3 +59,9 @@ def test_an_initiative_and_its_structure_are_told_apart(targets: frozenset[str])
 def test_a_category_means_a_theme_by_what_it_is_about(category: str, theme: str, db: None) -> None:
     situations_actions.load_themes()
     assert mapping.guess_theme(category, imports.list_theme_names(None)) == theme
+
+
+def test_details_read_as_the_spreadsheet_showed_them() -> None:
+    row = {"Tarif": "2.5", "Prix": "10", "Places": "2", "Gratuit": "false", "Le": "2027-02-03"}
+    shown = [line.partition(" : ")[2] for line in cells.format_cell_list(row, row).splitlines()]
+    assert shown == ["2,50 €", "10 €", "2", "non", "03/02/2027"]

@@ -14,6 +14,8 @@ from boucle.foundation.files.cells.result import ParsedCell
 
 DECIMAL = re.compile(r"^[+-]?\d{1,3}[.,]\d+$|^[+-]?\d{1,3}$")
 MAX_TITLE_LENGTH = 120
+AMOUNT, ISO_DAY = re.compile(r"\d{1,5}([.,]\d\d?)?"), re.compile(r"(\d{4})-(\d\d)-(\d\d)")
+PRICE_HEADER = re.compile(r"(tarif|prix|cout|cotisation)s?( (?!.*(cent|chf|xpf|cfp)).*)?")
 PERIOD = re.compile(r"(?:du |from )?(.+?)\s+(?:au|to|jusqu.au|[-–→>]+)\s+(?!\d+ ?[h:])(.*\d.*)", re.IGNORECASE)
 SHORT_PERIOD = re.compile(r"(\d{1,2}(?:/\d\d(?:/\d+)?)?)[-–](\d{1,2}(?:/\d\d/\d+| [^\W\d].*))")  # 12-14/01/2027
 DEADLINE = re.compile(r"(jusqu.(au|en)|until) ", re.IGNORECASE)
@@ -129,7 +131,16 @@ def truncate_title(title: str) -> tuple[str, str]:
 
 def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:
     filled = [(name, cells[name]) for name in columns if cells.get(name)]
-    return "\n".join(f"- {name} : {value}" for name, value in filled)
+    return "\n".join(f"- {name} : {_format_detail(name, value)}" for name, value in filled)
+
+
+def _format_detail(column: str, value: str) -> str:
+    """Restore what a spreadsheet's cell format showed: a yes or no, a day-first date, or a price in euros."""
+    if AMOUNT.fullmatch(value) and PRICE_HEADER.fullmatch(files.normalize_header(column)):
+        return f"{float(value.replace(',', '.')):.2f} €".replace(".00", "").replace(".", ",")
+    if found := ISO_DAY.fullmatch(value):
+        return "/".join(found.groups()[::-1])
+    return {"true": "oui", "false": "non"}.get(value, value)
 
 
 def normalize_postal_code(value: str) -> str:
