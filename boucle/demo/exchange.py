@@ -101,7 +101,7 @@ def _seed_need(commune: Territory, user: User, row: dict[str, Any], offers: list
     elif row["end"]:
         workflow.close_need(need, Stage(row["end"]), service=row.get("service", ""), outcome=row["outcome"])
     for notification in need.notifications.filter(letter=None, is_obsolete=False):
-        record_call(notification=notification, user=user, is_reached=True)
+        record_call(need=notification.need, ids=[notification.pk], user=user, is_reached=True)
 
 
 def _seed_campaign(territory: Territory, user: User, data: dict[str, Any]) -> Campaign:

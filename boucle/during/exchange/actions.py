@@ -32,7 +32,7 @@ def flag_danger_by_key(key: str) -> None:
     if kind == "need" and (need := queries.select_unflagged_needs().filter(pk=int(pk)).first()):
         flag_need_as_urgent(need=need, text=need.contribution.text)
     elif kind == "note" and (note := queries.select_unflagged_notes().filter(pk=int(pk)).first()):
-        flag_need_as_urgent(need=note.match.need, text=note.text)
+        flag_need_as_urgent(need=note.match.need, text=format_with_side(note.text, is_helper=note.is_of_helper))
     elif kind == "circle" and (posted := queries.select_unflagged_circle_notes().filter(pk=int(pk)).first()):
         flag_circle_note(note=posted)
     elif kind == "call" and (attempt := queries.select_unflagged_attempts().filter(pk=int(pk)).first()):
@@ -105,6 +105,12 @@ def _create_circle_need(note: CircleNote) -> Need:
         situation=situations_queries.get_current_situation(territory),
     )
     return submission.contribution.need
+
+
+def format_with_side(text: str, *, is_helper: bool) -> str:
+    """Prefix a message with the side that wrote it, as one paragraph: the board shows only an alarm's last one."""
+    author = _("Message from the volunteer") if is_helper else _("Message from the requester")
+    return "\n".join(filter(None, f"{author} — {text}".splitlines()))
 
 
 def _format_note_with_author(note: CircleNote) -> str:

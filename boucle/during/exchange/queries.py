@@ -30,7 +30,7 @@ from boucle.during.exchange.models import (
     Notification,
     SmsReply,
 )
-from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
+from boucle.during.exchange.models.notifications import MAX_UNANSWERED_CALLBACKS
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
@@ -320,7 +320,9 @@ def _build_callback_source() -> ItemSource:
 def _format_callback_status(callback: Notification) -> str:
     if callback.needs_visit:
         return _("no answer: visit needed")
-    return _("safety warning to pass on") if callback.is_warning else _("to be informed by phone")
+    if callback.is_warning:
+        return _("safety warning to pass on")
+    return _("no phone: visit needed") if callback.is_address_only else _("to be informed by phone")
 
 
 def _build_welfare_call_source() -> ItemSource:

@@ -43,4 +43,4 @@ def is_exercise(room: Room) -> bool:
 
 def list_unmet_needs(room: Room, user: accounts_queries.AnyUser) -> list[board_queries.Shortage]:
     """Return the territory's unmet needs; none in an exercise, which never mixes with real data."""
-    return [] if is_exercise(room) else board_queries.list_shortages(room.situation.territory, user)
+    return [] if is_exercise(room) else board_queries.list_demand(room.situation.territory, user)

@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts, contributions, situations
+from tests.factories import accounts, contributions, exchange, situations
 
 pytestmark = pytest.mark.django_db
 
@@ -138,6 +138,13 @@ def test_a_commune_without_any_fiche_is_silent() -> None:
     assert (found[talkative.name].total, found[talkative.name].public) == (2, 1)
     assert found[talkative.name].by_day[-2:] == (1, 1)
     assert [one.name for one in board(outer).silent] == [mute.name]
+
+
+def test_a_request_for_help_does_not_count_as_a_fiche_of_a_silent_commune() -> None:
+    place = exchange.place()
+    exchange.need(place)
+    found = board(place)
+    assert (len(found.silent), found.silent_total) == (1, 1)
 
 
 def test_coverage_counts_published_fiches_under_the_root_of_their_theme() -> None:

@@ -116,7 +116,7 @@ def test_a_landline_user_is_called_and_keeps_the_volunteer_meanwhile(place: Terr
     assert LANDLINE in page and "Vérification : non vérifié" in page and len(exchange_factories.items("callback")) == 1
     asked = Notification.objects.get(is_for_helper=False)
     answer = {"do": "yes", "side": "needy", "match": match.pk, "notification": asked.pk, "callbacks": place.slug}
-    assert "Prénom : Sami" in read(staff, press, **answer)
+    assert "Sami a accepté" in read(staff, press, **answer)
     asked.refresh_from_db()
     assert asked.called_at and exchange_factories.items("need", unattended=True)
     own = f"/neighbours/offer/{secret}/"

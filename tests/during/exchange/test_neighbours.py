@@ -99,7 +99,7 @@ def test_nothing_of_a_need_is_public(place: Territory, client: Client) -> None:
 @pytest.mark.parametrize(
     ("typed", "sentence"),
     [
-        ({"phone": ""}, "Laissez un numéro de téléphone ou un courriel"),
+        ({"phone": "", "address": ""}, "Indiquez un téléphone, un courriel ou l’adresse"),
         ({"due_on": "2020-01-01"}, "Cette date est passée"),
         ({"text": ""}, "Décrivez votre besoin en quelques mots"),
     ],
@@ -187,7 +187,7 @@ def test_withdrawing_an_offer_or_need_leaves_nobody_waiting(place: Territory) ->
     match.refresh_from_db()
     assert match.standing == MatchStatus.ENDED
     messages_jobs.send_due()
-    assert {"Nous cherchons quelqu’un d’autre", "Mise en relation terminée : ne vous déplacez pas"} <= {
+    assert {"À propos de votre demande", "Mise en relation terminée : ne vous déplacez pas"} <= {
         each.subject for each in mail.outbox
     }
     again, secret = exchange_factories.need(place)

@@ -145,7 +145,7 @@ def test_a_report_suspends_the_person_under_every_offer(place: Territory, staff:
         staff, staff_path(need)
     )
     assert "Canaris" not in read(Client(), f"/neighbours/offer/{second_secret}/")
-    assert "ne le faites pas entrer" in other.notifications.filter(is_for_helper=False).latest("pk").text
+    assert "Ne faites pas entrer Sami" in other.notifications.filter(is_for_helper=False).latest("pk").text
     third, _ = exchange_factories.offer(place, email="Sami+2@exemple.fr")
     waiting, _ = exchange_factories.need(place, "Du pain", email="leo@exemple.fr", phone="")
     assert candidates.list_candidates(waiting) == []

@@ -82,9 +82,8 @@ def summarize_communes(scope: stats.Scope, *, is_whole: bool = False) -> tuple[C
     by_day = _count_by_day(scope, span)
     inside = Territory.objects.filter(level=Level.COMMUNE, pk__in=stats.select_descendant_ids(scope.territory))
     ordered = inside.order_by(Coalesce("population", 0).desc(), "name", "pk")
-    silent = list(
-        ordered.filter(~Exists(stats.select_in_territories(scope, OuterRef("pk")))).values_list("pk", flat=True)
-    )
+    fiches = stats.select_in_territories(scope, OuterRef("pk")).filter(stats.match_fiches())
+    silent = list(ordered.filter(~Exists(fiches)).values_list("pk", flat=True))
     total = inside.count()
     if not is_whole and total > MAX_COMMUNES_SHOWN:
         most_active = heapq.nlargest(MAX_COMMUNES_SHOWN, by_day, key=lambda place: sum(by_day[place]))

@@ -102,7 +102,7 @@ def format_silent_title(communes: list[CommuneStats], total: int) -> str:
         return _("Every commune has spoken")
     names = [commune.name for commune in communes[:MAX_NAMED_COMMUNES]]
     more = total - len(names)
-    if more:
+    if more > 0:
         names.append(ngettext("one other commune", "%(count)d other communes", more) % {"count": more})
     listed = get_text_list(names, _("and"))
     return ngettext("%(names)s is silent", "%(names)s are silent", total) % {"names": listed}

@@ -1,34 +1,62 @@
-"""Build the list of phone calls that staff must make, with the text to read out."""
+"""Build the list of phone calls and visits that staff must make, with the text to read out."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 
 from boucle.during.exchange.enums import Event
-from boucle.during.exchange.matching import disclosure
+from boucle.during.exchange.matching import disclosure, wording
 from boucle.during.exchange.models import Notification
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import phones
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 
-# These events name the volunteer, because another volunteer may have been found by the time staff phone.
-EVENTS_WITH_DETAILS = (Event.AGREED, Event.CHANGED, Event.UPCOMING, Event.PAUSED, Event.ENDED)
+EVENTS_WITH_DETAILS = (Event.AGREED, Event.CHANGED, Event.UPCOMING)
+QUESTION_EVENTS = (Event.ASKED, Event.UNANSWERED, Event.CHECK)
 
 
 @dataclass(frozen=True)
-class Callback:
-    notification: Notification
-    match_details: disclosure.VisibleMatch | None  # what the recipient's private page would show
+class Script:
+    """Everything to tell one person about one request, oldest first."""
+
+    notifications: list[Notification]
+    messages: list[tuple[str, Notification]]  # each text as it reads now
+    question: Notification | None  # the latest one that awaits an answer
+    last_tried: Notification  # the one with the most unanswered calls
+    match_details: disclosure.VisibleMatch | None  # what the volunteer's private page would show
 
 
-def list_callbacks_and_log_access(notifications: Iterable[Notification], reader: User) -> list[Callback]:
-    """Build callbacks for a page that shows phone numbers, and log the access."""
-    callbacks = [
-        Callback(
-            item,
-            disclosure.build_visible_match(item.match, is_helper=item.is_for_helper)
-            if item.match and item.event in EVENTS_WITH_DETAILS
-            else None,
-        )
-        for item in notifications
-    ]
-    lifecycle_actions.log_contact_access(contacts={item.notification.contact for item in callbacks}, reader=reader)
+def group_by_person(notifications: Iterable[Notification]) -> list[list[Notification]]:
+    """Group notifications by recipient, keeping the order of the recipients. Each group is chronological."""
+    groups: dict[object, list[Notification]] = defaultdict(list)
+    for item in notifications:
+        contact = item.contact
+        reach = phones.normalize(contact.phone, item.need.contribution.territory.country) or contact.email or contact.pk
+        # The name tells apart the people who share a phone.
+        groups[item.is_for_helper, reach, contact.name.casefold()].append(item)
+    return [sorted(group, key=lambda item: item.pk) for group in groups.values()]
+
+
+def list_callbacks_and_log_access(groups: Iterable[list[Notification]], reader: User) -> list[list[Script]]:
+    """Build each person's scripts for a page that shows phone numbers, and log the access."""
+    callbacks, contacts = [], set()
+    for group in groups:
+        needs = dict.fromkeys(item.need_id for item in group)
+        callbacks.append([_build_script([item for item in group if item.need_id == pk]) for pk in needs])
+        contacts |= {item.contact for item in group}
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=reader)
     return callbacks
+
+
+def _build_script(items: list[Notification]) -> Script:
+    latest_first = items[::-1]
+    match = next(
+        (item.match for item in latest_first if item.is_for_helper and item.event in EVENTS_WITH_DETAILS), None
+    )
+    return Script(
+        notifications=items,
+        messages=list({wording.format_current_text(item): item for item in items}.items()),
+        question=next((item for item in latest_first if item.event in QUESTION_EVENTS), None),
+        last_tried=max(items, key=lambda item: item.unanswered),
+        match_details=disclosure.build_visible_match(match, is_helper=True) if match else None,
+    )

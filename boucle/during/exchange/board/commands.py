@@ -100,9 +100,13 @@ def _cancel_match(data: QueryDict, need: Need, user: User) -> None:
 
 
 def _record_call(data: QueryDict, need: Need, user: User, *, is_reached: bool) -> None:
-    notification = need.notifications.filter(pk=parse_int(data.get("notification"), 0)).first()
-    if notification is not None:
-        notifications.record_call(notification=notification, user=user, is_reached=is_reached)
+    notifications.record_call(
+        need=need,
+        ids=[parse_int(each, 0) for each in data.getlist("notification")],
+        user=user,
+        is_reached=is_reached,
+        attempts_seen=parse_int(data.get("attempts"), 0) if "attempts" in data else None,
+    )
 
 
 def _change_deadline(data: QueryDict, need: Need, user: User) -> None:

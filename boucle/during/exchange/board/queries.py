@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from boucle.during.exchange import queries
 from boucle.during.exchange.enums import OPEN_STAGES, Stage
+from boucle.during.exchange.matching import wording
 from boucle.during.exchange.models import Need, Notification, Offer
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
@@ -56,7 +57,8 @@ def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> 
 
 
 def select_callbacks(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Notification]:
-    return queries.select_callbacks().filter(need__in=_select_needs(territory, user).values("pk"))
+    callbacks = queries.select_callbacks().filter(need__in=_select_needs(territory, user).values("pk"))
+    return callbacks.select_related("need__contribution__territory", *wording.RELATED)
 
 
 def list_recently_closed(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Need]:
@@ -64,6 +66,11 @@ def list_recently_closed(territory: Territory, user: accounts_queries.AnyUser) -
 
 
 def list_shortages(place: Territory, user: accounts_queries.AnyUser) -> list[Shortage]:
+    return [gap for gap in list_demand(place, user) if gap.needs > gap.offers]
+
+
+def list_demand(place: Territory, user: accounts_queries.AnyUser) -> list[Shortage]:
+    """Count the waiting needs and the offers by commune and theme, the largest gap first."""
     demand = (
         _select_needs(place, user)
         .filter(stage__in=(Stage.WAITING, Stage.UNMET), contribution__theme__isnull=False)

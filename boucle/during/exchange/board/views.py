@@ -13,7 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.exchange.board import commands, queries
-from boucle.during.exchange.board.callbacks import list_callbacks_and_log_access
+from boucle.during.exchange.board.callbacks import group_by_person, list_callbacks_and_log_access
 from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Sensitivity, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates as matching_candidates
 from boucle.during.exchange.matching import disclosure
@@ -76,7 +76,9 @@ def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
         "page": Paginator(queries.select_board_needs(territory, request.user), queries.PAGE_SIZE).get_page(
             request.GET.get("page")
         ),
-        "callbacks": Paginator(queries.select_callbacks(territory, request.user), CALLBACKS_ON_BOARD).page(1),
+        "callbacks": Paginator(
+            group_by_person(queries.select_callbacks(territory, request.user)), CALLBACKS_ON_BOARD
+        ).page(1),
         "phone": find_help_phone(territory),
         "over": queries.list_recently_closed(territory, request.user),
         "shortages": queries.list_shortages(territory, request.user),
@@ -90,7 +92,8 @@ def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
 def callback_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List the calls that staff must make to requesters and volunteers."""
     territory, user = get_board_territory(request, slug), get_user(request)
-    page = Paginator(queries.select_callbacks(territory, user), queries.PAGE_SIZE).get_page(request.GET.get("page"))
+    people = group_by_person(queries.select_callbacks(territory, user))
+    page = Paginator(people, queries.PAGE_SIZE).get_page(request.GET.get("page"))
     context = {"place": territory, "page": page, "callbacks": list_callbacks_and_log_access(page, user)}
     return render(request, "exchange/board/callbacks.html", context)
 
@@ -167,11 +170,13 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     such access is logged.
     """
     cares, reference = list_sensitivities(need), need.contribution.reference
+    ticked = [] if need.are_cares_unknown and not cares else cares or [NOT_SENSITIVE]
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)
     running = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
     reported = [match for match in matches if match.is_reported]
     notifications = list(need.notifications.select_related("letter", "contact", "called_by", "match"))
+    undelivered = [each for each in notifications if each.is_callback]
     context: dict[str, object] = {
         "need": need,
         "row": need.contribution,
@@ -181,11 +186,9 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         "has_unread_notes": any(note.review_by for match in matches for note in match.notes.all()),
         "past": [match for match in matches if match.ended_at],
         "notifications": notifications,
-        "callbacks": list_callbacks_and_log_access([each for each in notifications if each.is_callback], user),
+        "callbacks": list_callbacks_and_log_access(group_by_person(undelivered), user),
         "cares": cares,
-        "cares_form": SensitivitiesForm(
-            initial={"cares": [] if need.are_cares_unknown and not cares else cares or [NOT_SENSITIVE]}
-        ),
+        "cares_form": SensitivitiesForm(initial={"cares": ticked}),
         "least_trust": get_required_trust(need),
         "is_text_withheld": running is not None and disclosure.is_text_withheld(running),
         "may_claim": need.owner != user or get_unattended_since(need) is not None,
@@ -208,9 +211,19 @@ def _build_candidate_context(need: Need, cares: list[Sensitivity]) -> dict[str, 
     return {
         "candidates": candidates,
         "strangers": matching_candidates.list_unverified_candidates(need),
+        "past_due_warning": _format_past_due_warning(need) if need.is_past_due else "",
+        "is_located": matching_candidates.is_located(need.contribution),
         "trusts": TrustLevel.choices,
         "cares_to_rule_out": [care for care in Sensitivity if care not in cares] if needs_confirmation else [],
     }
+
+
+def _format_past_due_warning(need: Need) -> str:
+    if need.is_weekly:
+        return _("The date of this weekly request has passed: the volunteer is asked for the next visit.")
+    return _(
+        "The deadline has passed: the volunteer is asked to help as soon as possible. Check that help is still needed."
+    )
 
 
 def _set_helper_names(matches: list[Match], reader: User) -> None:
@@ -249,5 +262,7 @@ def run_need_command(request: HttpRequest, reference: str) -> HttpResponseBase:
         messages.error(request, str(error))
     else:
         messages.success(request, _("It is saved."))
+        if name == "propose" and need.is_past_due:
+            messages.warning(request, _format_past_due_warning(need))
     territory = territories_queries.find_by_slug(request.POST.get("callbacks", ""))
     return redirect("exchange:callbacks", territory.slug) if territory else redirect("exchange:dispatch", reference)

@@ -12,12 +12,13 @@ from boucle.during.exchange.models import Match, Need, Offer
 from boucle.during.exchange.policy.queries import get_required_trust, get_safe_trust
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations import queries as situations_queries
 
 MAX_CANDIDATES = 5
 SEARCH_RADII_DEGREES = (0.02, 0.08, 0.4)  # tried in turn until there are enough candidates
 MAX_OFFERS_COMPARED = 3000
+MAX_BLUR_DEGREES = 0.0025  # how far the forms move a position when they round it
 
 
 @dataclass(frozen=True)
@@ -25,6 +26,16 @@ class Candidate:
     offer: Offer
     kilometres: float
     has_common_slot: bool
+
+    @property
+    def is_located(self) -> bool:
+        return is_located(self.offer.contribution)
+
+
+def is_located(row: Contribution) -> bool:
+    """Return False if the position is the commune's centre, which is stored when the address is unknown."""
+    pairs = ((row.lat, row.territory.lat), (row.lon, row.territory.lon))
+    return any(own is not None and (centre is None or abs(own - centre) > MAX_BLUR_DEGREES) for own, centre in pairs)
 
 
 def _select_available(need: Need) -> QuerySet[Offer]:

@@ -10,7 +10,8 @@ from boucle.during.exchange.models.calls import (
 )
 from boucle.during.exchange.models.circles import Circle, CircleNote, Member
 from boucle.during.exchange.models.interest import Application, InterestCall
-from boucle.during.exchange.models.needs import HelpRules, Match, Need, Note, Notification, Offer, SuspendedContact
+from boucle.during.exchange.models.needs import HelpRules, Match, Need, Note, Offer, SuspendedContact
+from boucle.during.exchange.models.notifications import Notification
 from boucle.during.exchange.models.replies import SmsReply
 
 __all__ = [

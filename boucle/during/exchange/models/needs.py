@@ -14,7 +14,6 @@ from boucle.during.exchange.enums import (
     ANY_TIME_SLOT,
     OPEN_STAGES,
     REQUIRED_TRUST,
-    Event,
     MatchStatus,
     Sensitivity,
     Stage,
@@ -23,9 +22,7 @@ from boucle.during.exchange.enums import (
 )
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contact, Contribution
-from boucle.foundation.messages.enums import DeliveryState
-from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
 
@@ -34,7 +31,6 @@ URGENT_DEADLINE = timedelta(minutes=15)
 MIN_ANSWER_DELAY, MAX_ANSWER_DELAY = timedelta(minutes=30), timedelta(days=2)
 FOLLOW_UP_TIME = time(9)
 WEEK = timedelta(days=7)
-MAX_UNANSWERED_CALLBACKS = 3
 
 
 class Need(models.Model):
@@ -138,6 +134,17 @@ class Need(models.Model):
         while visit <= clock.now():
             visit += WEEK
         return visit
+
+    @property
+    def is_past_due(self) -> bool:
+        return self.next_due_at <= clock.now()
+
+    @property
+    def announced_due_at(self) -> datetime | None:
+        """Return the future date to give the requester and the volunteer, or None for "as soon as possible"."""
+        if not self.is_past_due:
+            return self.next_due_at
+        return self.next_weekly_visit if self.is_weekly else None
 
     @property
     def latest_alarm_text(self) -> str:
@@ -302,6 +309,10 @@ class Match(models.Model):
         return self.proposed_at + self.answer_delay
 
     @property
+    def is_answer_late(self) -> bool:
+        return self.answer_by <= clock.now()
+
+    @property
     def check_at(self) -> datetime:
         """Return when to ask both sides whether the help took place, which is the morning after the deadline."""
         day = timezone.localdate(max(self.need.due_at, self.agreed_at or self.proposed_at)) + timedelta(days=1)
@@ -323,50 +334,6 @@ class Note(models.Model):
 
     def __str__(self) -> str:
         return f"{self.match_id} {self.at:%Y-%m-%d}"
-
-
-class Notification(models.Model):
-    """A notice to a requester or volunteer. It becomes a callback for staff if no email or SMS delivers it."""
-
-    key = models.CharField(max_length=120, unique=True)
-    need = models.ForeignKey(Need, models.CASCADE, related_name="notifications")
-    match = models.ForeignKey(Match, models.SET_NULL, null=True, blank=True, related_name="notifications")
-    contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
-    is_for_helper = models.BooleanField()
-    event = models.CharField(max_length=10, choices=Event.choices)
-    text = models.TextField(blank=True)
-    letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
-    created_at = models.DateTimeField()
-    is_obsolete = models.BooleanField(default=False)  # answered or superseded
-    # Consecutive unanswered calls; for a requester, counted across all notifications.
-    unanswered = models.PositiveSmallIntegerField(default=0)
-    due_at = models.DateTimeField()  # of the next call
-    called_at = models.DateTimeField(null=True, blank=True)
-    called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-
-    class Meta:
-        ordering = ["pk"]
-
-    def __str__(self) -> str:
-        return self.key
-
-    @property
-    def mark(self) -> str:
-        """Return the deduplication suffix of the key. For a relayed message, it is the note's id."""
-        return self.key.split(":")[-2]
-
-    @property
-    def is_callback(self) -> bool:
-        has_failed = self.letter is None or self.letter.delivery_state == DeliveryState.FAILED
-        return has_failed and self.called_at is None and not self.is_obsolete
-
-    @property
-    def is_warning(self) -> bool:
-        return not self.is_for_helper and self.event == Event.PAUSED
-
-    @property
-    def needs_visit(self) -> bool:
-        return not self.is_for_helper and self.unanswered >= MAX_UNANSWERED_CALLBACKS
 
 
 class HelpRules(models.Model):

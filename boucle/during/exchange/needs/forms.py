@@ -62,8 +62,11 @@ class HelpForm(PlaceForm):
         form_data: dict[str, Any] = super().clean() or self.cleaned_data
         form_data["lat"], form_data["lon"] = self.resolve_place()
         if not form_data.get("phone") and not form_data.get("email") and not {"phone", "email"} & set(self.errors):
-            self.add_error("phone", _("Leave a telephone number or an email address: we answer you there."))
+            self.handle_no_phone_or_email()
         return form_data
+
+    def handle_no_phone_or_email(self) -> None:
+        self.add_error("phone", _("Leave a telephone number or an email address: we answer you there."))
 
     def get_blurred_point(self) -> dict[str, float | None]:
         """Return a position precise enough to find a neighbour but not a home."""
@@ -139,7 +142,9 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
     )
     due_on = DateField(
         label=gettext_lazy("Before which day?"),
-        help_text=gettext_lazy("Without a date here, the deadline is in 24 hours, even if your text gives one."),
+        help_text=gettext_lazy(
+            "Without a date here, the deadline is in 24 hours, or today if your text says “today” or “tonight”."
+        ),
         required=False,
         error_messages={"invalid": gettext_lazy("Write a day, such as 28/11/2026.")},
     )
@@ -225,6 +230,11 @@ class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
         for name, label in labels.items():
             field = self.fields[name]
             field.label, field.help_text, field.widget.attrs["autocomplete"] = label, "", "off"
+        self.fields["phone"].help_text = _("Without a phone or an email, give the address: staff will have to visit.")
+
+    def handle_no_phone_or_email(self) -> None:
+        if not self._get_raw("address"):
+            self.add_error("phone", _("Give a phone number, an email address or the person’s address."))
 
 
 class ReviseNeedForm(EmergencyForm, GeocodingMixin, VersionedForm, NeedDetailsForm):

@@ -9,7 +9,7 @@ from boucle.during.exchange.actions import save_need_fields
 from boucle.during.exchange.enums import ACTIVE_STATUSES, Event, MatchStatus, TrustLevel
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.matching.actions import notifications, workflow
-from boucle.during.exchange.models import Match, Offer, SuspendedContact
+from boucle.during.exchange.models import Match, Notification, Offer, SuspendedContact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -94,6 +94,7 @@ def reinstate(*, offer: Offer) -> None:
         notifications.supersede_pause_warnings(match)
     for match in paused:
         resume_match(workflow.lock_match(match))
+    notifications.reword_undelivered(Notification.objects.filter(match__offer__in=offers))
 
 
 def can_lift_automatically(offer: Offer) -> bool:
@@ -132,6 +133,7 @@ def _warn_former_requesters(offers: QuerySet[Offer]) -> None:
     """Warn the requesters of past matches, except those who reported the volunteer."""
     for match in _select_past_matches(offers).filter(~Q(reported_by_helper=False)).order_by("need"):
         notifications.warn_former_requester(match)
+    notifications.reword_undelivered(Notification.objects.filter(match__offer__in=offers))
 
 
 def _has_open_report(offers: QuerySet[Offer]) -> bool:

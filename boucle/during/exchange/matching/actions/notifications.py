@@ -1,17 +1,17 @@
-"""Notify requesters and volunteers. A notification that no email or SMS delivers is listed for staff to phone."""
+"""Notify requesters and volunteers. A notification that no email or SMS delivers is listed as a callback."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
-from django.utils import formats, timezone, translation
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.exchange.actions import flag_need_as_urgent, lock_need, reset_unanswered, select_requester_calls
 from boucle.during.exchange.enums import OPEN_STAGES, Event, Stage
-from boucle.during.exchange.matching import identity
+from boucle.during.exchange.matching import identity, wording
 from boucle.during.exchange.models import Match, Need, Notification
-from boucle.during.exchange.models.needs import MAX_UNANSWERED_CALLBACKS
+from boucle.during.exchange.models.notifications import MAX_UNANSWERED_CALLBACKS
 from boucle.during.exchange.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones
@@ -48,8 +48,7 @@ def notify_match(match: Match, event: Event, *, to_helper: bool, mark: str = "",
     A notification is sent only once for each event and `mark`, a deduplication suffix.
     """
     recipient = match.offer.contribution if to_helper else match.need.contribution
-    with translation.override(recipient.language):
-        words = text or (_format_for_helper if to_helper else _format_for_requester)(match, event)
+    words = text or wording.format_notification(match, event, to_helper=to_helper)
     _create_and_send_notification(match.need, match, recipient, event, f"{match.pk}:{mark}", words)
 
 
@@ -59,37 +58,25 @@ def request_new_consent(match: Match) -> None:
     If both sides had already agreed, also tell the requester about the change.
     """
     mark = str(match.need.notifications.count())
-    with translation.override(match.offer.contribution.language):
-        change = _("The date, time or address has changed. Do not go unless you accept again.")
-        question = f"{change} {_format_for_helper(match, Event.ASKED)}"
-    notify_match(match, Event.ASKED, to_helper=True, mark=mark, text=question)
+    notify_match(match, Event.ASKED, to_helper=True, mark=mark)
     if match.agreed_at:
         notify_match(match, Event.CHANGED, to_helper=False, mark=mark)
 
 
 def notify_resumed(match: Match, *, to_helper: bool) -> None:
-    with translation.override((match.offer if to_helper else match.need).contribution.language):
-        text = _("A dispatcher has checked: the match is no longer on hold, and any warning about it is lifted.")
-        if match.need.next_due_at > clock.now():
-            text = f"{text} {(_format_for_helper if to_helper else _format_for_requester)(match, Event.AGREED)}"
+    text = wording.format_notification(match, Event.AGREED, to_helper=to_helper, is_resumed=True)
     notify_match(match, Event.AGREED, to_helper=to_helper, mark=clock.now().isoformat(), text=text)
 
 
 def remind_weekly_visit(match: Match) -> None:
-    visit = match.need.next_weekly_visit
-    with translation.override(match.offer.contribution.language):
-        text = _("Your help is expected by %(due)s. If you can no longer come, please let us know.")
-        text %= {"due": _format_datetime(visit)}
-    notify_match(match, Event.UPCOMING, to_helper=True, mark=str(visit.date()), text=text)
+    notify_match(match, Event.UPCOMING, to_helper=True, mark=str(match.need.next_weekly_visit.date()))
 
 
 def warn_former_requester(match: Match) -> None:
     """Warn the requester of a past match that its volunteer, who knows their address, has been suspended."""
     if match.notifications.filter(event=Event.PAUSED, is_for_helper=False, is_obsolete=False).exists():
         return
-    with translation.override(match.need.contribution.language):
-        text = _("A volunteer who was given your address is now suspended. Do not let them in, and change any code.")
-    notify_match(match, Event.PAUSED, to_helper=False, mark=clock.now().isoformat(), text=text)
+    notify_match(match, Event.PAUSED, to_helper=False, mark=clock.now().isoformat())
 
 
 def notify_overdue(need: Need) -> None:
@@ -129,16 +116,22 @@ def dismiss_after_closing(need: Need) -> None:
     """
     dismiss_callbacks(need, for_helper=False)
     cancellations = need.notifications.filter(is_for_helper=False, event=Event.ENDED, called_at=None, is_obsolete=False)
-    with translation.override(need.contribution.language):
-        for each in cancellations.select_related("match__offer"):
-            is_warning = each.match is not None and each.match.is_helper_unsafe
-            each.text = _("Do not let this volunteer in.") if is_warning else _("The volunteer will not come.")
-            each.save(update_fields=["text"])
-            for email in OutgoingEmail.objects.filter(pk=each.letter_id or 0, sent_at=None, next_at__isnull=False):
-                email.once["words"] = each.text  # the queued email would still say that the request stays open
-                email.save(update_fields=["once"])
-            if not is_warning and need.stage not in (Stage.REFERRED, Stage.UNMET):
-                _supersede(cancellations.filter(pk=each.pk))
+    if need.stage not in (Stage.REFERRED, Stage.UNMET):
+        _supersede(cancellations.exclude(match__agreed_at__isnull=False, match__offer__suspended_at__isnull=False))
+    reword_undelivered(need.notifications.all())
+
+
+def reword_undelivered(notifications: QuerySet[Notification]) -> None:
+    """Update the undelivered notifications among these, and their queued emails and SMS, to the current state."""
+    pending = notifications.filter(match__isnull=False, letter__sent_at=None, called_at=None, is_obsolete=False)
+    for each in pending.select_related(*wording.RELATED):
+        text = wording.format_current_text(each)
+        if text == each.text:
+            continue
+        Notification.objects.filter(pk=each.pk).update(text=text)
+        queued = OutgoingEmail.objects.filter(pk=each.letter_id or 0, sent_at=None, next_at__isnull=False)
+        for email in queued:
+            queued.update(once={**email.once, "words": text})
 
 
 def supersede_pause_warnings(match: Match) -> None:
@@ -155,20 +148,25 @@ def _supersede(notifications: QuerySet[Notification]) -> None:
 
 
 @transaction.atomic
-def record_call(*, notification: Notification, user: User, is_reached: bool) -> None:
-    """Record that staff phoned a notification.
+def record_call(*, need: Need, ids: list[int], user: User, is_reached: bool, attempts_seen: int | None = None) -> None:
+    """Record one call or visit about these notifications.
 
-    For a requester, unanswered calls are counted per person rather than per notification.
+    A requester's unanswered calls are counted per person. `attempts_seen` is the count that the form showed, so that a
+    form submitted twice counts once.
     """
-    need = lock_need(notification.need)
-    notification.refresh_from_db()
-    calls = Notification.objects.filter(pk=notification.pk)
+    need = lock_need(need)
+    calls = need.notifications.filter(pk__in=ids)
+    last = calls.order_by("unanswered").last()
+    if last is None:
+        return
     if is_reached:
         calls.update(called_at=clock.now(), called_by=user)
-        if not notification.is_for_helper:
+        if not last.is_for_helper:
             reset_unanswered(need)
-    elif notification.is_for_helper:
-        calls.update(unanswered=notification.unanswered + 1, due_at=clock.now() + CALLBACK_RETRY_DELAY)
+    elif attempts_seen is not None and last.unanswered > attempts_seen:
+        return
+    elif last.is_for_helper:
+        calls.update(unanswered=last.unanswered + 1, due_at=clock.now() + CALLBACK_RETRY_DELAY)
     else:
         select_requester_calls(need).update(
             unanswered=_count_unanswered(need) + 1, due_at=clock.now() + CALLBACK_RETRY_DELAY
@@ -187,21 +185,13 @@ def _count_unanswered(need: Need) -> int:
     return max(calls.values_list("unanswered", flat=True), default=0)
 
 
-def _format_datetime(value: datetime) -> str:
-    return formats.date_format(timezone.localtime(value), "l j F, H:i")
-
-
-def _format_deadline(need: Need) -> str:
-    due, default = _format_datetime(need.next_due_at), _("approximate date")
-    due = f"{due} ({default})" if need.has_default_deadline else due
-    return f"{due}, {_('every week')}" if need.is_weekly else due
-
-
 def _create_and_send_notification(
     need: Need, match: Match | None, recipient: Contribution, event: Event, mark: str, text: str
 ) -> None:
     key, contact = f"help:{event}:{mark}:{recipient.pk}", identity.find_author_contact(recipient)
-    if contact is None or not (contact.email or contact.phone) or Notification.objects.filter(key=key).exists():
+    if contact is None or not (contact.email or contact.phone or contact.street):
+        return
+    if Notification.objects.filter(key=key).exists():
         return
     is_for_helper = recipient.kind == "offer"
     # A warning about a former volunteer replaces no notification, because another match may be under way.
@@ -235,44 +225,3 @@ def _enqueue_email(recipient: Contribution, event: str, key: str, **once: str) -
     return messages_actions.notify_author(
         contribution=recipient, template=Template.HELP, dedupe=key, context=context, once=once
     )
-
-
-def _format_for_helper(match: Match, event: Event) -> str:
-    """Format a notification for the volunteer. It quotes the dispatcher's summary, never the requester's own text."""
-    row = match.need.contribution
-    template = {
-        Event.ASKED: _("A neighbour needs help: %(subject)s. Deadline: %(due)s. Can you help? You may decline."),
-        Event.UNANSWERED: _("Can you help with this request: %(subject)s? Please answer by %(answer_by)s."),
-        Event.AGREED: _("You have both agreed. Your help is expected by %(due)s."),
-        Event.UPCOMING: _("Your help is expected by %(due)s. If you can no longer come, please let us know."),
-        Event.CHANGED: _("The request was changed. Deadline: %(due)s."),
-        Event.CHECK: _("Were you able to help your neighbour?"),
-        Event.PAUSED: _("This match is on hold. Do not visit or contact the person."),
-        Event.ENDED: _("This match has ended: you have nothing more to do. Thank you."),
-    }[event]
-    if event in (Event.CHECK, Event.PAUSED, Event.ENDED):  # a volunteer may have several matches at once
-        template = f"{template} {_('Request: %(subject)s. Deadline: %(due)s.')}"
-    subject = f"{row.theme.name}, {row.territory.name}" if row.theme else row.territory.name
-    return template % {
-        "subject": f"{subject} ({match.summary})" if match.summary else subject,
-        "due": _format_deadline(match.need),
-        "answer_by": _format_datetime(match.answer_by),
-    }
-
-
-def _format_for_requester(match: Match, event: Event) -> str:
-    question = _("We have asked a volunteer to help you. Verification: %(trust)s. Do you accept their help?")
-    template = {
-        Event.ASKED: question,
-        Event.UNANSWERED: question,
-        Event.AGREED: _("A volunteer has agreed to help you by %(due)s."),
-        Event.CHANGED: _("The date, time or address has changed. The volunteer has not yet accepted this change."),
-        Event.CHECK: _("Did you get the help that you asked for? If not, we will look for somebody else."),
-        Event.PAUSED: _("This match is on hold. Do not expect the volunteer, and do not let them in."),
-        Event.ENDED: _("The volunteer will not come. Your request stays open, and we are looking for somebody else."),
-    }[event]
-    if event == Event.ENDED and match.is_helper_unsafe:
-        template = f"{template} {_('Do not let this volunteer in.')}"
-    if (match.is_helper_unsafe and event == Event.ENDED) or (event == Event.PAUSED and match.agreed_at):
-        template = f"{template} {_('If you gave them a door code, change it.')}"
-    return template % {"trust": match.offer.get_trust_display(), "due": _format_deadline(match.need)}

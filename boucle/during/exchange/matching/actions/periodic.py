@@ -29,6 +29,7 @@ def process_matches() -> int:
     moved = sum(_advance_match(match) for match in matches)
     asked = sum(workflow.auto_match(need) is not None for need in list_auto_matchable())
     _notify_overdue()
+    notifications.reword_undelivered(Notification.objects.all())  # a deadline may have passed
     return moved + asked + _extend_contact_retention() + _purge_expired()
 
 

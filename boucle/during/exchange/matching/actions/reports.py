@@ -4,7 +4,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_need_as_urgent
+from boucle.during.exchange.actions import flag_need_as_urgent, format_with_side
 from boucle.during.exchange.enums import ACTIVE_STATUSES, Event
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Match
@@ -26,7 +26,7 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
     """
     description = core_text.clean(text)[:MAX_REPORT_LENGTH]
     if description and detector.may_be_in_danger(description):
-        flag_need_as_urgent(need=match.need, text=description)
+        flag_need_as_urgent(need=match.need, text=format_with_side(description, is_helper=is_helper))
     return _save_report(match, is_helper, description, author=_("Volunteer") if is_helper else _("Requester"))
 
 

@@ -52,6 +52,7 @@ def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str =
         raise NotAllowedError(_("Somebody was asked for this need meanwhile: look at it again.")) from error
     Offer.objects.filter(pk=offer.pk).update(times_asked=F("times_asked") + 1, last_asked_at=clock.now())
     save_need_fields(locked, stage=Stage.PROPOSED)
+    notifications.reword_undelivered(locked.notifications.all())
     for to_helper in BOTH_SIDES:
         notifications.notify_match(match, Event.ASKED, to_helper=to_helper)
     return match
@@ -122,6 +123,9 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
         locked.standing, locked.agreed_at = MatchStatus.AGREED, locked.agreed_at or clock.now()
         locked.save()
         save_need_fields(locked.need, stage=Stage.GOING)
+        if locked.need.is_weekly and locked.need.is_past_due:  # the follow-up must wait for the visit just agreed
+            save_need_fields(locked.need, due_at=locked.need.next_weekly_visit, next_visit_at=None)
+        notifications.reword_undelivered(locked.need.notifications.all())
         for to_helper in BOTH_SIDES:
             notifications.dismiss_callbacks(locked.need, for_helper=to_helper, events=(Event.CHANGED,))
             notifications.notify_match(locked, Event.AGREED, to_helper=to_helper, mark=mark)
@@ -179,6 +183,11 @@ def end_match(match: Match, reason: str) -> Match:
     match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
     match.save()
     need = match.need
+    if need.stage in OPEN_STAGES:
+        due_at = need.next_due_at
+        if match.confirmed_at and need.next_visit_at is None:
+            due_at = min(due_at, clock.now() + WEEKLY_REPLACEMENT_DELAY)
+        save_need_fields(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at, next_visit_at=None)
     for side in BOTH_SIDES:
         notifications.dismiss_callbacks(need, for_helper=side)
     is_committed = match.helper_agrees or (match.agreed_at is not None and match.helper_agrees is None)
@@ -186,11 +195,7 @@ def end_match(match: Match, reason: str) -> Match:
         notifications.notify_match(match, Event.ENDED, to_helper=True)
     if match.needy_agrees and match.needy_says is not False and need.is_open:
         notifications.notify_match(match, Event.ENDED, to_helper=False)
-    if need.stage in OPEN_STAGES:
-        due_at = need.next_due_at
-        if match.confirmed_at and need.next_visit_at is None:
-            due_at = min(due_at, clock.now() + WEEKLY_REPLACEMENT_DELAY)
-        save_need_fields(need, stage=Stage.WAITING, attention_at=clock.now(), due_at=due_at, next_visit_at=None)
+    notifications.reword_undelivered(need.notifications.all())
     return match
 
 
@@ -278,6 +283,7 @@ def reopen_need(*, need: Need) -> Need:
         raise NotAllowedError(_("This need is open already."))
     save_need_fields(locked, stage=Stage.WAITING, ended_at=None, outcome="", service="", attention_at=clock.now())
     notifications.dismiss_callbacks(locked, for_helper=False)
+    notifications.reword_undelivered(locked.notifications.all())
     notifications.flag_if_unreachable(locked)
     return locked
 

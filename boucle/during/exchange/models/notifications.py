@@ -1,0 +1,61 @@
+"""Notifications to requesters and volunteers."""
+
+from django.conf import settings
+from django.db import models
+
+from boucle.during.exchange.enums import Event
+from boucle.during.exchange.models.needs import Match, Need
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.messages.enums import DeliveryState
+from boucle.foundation.messages.models import OutgoingEmail
+
+MAX_UNANSWERED_CALLBACKS = 3
+
+
+class Notification(models.Model):
+    """A notice to a requester or volunteer. It becomes a callback for staff if no email or SMS delivers it."""
+
+    key = models.CharField(max_length=120, unique=True)
+    need = models.ForeignKey(Need, models.CASCADE, related_name="notifications")
+    match = models.ForeignKey(Match, models.SET_NULL, null=True, blank=True, related_name="notifications")
+    contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
+    is_for_helper = models.BooleanField()
+    event = models.CharField(max_length=10, choices=Event.choices)
+    text = models.TextField(blank=True)
+    letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
+    created_at = models.DateTimeField()
+    is_obsolete = models.BooleanField(default=False)  # answered or superseded
+    # Consecutive unanswered calls; for a requester, counted across all notifications.
+    unanswered = models.PositiveSmallIntegerField(default=0)
+    due_at = models.DateTimeField()  # of the next call
+    called_at = models.DateTimeField(null=True, blank=True)
+    called_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
+
+    class Meta:
+        ordering = ["pk"]
+
+    def __str__(self) -> str:
+        return self.key
+
+    @property
+    def mark(self) -> str:
+        """Return the deduplication suffix of the key. For a relayed message, it is the note's id."""
+        return self.key.split(":")[-2]
+
+    @property
+    def is_callback(self) -> bool:
+        has_failed = self.letter is None or self.letter.delivery_state == DeliveryState.FAILED
+        return has_failed and self.called_at is None and not self.is_obsolete
+
+    @property
+    def is_warning(self) -> bool:
+        return not self.is_for_helper and self.event == Event.PAUSED
+
+    @property
+    def needs_visit(self) -> bool:
+        return not self.is_for_helper and self.unanswered >= MAX_UNANSWERED_CALLBACKS
+
+    @property
+    def is_address_only(self) -> bool:
+        """Return whether the recipient has no phone or email, so that staff must go to their home."""
+        return not (self.contact.phone or self.contact.email)
