@@ -170,7 +170,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     such access is logged.
     """
     cares, reference = list_sensitivities(need), need.contribution.reference
-    ticked = [] if need.are_cares_unknown and not cares else cares or [NOT_SENSITIVE]
+    ticked = [] if need.are_cares_unknown and not cares else [care.value for care in cares] or [NOT_SENSITIVE]
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)
     running = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
