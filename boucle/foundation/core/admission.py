@@ -1,14 +1,14 @@
-"""Limit concurrent requests, so that a flood of public forms delays neither staff nor readers.
+"""Queue members, readers and visitors' forms separately, so that a burst of one does not delay the others.
 
-The server's own queue is first come, first served. So it gets many threads, which wait here for one of a few slots.
-Each slot has its database connection, and visitors' writes may hold only half of the slots.
+The server has a single queue. So it gets many threads, which wait here for one of the few slots of their lane.
 """
 
 import io
-import queue
 import threading
+from collections import deque
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import ExitStack
+from queue import SimpleQueue
 from typing import Any
 
 from django.conf import settings
@@ -24,24 +24,52 @@ SIGN_IN_PREFIX = "/account/"  # staff who sign in have no session yet
 MAX_FORM_BYTES = 256 * 1024  # a larger body is an upload, which is read in its slot
 
 
+class Lane:
+    """Slots that are handed out in order of arrival. Each is a database connection, opened on first use."""
+
+    def __init__(self, slots: int) -> None:
+        self.lock = threading.RLock()  # the garbage collector may release a slot while this is held
+        self.waiting: deque[SimpleQueue[BaseDatabaseWrapper]] = deque()
+        self.free = [connections.create_connection(DEFAULT_DB_ALIAS) for _ in range(slots)]
+        for connection in self.free:
+            connection.inc_thread_sharing()
+
+    def acquire(self) -> BaseDatabaseWrapper:
+        turn: SimpleQueue[BaseDatabaseWrapper] = SimpleQueue()
+        with self.lock:
+            if self.free:
+                return self.free.pop()
+            self.waiting.append(turn)
+        return turn.get()
+
+    def release(self, connection: BaseDatabaseWrapper) -> None:
+        with self.lock:
+            if self.waiting:
+                self.waiting.popleft().put(connection)
+            else:
+                self.free.append(connection)
+
+
 class AdmissionMiddleware:
     def __init__(self, application: Application, slots: int) -> None:
         self.application = application
-        self.visitor_writes = threading.Semaphore(max(1, slots // 2))
-        self.slots: queue.SimpleQueue[BaseDatabaseWrapper] = queue.SimpleQueue()
-        for _ in range(slots):
-            connection = connections.create_connection(DEFAULT_DB_ALIAS)
-            connection.inc_thread_sharing()
-            self.slots.put(connection)
+        self.members, self.visitors, self.forms = Lane(slots), Lane(slots), Lane(max(1, slots // 2))
+
+    def choose_lane(self, environ: dict[str, Any]) -> Lane:
+        has_session = settings.SESSION_COOKIE_NAME in parse_cookie(environ.get("HTTP_COOKIE", ""))
+        if has_session or environ["PATH_INFO"].startswith(SIGN_IN_PREFIX):
+            return self.members
+        length = parse_int(environ.get("CONTENT_LENGTH", ""), 0)
+        if environ["REQUEST_METHOD"] == "POST" and 0 < length <= MAX_FORM_BYTES:
+            environ["wsgi.input"] = io.BytesIO(environ["wsgi.input"].read(length))  # a stalled phone must hold no slot
+            return self.forms
+        return self.visitors
 
     def __call__(self, environ: dict[str, Any], start: StartResponse) -> Iterable[bytes]:
+        lane = self.choose_lane(environ)
         with ExitStack() as held:
-            if length := _get_visitor_form_length(environ):
-                # A stalled phone must not hold a slot.
-                environ["wsgi.input"] = io.BytesIO(environ["wsgi.input"].read(length))
-                held.enter_context(self.visitor_writes)
-            connections[DEFAULT_DB_ALIAS] = connection = self.slots.get()
-            held.callback(self.slots.put, connection)
+            connections[DEFAULT_DB_ALIAS] = connection = lane.acquire()
+            held.callback(lane.release, connection)
             response = self.application(environ, start)
             if close := getattr(response, "close", None):
                 held.callback(close)
@@ -64,12 +92,3 @@ class _StreamedBody:
 
     def __del__(self) -> None:
         self.close()  # the server drops the response unclosed if it rejects its headers
-
-
-def _get_visitor_form_length(environ: dict[str, Any]) -> int:
-    """Return the size of a small body posted without a session, and 0 for any other request."""
-    if environ["REQUEST_METHOD"] != "POST" or environ["PATH_INFO"].startswith(SIGN_IN_PREFIX):
-        return 0
-    length = parse_int(environ.get("CONTENT_LENGTH", ""), 0)
-    has_session = settings.SESSION_COOKIE_NAME in parse_cookie(environ.get("HTTP_COOKIE", ""))
-    return 0 if has_session or length > MAX_FORM_BYTES else length

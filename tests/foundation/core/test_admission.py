@@ -7,6 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 from django.db import connections
 from django.http import HttpResponse, StreamingHttpResponse
+from django.urls import reverse
 
 from boucle.foundation.core.admission import AdmissionMiddleware
 
@@ -23,43 +24,55 @@ def threads():
         yield executor
 
 
-def test_staff_and_readers_are_served_while_visitors_forms_wait(threads):
+LANES = {"reader": ("GET", "/", ""), "form": ("POST", "/report/", ""), "member": ("POST", "/log/", "sessionid=a")}
+
+
+@pytest.mark.parametrize(("crowded", "slots"), [("reader", 4), ("form", 2), ("member", 4)])
+def test_a_crowded_lane_delays_no_other(threads, crowded, slots):
     release, entered, used = threading.Event(), threading.Semaphore(0), set()
 
     def application(environ, start):
-        used.add(id(connections["default"]))
-        if environ["PATH_INFO"] == "/report/":
+        if environ["PATH_INFO"] == LANES[crowded][1]:
+            used.add(id(connections["default"]))
             entered.release()
             release.wait(60)
         return HttpResponse(environ["wsgi.input"].read())
 
+    def submit(method, path, cookie):
+        return threads.submit(call, server, method, path, HTTP_COOKIE=cookie)
+
     server = AdmissionMiddleware(application, 4)
-    forms = [threads.submit(call, server, "POST", "/report/") for _ in range(10)]
+    crowd = [submit(*LANES[crowded]) for _ in range(10)]
     try:
-        assert entered.acquire(timeout=20) and entered.acquire(timeout=20)
-        for method, path, cookie in [("GET", "/", ""), ("POST", "/log/", "sessionid=a"), ("POST", "/account/in/", "")]:
-            assert threads.submit(call, server, method, path, HTTP_COOKIE=cookie).result(20) == [b"a=1"]
+        assert all(entered.acquire(timeout=20) for _ in range(slots))
+        for name in set(LANES) - {crowded}:
+            assert submit(*LANES[name]).result(20) == [b"a=1"]
         assert not entered.acquire(blocking=False)
     finally:
         release.set()
-    assert [form.result(20) for form in forms] == [[b"a=1"]] * 10
-    assert len(used) == 4
+    assert [each.result(20) for each in crowd] == [[b"a=1"]] * 10
+    assert len(used) == slots
+
+
+def test_signing_in_does_not_wait_behind_visitors():
+    server = AdmissionMiddleware(None, 1)
+    assert server.choose_lane({"PATH_INFO": reverse("account_login")}) is server.members
 
 
 @pytest.mark.parametrize("ending", ["read", "closed", "dropped"])
 def test_a_download_keeps_its_slot_until_it_ends(threads, ending):
     server = AdmissionMiddleware(lambda environ, start: StreamingHttpResponse([b"a", b"b"]), 1)
     body = threads.submit(call, server).result(20)
-    assert server.slots.empty()
+    assert not server.visitors.free
     if ending == "read":
         assert threads.submit(list, body).result(20) == [b"a", b"b"]
     elif ending == "closed":
         threads.submit(body.close).result(20)
     else:
         threads.submit(body.__del__).result(20)
-    assert server.slots.qsize() == 1
+    assert len(server.visitors.free) == 1
     del body
-    assert server.slots.qsize() == 1
+    assert len(server.visitors.free) == 1
 
 
 def test_an_error_frees_the_slot(threads):
