@@ -21,7 +21,7 @@ EXPIRED_EVENT = b"event: expired\ndata: {}\n\n"
 STALE_EVENT = b'event: stale\ndata: {"reason": "too old"}\n\n'
 NEW_EVENTS_SQL = """
     SELECT e.number, e.text FROM live_event e JOIN live_channel c ON c.id = e.channel_id
-    WHERE c.name = %s AND e.number > %s ORDER BY e.number DESC LIMIT %s
+    WHERE c.name = %s AND e.number >= %s ORDER BY e.number DESC LIMIT %s
 """
 
 
@@ -89,11 +89,16 @@ def _refresh_buffer(buffer: EventBuffer, channel: str, after: int) -> None:
     with buffer.lock:
         if time.monotonic() - buffer.read_at < REFRESH_SECONDS:
             return
-        last = buffer.events[-1][0] if buffer.events else 0
-        with connection.cursor() as cursor:
-            cursor.execute(NEW_EVENTS_SQL, [channel, last, MAX_BUFFERED_EVENTS])
-            rows = cursor.fetchall()
-        if rows and last and rows[-1][0] > last + 1:  # more arrived than the buffer holds
-            buffer.events.clear()
-        buffer.events.extend((number, f"id: {number}\ndata: {text}\n\n".encode()) for number, text in reversed(rows))
+        known = buffer.events[-1] if buffer.events else None
+        events = _load_events(channel, known[0] if known else 0)
+        if known and events[:1] == [known]:
+            buffer.events.extend(events[1:])
+        else:  # more arrived than the buffer holds, or the database was replaced and its numbers started again
+            buffer.events = deque(_load_events(channel, 0) if known else events, MAX_BUFFERED_EVENTS)
         buffer.read_at = time.monotonic()
+
+
+def _load_events(channel: str, first: int) -> list[tuple[int, bytes]]:
+    with connection.cursor() as cursor:
+        cursor.execute(NEW_EVENTS_SQL, [channel, first, MAX_BUFFERED_EVENTS])
+        return [(number, f"id: {number}\ndata: {text}\n\n".encode()) for number, text in reversed(cursor.fetchall())]

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.tasks.models import Task
 from boucle.standby.journals import changes, comparison
 from boucle.standby.models import Conflict
 
@@ -47,9 +48,10 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def _build_item(conflict: Conflict) -> OpenItem:
+    change = changes.parse_change(conflict.changes[0])
     return OpenItem(
         key=f"standby_conflict:{conflict.pk}",
-        title=comparison.describe_row(changes.parse_change(conflict.changes[0]), with_name=False),
+        title=comparison.describe_row(change, with_name=change.model is Task),
         status=_("changed on both the site and the standby laptop"),
         url=f"{reverse('standby:overview')}#conflict-{conflict.pk}",
         territory_id=conflict.territory_id or 0,

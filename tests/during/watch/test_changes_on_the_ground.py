@@ -8,12 +8,12 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.watch.alerts import queries
-from boucle.during.watch.alerts.actions import publication
+from boucle.during.watch.alerts.actions import outdated, publication
 from boucle.during.watch.board import debrief
 from boucle.during.watch.closure.actions import situation as closing
-from boucle.during.watch.enums import Origin, ZoneKind
+from boucle.during.watch.enums import CapMessageType, Origin, ZoneKind
 from boucle.during.watch.log.handover import actions as handover
-from boucle.during.watch.models import Notice, Shelter
+from boucle.during.watch.models import Notice, PublicAlert, Shelter
 from boucle.during.watch.reports import citations, people
 from boucle.during.watch.shelters.actions import opening, register
 from boucle.during.watch.signals.actions import triage
@@ -70,6 +70,20 @@ def test_an_alert_shows_that_its_road_has_reopened_and_its_shelter_has_closed(cr
         assert "cette route est rouverte" in page and "ce centre d’accueil est fermé" in page
     close_road(crew)
     assert "cette route est rouverte" not in read_public()
+
+
+def test_an_alert_both_lifted_and_updated_shows_no_all_clear_until_staff_decide(crew):
+    first = send(crew)
+    cancel = publication.cancel_alert(alert=first, user=crew.mayor, reason="Sur le portable")
+    update = PublicAlert.objects.get(pk=first.pk)
+    update.pk, update.uid, update.follows, update.type = -1, uuid4(), first, CapMessageType.UPDATE
+    update.save(force_insert=True)  # as a hand-back writes it
+    for _ in range(2):
+        outdated.review_diverging_versions(crew.room)
+    assert queries.list_shown(crew.room.situation.territory) == [update] and cancel.sent_at
+    assert "Fin de l’alerte" not in read_public() and len(outdated.list_open_questions(update)) == 1
+    publication.cancel_alert(alert=update, user=crew.mayor, reason="Décrue")
+    assert not outdated.list_open_questions(update)
 
 
 def test_a_closed_road_is_announced_as_such_in_every_language(crew, mayor):

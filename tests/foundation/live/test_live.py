@@ -80,3 +80,11 @@ def test_live_requests_are_served_before_django_and_the_rest_passed_on() -> None
     assert read_events(b"".join(body)) == [(1, {"word": "one"})]
     for other in ({**environ, "REQUEST_METHOD": "POST"}, {"PATH_INFO": "/live/x/", "REQUEST_METHOD": "GET"}):
         assert application(other, lambda status, headers, failure=None: None) == [b"a page"]
+
+
+def test_events_of_a_replaced_database_are_forgotten(db, monkeypatch):
+    monkeypatch.setattr(queries, "REFRESH_SECONDS", 0)
+    queries.buffers["room"] = queries.EventBuffer()
+    queries.buffers["room"].events.append((7, b"id: 7\ndata: {}\n\n"))
+    actions.broadcast("room", word="one")
+    assert read_events(queries.render_events("room", 0)) == [(1, {"word": "one"})]

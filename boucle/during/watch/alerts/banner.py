@@ -60,6 +60,7 @@ def list_all_clears(territory: Territory) -> list[AllClear]:
         AllClear(text.headline, cancel.sent_at, text.language)
         for cancel in cancels
         if cancel.sent_at and not any(each.event == cancel.event and each.pk > cancel.pk for each in shown)
+        if not queries.is_contradicted(cancel, shown)
         for text in [display.LocalizedAlert(cancel).first]
     ]
     found += [

@@ -1,6 +1,6 @@
 """Queries on a room's alerts, and on the public alerts of a territory."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from uuid import UUID, uuid5
 
@@ -98,7 +98,22 @@ def match_shown() -> Q:
 def list_shown(territory: Territory) -> list[PublicAlert]:
     """Return the alerts and cancellations that the public pages show. Closed roads, then expired alerts, come last."""
     alerts = select_public(territory).filter(match_shown()).annotate(may_be_outdated=_match_later_ending())
-    return sorted(alerts, key=lambda each: (each.has_expired, phrases.find_event_code(each.event) == ZoneKind.ROAD))
+    # A hand-back can leave an alert both lifted and updated. Until staff decide, the all-clear is withheld.
+    shown = [each for each in alerts if not is_contradicted(each, alerts)]
+    return sorted(shown, key=lambda each: (each.has_expired, phrases.find_event_code(each.event) == ZoneKind.ROAD))
+
+
+def is_contradicted(cancel: PublicAlert, shown: Iterable[PublicAlert]) -> bool:
+    """Return whether this is a cancellation, and another version of its alert is among those shown."""
+    return cancel.type == CapMessageType.CANCEL and any(
+        find_first_version(each) == find_first_version(cancel)
+        for each in shown
+        if each.type != CapMessageType.CANCEL and each.follows_id and each.room_id == cancel.room_id
+    )
+
+
+def find_first_version(alert: PublicAlert) -> PublicAlert:
+    return find_first_version(alert.follows) if alert.follows else alert
 
 
 def _match_later_ending() -> Q:

@@ -107,12 +107,27 @@ def _save_conflicts(receipt: Receipt, merge: rows.Merge, refused: list[Change]) 
         if change.old is None:
             group_of[change.key] = group
     for group in groups:
+        if _extend_earlier_conflict(receipt, group):
+            continue
         Conflict.objects.create(
             receipt=receipt,
             territory_id=queries.find_ancestor_id(group[0], "territory_id"),
             situation=Situation.objects.filter(pk=queries.find_ancestor_id(group[0], "situation_id") or 0).first(),
             changes=[changes.format_change(change) for change in group],
         )
+
+
+def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
+    """Bring up to date the open conflict about the same row, so that its outdated version cannot be chosen."""
+    latest = group[0]
+    for conflict in Conflict.objects.filter(receipt__takeover=receipt.takeover, settled_at=None):
+        earlier = changes.parse_change(conflict.changes[0])
+        if earlier.key == latest.key and earlier.old and latest.old:
+            first, *rest = map(changes.format_change, [Change(latest.model, earlier.old, latest.new), *group[1:]])
+            conflict.changes = [first, *conflict.changes[1:], *rest]
+            conflict.save(update_fields=["changes"])
+            return True
+    return False
 
 
 def _log_hand_back(merge: rows.Merge) -> None:

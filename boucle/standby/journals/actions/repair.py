@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import F, Max, Q, Sum
 from django.utils.translation import gettext as _
 
+from boucle.during.watch.alerts.actions import outdated
 from boucle.during.watch.classification.classifier import Classification
 from boucle.during.watch.enums import MessageCategory, Topic, Urgency
 from boucle.during.watch.models import Household, LogEntry, Message, PublicAlert, Room, Shelter, Signal, SituationReport
@@ -45,6 +46,8 @@ def repair_derived_data(merge: Merge) -> None:
     for alert in _load(merge, PublicAlert, {PublicAlert: "id"}):
         if alert.sent_at:
             dispatch.cancel_replaced(alert)
+    for room in _load(merge, Room, {PublicAlert: "room_id"}):
+        outdated.review_diverging_versions(room)
     Territory.objects.filter(Q(is_open=True) | Q(revision__gt=0)).update(
         revision=F("revision") + 1
     )  # invalidates the cached pages

@@ -1,5 +1,6 @@
 """Ask staff to update an alert when a shelter that it names fills up or closes, or a closure that it names ends."""
 
+from collections import Counter
 from uuid import UUID, uuid5
 
 from django.utils.translation import gettext as _
@@ -7,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.during.watch.alerts import changes, named_shelters, queries
 from boucle.during.watch.enums import EntryKind, Priority
 from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import LogEntry, PublicAlert, Shelter, Zone
+from boucle.during.watch.models import LogEntry, PublicAlert, Room, Shelter, Zone
 from boucle.during.watch.queries import is_exercise
 from boucle.during.watch.subscribers.actions import dispatch
 from boucle.foundation.core import clock
@@ -35,10 +36,25 @@ def review_after_zone(zone: Zone) -> None:
             _ask(alert, question % {"headline": text["headline"], "title": zone.title}, _build_zone_uid(alert, zone.pk))
 
 
+def review_diverging_versions(room: Room) -> None:
+    """Ask which version holds, if the site and the standby laptop each updated or lifted the same alert."""
+    latest = [each for each in queries.list_room_alerts(room) if each.sent_at and each.follows_id]
+    latest = [each for each in latest if not each.is_followed]  # type: ignore[attr-defined]  # annotated
+    versions = Counter(map(queries.find_first_version, latest))
+    for alert in filter(queries.is_in_force, latest):
+        if versions[queries.find_first_version(alert)] > 1:
+            question = _(
+                "The alert “%(headline)s” was updated or lifted both on the site and on the standby laptop. This "
+                "version is still in force, and residents may have received the other: update it or lift it."
+            )
+            _ask(alert, question % {"headline": alert.texts[0]["headline"]}, uuid5(alert.uid, "diverged"))
+
+
 def list_open_questions(alert: PublicAlert) -> list[LogEntry]:
     shelters = named_shelters.list_named(alert)
     uids = [_build_uid(alert, each, is_closed=is_closed) for each in shelters for is_closed in (True, False)]
     uids += [_build_zone_uid(alert, pk) for pk in alert.room.zones.exclude(ended_at=None).values_list("pk", flat=True)]
+    uids.append(uuid5(alert.uid, "diverged"))
     return list(LogEntry.objects.filter(uid__in=uids, settled_by=None, strike=None))
 
 
