@@ -11,7 +11,6 @@ import threading
 import time
 from collections.abc import Callable
 from contextlib import suppress
-from functools import partial
 from multiprocessing.context import ForkProcess
 from typing import Any
 
@@ -21,13 +20,11 @@ from django.utils.translation import gettext as _
 from granian import Granian
 from granian.constants import Interfaces
 
-from boucle.foundation.core.admission import AdmissionMiddleware
 from boucle.foundation.running.queries import os_errors
 
 logger = logging.getLogger("boucle.serve")
 PORT_WAIT_SECONDS = 5.0  # orphaned web processes exit within two seconds
 MAX_CONNECTIONS = 10_000  # per process; granian's `backpressure` counts idle keep-alive connections too
-MAX_WAITING_REQUESTS = 1024  # per process, each in a thread started on demand; further ones queue in granian
 RESERVED_FILES = 256  # for the database, the cache and static files
 BACKLOG = 4096
 MAX_PORT = 65535
@@ -112,7 +109,7 @@ def serve(
             port=port,
             interface=Interfaces.WSGI,
             workers=processes,
-            blocking_threads=MAX_WAITING_REQUESTS,
+            blocking_threads=threads,
             backpressure=connections,
             backlog=BACKLOG,
             respawn_failed_workers=True,
@@ -122,7 +119,7 @@ def serve(
         # Granian exits with an error if a web process got the stop signal before it did; systemd would report a normal
         # stop as a failure.
         with suppress(SystemExit):
-            server.serve(target_loader=partial(_load_application, slots=threads))
+            server.serve(target_loader=_load_application)
         failures = 1 if time.monotonic() - started > STABLE_UPTIME_SECONDS else failures + 1
         if event.wait(SIGNAL_WINDOW_SECONDS) or failures > MAX_FAILURES:
             return
@@ -156,7 +153,7 @@ def _compute_restart_delay(failures: int) -> float:
     return 0.0 if failures <= 1 else min(MAX_RESTART_DELAY_SECONDS, 2.0 ** (failures - 2))
 
 
-def _load_application(target: str, slots: int) -> AdmissionMiddleware:
+def _load_application(target: str) -> Any:
     """Load the WSGI application in a web process, and set up how that process stops.
 
     The process exits with its parent, because an orphan would keep the port. A thread forwards only the first stop
@@ -165,7 +162,7 @@ def _load_application(target: str, slots: int) -> AdmissionMiddleware:
     signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM})
     threading.Thread(target=_forward_first_sigterm, name="end", daemon=True).start()
     threading.Thread(target=_exit_with_parent, args=[os.getppid()], name="parent", daemon=True).start()
-    return AdmissionMiddleware(import_string(target.replace(":", ".")), slots)
+    return import_string(target.replace(":", "."))
 
 
 def _exit_with_parent(parent: int) -> None:
