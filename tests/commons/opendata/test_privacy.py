@@ -78,3 +78,18 @@ def test_personal_details_are_recognised(value: str) -> None:
 @pytest.mark.parametrize("value", ["04 72 00 00 00", "45.0612345678", "Salle Jean Moulin", "ccas@bron.example"])
 def test_the_details_of_an_organisation_are_not_personal(value: str) -> None:
     assert privacy.find_personal_details({"title": value}, is_person=False, country="FR") == []
+
+
+@pytest.mark.parametrize(
+    ("data", "is_held"),
+    [
+        ({"address": "chez ysé, 5 impasse des Lilas"}, True),
+        ({"address": "Domicile de la présidente, 7 impasse des Lilas"}, True),
+        ({"address": "bij Wout, Kerkstraat 2"}, True),
+        ({"text": "Clé chez Ysé Gil au 12 rue Neuve"}, True),
+        ({"title": "Soupe chez les Bousquet"}, True),
+        ({"title": "Boulangerie Chez Marcel", "text": "Livraison à domicile ou chez vous"}, False),
+    ],
+)
+def test_a_row_that_points_to_a_home_is_held(data: dict[str, str], is_held: bool) -> None:
+    assert bool(privacy.find_personal_details({"title": "Tricot", **data}, is_person=False, country="FR")) == is_held

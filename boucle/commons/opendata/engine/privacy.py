@@ -48,6 +48,14 @@ NAMED_PERSON = re.compile(
 INTRODUCED_PERSON = re.compile(
     r"(?i:\b(?:demander|contacter|contact ?:|appeler|aupr[èe]s de) |\()([A-ZÉ][\w-]+)(?: \w+)?"
 )
+HOME_ADDRESS = re.compile(r"\b(chez|domiciles?|bij|c/o)\b", re.IGNORECASE)
+HOST = re.compile(
+    r"\b(?i:chez|bij|domicile d[e'’])\s*(?:(?:les?|la|[ld]['’])\s*)?(?<![^\W\d_])[A-ZÀ-Ý][\w'-]*(?: [A-ZÀ-Ý][\w'-]+)?"
+)
+SHOP_TITLE = re.compile(
+    r"((bar|bistrot?|boucherie|boulangerie|brasserie|cafe|epicerie|friterie|garage|pizzeria|restaurant|snack) )?"
+    r"chez \w+"
+)
 DOOR_CODE = re.compile(
     r"\b(?:digicode|code(?! (?:postal|insee|ape|naf)))\b[^\d\n.]{0,25}[A-Z]?\d{3,}\w*", re.IGNORECASE
 )
@@ -160,7 +168,7 @@ def find_personal_text(values: Iterable[str], country: str) -> list[str]:
 
 def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: str) -> list[str]:
     """Return the values that the row would publish and that may identify an individual."""
-    found = find_personal_text(data.values(), country)
+    found = find_personal_text(data.values(), country) + _find_homes(data)
     if is_person_name(data["title"]):
         found, is_person = [data["title"], *found], True
     if is_person_name(data.get("organisation", "")):
@@ -171,6 +179,13 @@ def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: 
     if is_person:
         found += [data[name] for name in CONTACT_FIELDS if data.get(name)]
     return list(dict.fromkeys(found))
+
+
+def _find_homes(data: Mapping[str, str]) -> list[str]:
+    """Return the words that point to somebody's home. A title such as “Chez Marcel” is taken for a shop's."""
+    is_shop = SHOP_TITLE.fullmatch(files.normalize_header(data["title"]))
+    hosts = [host for name, value in data.items() if not (is_shop and name == "title") for host in HOST.findall(value)]
+    return [data["address"], *hosts] if HOME_ADDRESS.search(data.get("address", "")) else hosts
 
 
 def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, str]]) -> list[str]:

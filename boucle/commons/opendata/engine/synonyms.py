@@ -15,8 +15,8 @@ HEADERS: dict[str, str] = {
     "id": "id|identifiant|uuid|code|ref|reference|numero|n|no|id structure|key|cle|pivot|id fiche",
     "title": "titre|title|nom de l initiative|nom initiative|nom de l action|nom du lieu|nom du service|intitule|nom"
     "|name|denomination|libelle|titre de la fiche|bf titre|nom de la structure|nom structure|nom de l association"
-    "|nom association|label|raison sociale|initiative|action|structure|association|organisme|etablissement|objet"
-    "|designation|materiel|equipement|activite|service",
+    "|nom association|label|raison sociale|enseigne|initiative|action|structure|association|organisme|etablissement"
+    "|objet|designation|materiel|equipement|vehicule|activite|service",
     "text": "description|descriptif|texte|text|presentation|presentation resume|presentation detail|resume|detail"
     "|descriptionmore|commitment|details|contenu|objet|abstract|activite|activites"
     "|summary|quoi|materiel|besoins",
