@@ -7,6 +7,8 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Entry
+from boucle.foundation.core import phones, text
+from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.actions import ContactDetails
 
 CONTACT_PARTS = ("name", "phone", "email")
@@ -19,22 +21,62 @@ class Correction:
     fields: dict[str, Any]
     contact: ContactDetails | None
     note: str
+    quotes_contact: bool = False
 
 
-def find_correction(entry: Entry, form: Any, given: Mapping[str, str]) -> Correction | None:
-    """Compare an entry with a valid entry form, on the fields that have a value in `given`."""
+def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_staff: bool) -> Correction | None:
+    """Compare an entry with a valid entry form, on the fields that have a value in `given`.
+
+    The note quotes old and new values only for crisis staff.
+    """
     filled = {name for name, value in given.items() if value} - KEPT_FIELDS
-    fields = {
-        name: value
-        for name, value in form.get_entry_values().items()
-        if ("point" if name in ("lat", "lon") else name) in filled and getattr(entry, name) != value
-    }
+    values = {name: value for name, value in form.get_entry_values().items() if _get_form_name(name) in filled}
+    if "public_phone" in values:
+        values["public_phone"] = _merge_phones(getattr(entry, "public_phone", ""), form, "public_phone")
+    fields = {name: value for name, value in values.items() if getattr(entry, name) != value}
     old = {part: getattr(getattr(entry, "contact", None), part, "") for part in CONTACT_PARTS}
-    details = form.get_contact_details()
-    new = {part: value for part in CONTACT_PARTS if (value := getattr(details, part, "")) not in ("", old[part])}
+    new = _find_contact_changes(old, form)
     if not fields and not new:
         return None
-    names = ["point" if name in ("lat", "lon") else name for name in fields] + [f"contact_{part}" for part in new]
-    labels = ", ".join(str(form.fields[name].label) for name in dict.fromkeys(names))
-    contact = ContactDetails(**(old | new)) if new else None
-    return Correction(entry, fields, contact, _("Changed: %(fields)s.") % {"fields": labels})
+    changes = [(_get_form_name(name), getattr(entry, name), value) for name, value in fields.items()]
+    changes += [(f"contact_{part}", old[part], value) for part, value in new.items()]
+    labels = [_quote_change(form, *each) if is_staff else str(form.fields[each[0]].label) for each in changes]
+    note = _("Changed: %(fields)s.") % {"fields": ", ".join(dict.fromkeys(labels))}
+    return Correction(entry, fields, ContactDetails(**(old | new)) if new else None, note, is_staff and bool(new))
+
+
+def _get_form_name(name: str) -> str:
+    return "point" if name in ("lat", "lon") else name
+
+
+def _find_contact_changes(old: Mapping[str, str], form: Any) -> dict[str, str]:
+    details = form.get_contact_details()
+    new = {part: value for part in CONTACT_PARTS if (value := getattr(details, part, ""))}
+    fewer, more = sorted((set(text.tokenize(each)) for each in (old["name"], new.get("name", ""))), key=len)
+    if "phone" in new and fewer <= more:  # a successor does not inherit the numbers
+        new["phone"] = _merge_phones(old["phone"], form, "contact_phone")
+    return {part: value for part, value in new.items() if value != old[part]}
+
+
+def _merge_phones(stored: str, form: Any, name: str) -> str:
+    """Return the row's numbers, then the stored ones that they do not replace, if the field can hold them all.
+
+    Mobiles are replaced by as many mobiles. Other numbers are replaced only by a row that has as many of each kind.
+    """
+    given, country, limit = text.clean_line(form.cleaned_data[name]), form.phone_country, form.fields[name].max_length
+    old, new = ({phones.normalize(each, country): each for each in phones.split(cell)} for cell in (stored, given))
+    if new.keys() <= old.keys():
+        return stored
+    old_mobiles, new_mobiles = (set(filter(phones.is_mobile, each)) for each in (old, new))
+    replaced = old_mobiles if len(new_mobiles) >= len(old_mobiles) else set()
+    if len(new_mobiles) >= len(old_mobiles) and len(new) - len(new_mobiles) >= len(old) - len(old_mobiles):
+        return given
+    merged = ", ".join([given, *(each for key, each in old.items() if key not in new and key not in replaced)])
+    merged = merged if len(merged) <= limit else scalars.format_phones(merged, country, most=limit)
+    return merged if len(merged) <= limit else given
+
+
+def _quote_change(form: Any, name: str, *values: Any) -> str:
+    choices = dict(getattr(form.fields[name], "choices", ()))
+    old, new = ("—" if value in (None, "") else choices.get(value, value) for value in values)
+    return f"{form.fields[name].label} ({old} → {new})"

@@ -7,10 +7,13 @@ from itertools import takewhile
 from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
 NAME_HEADERS = "nom|name|intitule|libelle|designation|denomination"
-SITE_HEADERS = "etablissement|nom de l'etablissement|structure|raison sociale|site|nom du site|batiment"
+SITE_HEADERS = "etablissement|nom de l'etablissement|structure|raison sociale|site|nom du site|batiment|enseigne"
 ADDRESS_HEADERS = "adresse|address|rue|lieu|emplacement"
 POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
-PEOPLE_HEADERS = "personnes|people|effectif|capacite|nombre de personnes|effectifs|capacite d'accueil"
+PEOPLE_HEADERS = (
+    "personnes|people|effectif|capacite|nombre de personnes|effectifs|capacite d'accueil"
+    "|eleves residents|eleves|residents|nombre d'eleves|nombre de residents"
+)
 SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
 TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
 PHONE_HEADERS = "telephone|tel|phone|numero"  # they do not say whose number it is
@@ -58,7 +61,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "contact_name": f"{CONTACT_HEADERS['contact_name']}|nom|name",
     },
     "means": {
-        "name": f"materiel|moyen|equipement|{NAME_HEADERS}",
+        "name": f"materiel|moyen|equipement|{NAME_HEADERS}|vehicule|vehicules|engin|enseigne",
         "variety": TYPE_HEADERS,
         "quantity": "quantite|nombre|qte|quantity|nb",
         "ownership": "propriete|appartenance|statut|ownership",

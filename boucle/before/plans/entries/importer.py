@@ -1,6 +1,6 @@
 """Import entries from a file, or preview the import. Each row is reported as imported, corrected, known or rejected."""
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, BinaryIO
@@ -11,7 +11,8 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from boucle.before.plans.entries import actions, corrections, directory_import, engine, publication, types
+from boucle.before.plans import rules
+from boucle.before.plans.entries import actions, corrections, directory_import, engine, namesakes, publication, types
 from boucle.before.plans.entries.row_parser import PHONE_FIELDS, REMARK_SEPARATOR, ParsedRow, RowParser
 from boucle.before.plans.entries.types import EntryType
 from boucle.before.plans.models import Entry, Means, Person, Section
@@ -21,6 +22,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.files import queries as files_queries
+from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS, MAX_MISSING = 2000, 20
@@ -94,15 +96,19 @@ def import_entries(
         report.notes.append(problem)
         return report
     row_importer = RowImporter(section, type_, mapping, rows, variety, public)
+    row_importer.is_staff = bool(row_importer.existing) and rules.is_staff(section.plan, user)
     report.variety, report.offers = row_importer.cells.variety, row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     report.notes += row_importer.format_missing_note()
     if type_.model is Person and "rank" not in mapping.values() and not section.persons.exclude(rank=None).exists():
         report.is_ranked_by_row = directory_import.rank_in_file_order(drafts, row_importer.deputies)
     _save(row_importer, drafts, user, report)
+    quoted = (getattr(each.entry, "contact", None) for each in row_importer.corrections if each.quotes_contact)
+    lifecycle_actions.log_contact_access(contacts=filter(None, quoted), reader=user)
     return report
 
 
+@transaction.atomic
 def _save(row_importer: "RowImporter", drafts: list[actions.EntryDraft], user: User, report: ImportReport) -> None:
     section = row_importer.section
     for each in () if report.is_dry_run else row_importer.corrections:
@@ -170,6 +176,23 @@ class RowImporter:
         self.existing = {self.get_key(entry): entry for entry in entries.select_related(*related)}
         self.first_lines: dict[tuple[str, ...], int] = {}
         self.corrections: list[corrections.Correction] = []
+        self.is_staff = False  # whether the report may quote stored values
+        self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
+
+    def find_suffixes(self, rows: Sequence[files.Row]) -> dict[int, str]:
+        """Return, by line, what is added to a name to tell namesakes apart, here or in an earlier import."""
+        groups: dict[tuple[str, ...], list[files.Row]] = defaultdict(list)
+        suffixes = {}
+        for row in (row for row in rows if not row.problem):
+            data = self.cells.parse(row).data
+            name, *others = (data.get(each, "") for each in self.type.key)
+            groups[self.build_key([name, *others])].append(row)
+            for identifier in namesakes.list_identifiers(row, self.cells.columns):
+                if self.build_key([namesakes.add_suffix(name, identifier), *others]) in self.existing:
+                    suffixes[row.line] = identifier
+        for group in groups.values():
+            suffixes = namesakes.find_suffixes(group, self.cells.columns) | suffixes
+        return suffixes
 
     def get_key(self, entry: Entry) -> tuple[str, ...]:
         contact = getattr(entry, "contact", None)
@@ -189,6 +212,9 @@ class RowImporter:
             )
             return None
         parsed = self.cells.parse(row)
+        if (suffix := self.suffixes.get(row.line)) and parsed.data.get("name"):
+            parsed.data["name"] = namesakes.add_suffix(parsed.data["name"], suffix)
+            parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": suffix})
         form = self.build_form(parsed.data, parsed.notes)
         title = parsed.data.get(self.type.key[0], "")[:120]
         if form.errors:
@@ -216,7 +242,8 @@ class RowImporter:
     def correct(self, entry: Entry, form: Any, row: files.Row, parsed: ParsedRow) -> tuple[Outcome, str]:
         """Plan the row's changes to an entry of the list, ignoring what was only guessed."""
         mapped = set(self.cells.columns.values()) - set(self.type.key) - ({"variety"} if parsed.notes else set())
-        correction = corrections.find_correction(entry, form, {name: parsed.data.get(name, "") for name in mapped})
+        given = {name: parsed.data.get(name, "") for name in mapped}
+        correction = corrections.find_correction(entry, form, given, is_staff=self.is_staff)
         is_public = entry.is_open and self.type.is_public_by_default
         if is_public and (refusal := self.check.find_refusal(row)):
             correction = correction or corrections.Correction(entry, {}, None, "")

@@ -1,0 +1,39 @@
+"""A second list erases nothing silently, and rows that differ stay apart."""
+
+from boucle.before.plans.entries import engine
+from boucle.before.plans.enums import Content
+from boucle.before.plans.models import Means
+from boucle.foundation.lifecycle.models import ContactReading
+from tests.before.plans.test_entries_import import outcomes, run_import
+from tests.factories import plan_entries
+
+
+def test_a_second_list_keeps_the_numbers_that_it_does_not_replace(db):
+    section = plan_entries.section(Content.DIRECTORY)
+    both, one = "Fonction;Nom;Portable;Domicile\nMaire;Ida Roux;", "Fonction;Nom;Portable\nMaire;Ida Roux;"
+    run_import(section, f"{both}06 39 98 00 01;04 65 71 00 01")
+    for text in (f"{both}06 39 98 00 01;", f"{one}0639980001"):
+        assert outcomes(run_import(section, text)) == ["known"]
+    [row] = run_import(section, f"{one}06 39 98 00 02", is_trial=True).rows
+    assert "06 39 98 00 01, 04 65 71 00 01 → 06 39 98 00 02, 04 65 71 00 01" in row.sentence
+    assert ContactReading.objects.count() == 1
+    run_import(section, f"{one}06 39 98 00 02")
+    assert section.persons.get().contact.phone == "06 39 98 00 02, 04 65 71 00 01"
+    run_import(section, f"{both}06 39 98 00 02;04 65 71 00 09")
+    assert section.persons.get().contact.phone == "06 39 98 00 02, 04 65 71 00 09"
+
+
+def test_means_that_differ_in_an_unread_column_stay_apart(db):
+    section, header = plan_entries.section(Content.MEANS), "Véhicule;Immatriculation;Couleur\n"
+    rows = "Minibus;AB-123-CD;\nMinibus;EF-456-GH;\nMinibus;EF-456-GH;\nCamion;;bleu\nCamion;;vert\n"
+    for text in (rows, rows, "Minibus;EF-456-GH;\n"):
+        run_import(section, header + text)
+    names = set(Means.objects.values_list("name", flat=True))
+    assert (names, Means.objects.count()) == ({"Minibus (AB-123-CD)", "Minibus (EF-456-GH)", "Camion", "Camion (2)"}, 4)
+
+
+def test_a_shop_sign_is_a_name_and_pupils_are_a_headcount():
+    assert list(engine.guess_column_mapping(["Enseigne", "Élèves / résidents"], "stakes").values()) == [
+        "name",
+        "people",
+    ]
