@@ -236,3 +236,23 @@ def test_street_headings_departures_and_workbook_values():
     rows = "Quai Surcouf\nEven Odile;2;true;1934-03-04\nEntrés en EHPAD\nHamon Lucie;3 rue Isole;false;\n"
     [odile] = parse(f"Nom;Adresse;Vit seul;Né le\n{rows}")
     assert odile.address == "2 Quai Surcouf" and "oui" in odile.remarks and "04/03/1934" in odile.remarks
+
+
+@pytest.mark.parametrize(
+    ("column", "cells"), [("Civilité", ("Monsieur", "Mme")), ("Âge", ("88", "87")), ("Inconnue", ("a", "b"))]
+)
+def test_rows_that_differ_in_any_column_stay_two_people(staff, column, cells):
+    rows = [f"TANGUY;{cell};5 rue Neuve;04 65 71 20 01\n" for cell in cells]
+    for ordered in (rows, [*rows[::-1], rows[0]]):
+        upload(staff, f"Nom;{column};Adresse;Téléphone\n{''.join(ordered)}")
+    assert [each.remarks.split()[-1] for each in RegisteredPerson.objects.order_by("pk")] == list(cells)
+
+
+def test_a_name_and_a_number_are_one_person_whatever_the_address(staff):
+    upload(staff, "Nom;Adresse;Étage;Tél\nIda Roux;7 bis place Haute;2e;0465712001\n")
+    row = "Nom;Adresse;Votre numéro\nROUX Ida;{};04 65 71 20 01\n"
+    for address in ("7bis, pl. Haute", "7 bis place Haute 69500 Bron", ""):
+        assert "aucun changement" in upload(staff, row.format(address))
+    upload(staff, row.format("9 rue Basse"))
+    person = RegisteredPerson.objects.get()
+    assert person.contact.street == "9 rue Basse" and "place Haute, Étage 2e [valeur précédente" in person.remarks

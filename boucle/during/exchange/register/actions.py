@@ -1,7 +1,7 @@
 """Import, edit and purge the register. Every write and read is recorded in the access log."""
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from difflib import SequenceMatcher
@@ -16,10 +16,10 @@ from django.utils.translation import pgettext
 from boucle.during.exchange.enums import SAFE_OUTCOMES, Access
 from boucle.during.exchange.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
-from boucle.during.exchange.register import names, remarks
+from boucle.during.exchange.register import matching, names, remarks
 from boucle.during.exchange.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones, text
+from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -44,30 +44,30 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     # So that a resubmitted form adds nobody twice.
     Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)
     country = territory.country
-    entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
-    known: dict[tuple[str, ...], list[RegisteredPerson]] = defaultdict(list)
-    for entry in entries:
-        known[to_listed_person(entry).build_key(country)].append(entry)
-    name_keys = {names.build_key(person.contact.name) for person in entries}
-    homes: dict[tuple[str, ...], list[str]] = defaultdict(list)
-    for entry in entries:
-        for key in _list_home_keys(to_listed_person(entry), country):
-            homes[key].append(entry.contact.name)
+    entries = {each.pk: each for each in RegisteredPerson.objects.filter(territory=territory).select_related("contact")}
+    by_name: dict[tuple[str, ...], dict[int, matching.Profile]] = defaultdict(dict)
+    by_number: dict[str, list[matching.Profile]] = defaultdict(list)
+    for pk, entry in entries.items():
+        profile = matching.build_profile(to_listed_person(entry), country)
+        by_name[names.build_key(profile.name)][pk] = profile
+        for number in profile.numbers:
+            by_number[number].append(profile)
+    in_file: dict[int, list[matching.Profile]] = {}
     sources: dict[int, str] = {}
     rows = []
     for listed in people:
-        name, key = names.build_key(listed.name), listed.build_key(country)
-        person = _find_duplicate(listed, known[key], country, in_this_file=sources)
-        if person is None:
+        profile, namesakes = matching.build_profile(listed, country), by_name[names.build_key(listed.name)]
+        if (match := matching.find_match(profile, namesakes, in_file)) is None:
             person = RegisteredPerson(territory=territory)
-            known[key].append(person)
-            housemates = [other for each in _list_home_keys(listed, country) for other in homes[each]]
-            warning = _format_duplicate_warning(listed.name, housemates, has_namesake=name in name_keys)
+            housemates = [o.name for each in profile.numbers for o in by_number[each] if o.home.is_same(profile.home)]
+            warning = _format_duplicate_warning(listed.name, housemates, has_namesake=bool(namesakes))
             _save_person_and_callees(person, listed)
             rows.append(ImportedRow(listed, person, warning or pgettext("register", "added"), is_known=bool(warning)))
         else:
-            rows.append(_update_person(person, listed, country, first_source=sources.get(person.pk)))
-        name_keys.add(name)
+            person = entries[match]
+            rows.append(_update_person(person, listed, country, first_source=sources.get(match)))
+        entries[person.pk], namesakes[person.pk] = person, matching.build_profile(to_listed_person(person), country)
+        in_file.setdefault(person.pk, []).append(profile)
         sources.setdefault(person.pk, listed.source)
     log_access(territory=territory, user=user, action=Access.IMPORT, contacts=[row.person.contact for row in rows])
     return rows
@@ -136,26 +136,6 @@ def _select_running_calls() -> QuerySet[Callee]:
     return Callee.objects.filter(campaign__ended_at=None)
 
 
-def _find_duplicate(
-    listed: ListedPerson, namesakes: list[RegisteredPerson], country: str, in_this_file: Container[int]
-) -> RegisteredPerson | None:
-    """Return the registered person that an imported row duplicates, or None.
-
-    Two rows of one file with different phone numbers are never merged, because reaching one person would then mark both
-    as safe.
-    """
-    numbers = {phones.normalize(phone, country) for phone in listed.phones}
-    namesakes = [person for person in namesakes if names.is_same(person.contact.name, listed.name)]
-    for person in namesakes:
-        if numbers & {phones.normalize(phone, country) for phone in person.phones} or not (numbers or person.phones):
-            return person
-    return next((person for person in namesakes if person.pk not in in_this_file), None)
-
-
-def _list_home_keys(person: ListedPerson, country: str) -> list[tuple[str, ...]]:
-    return [(phones.normalize(phone, country), *sorted(text.tokenize(person.address))) for phone in person.phones]
-
-
 def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake: bool) -> str:
     if not housemates:
         return _("added; another entry has the same name") if has_namesake else ""
@@ -174,10 +154,12 @@ def _update_person(
         merged = replace(_merge_people(listed, stored, country), remarks=kept)
     else:
         merged = _merge_people(stored, listed, country)
+    merged = _merge_addresses(merged, stored.address, listed.address, None if first_source else person.confirmed_on)
     # The title is kept, so that a spouse listed later under the same name is not merged.
     merged = replace(merged, name=max(stored.name, listed.name, key=lambda each: bool(names.find_titles(each))))
     numbers = {phones.normalize(phone, country) for phone in stored.phones}
     changes = [phone for phone in merged.phones if phones.normalize(phone, country) not in numbers]
+    changes += [merged.address] if merged.address != stored.address else []
     changes += [line for line in merged.remarks.splitlines() if line not in stored.remarks.splitlines()]
     if first_source is None:
         result = _("already registered: updated") if changes else _("already registered: no change")
@@ -185,6 +167,15 @@ def _update_person(
         result = _("same person as %(source)s") % {"source": first_source}
     _save_person_and_callees(person, merged)
     return ImportedRow(listed, person, result, tuple(changes), is_known=True)
+
+
+def _merge_addresses(merged: ListedPerson, stored: str, new: str, stored_on: date | None) -> ListedPerson:
+    """Keep one address, and the other as a remark if it is another place. `stored_on` is None within one file."""
+    if not (stored and new) or matching.parse_home(stored).is_same(matching.parse_home(new)):
+        return replace(merged, address=max(stored or new, new, key=lambda each: len(matching.parse_home(each).flat)))
+    line = _("%(who)s: %(words)s") % {"who": _("Address"), "words": stored if stored_on else new}
+    lines = [*merged.remarks.splitlines(), remarks.mark_earlier(line, stored_on) if stored_on else line]
+    return replace(merged, address=new if stored_on else stored, remarks="\n".join(dict.fromkeys(lines)))
 
 
 def _merge_people(first: ListedPerson, second: ListedPerson, country: str) -> ListedPerson:

@@ -1,7 +1,7 @@
 """Tell what each column of a list of people holds, from its header and its first cells."""
 
 import re
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Callable, Container, Mapping, Sequence
 
 from django.utils.translation import gettext_lazy
 
@@ -36,6 +36,8 @@ DETAIL_ROLES = frozenset({"phone", "number", "flat", "street", "town"})
 CONSENT = re.compile(r"\b(accord|consent|souhait|voulez|desirez|accept|autoris|recevoir|opt in|rgpd)")
 EMAIL_COLUMN = re.compile(r"mail|courriel|^mel")
 NOT_A_NAME = re.compile(r"civilite|titre|sexe|quartier|secteur|zone|tournee|langue|sante|etat|situation|statut|alerte")
+TITLE_COLUMN = re.compile(r"civilite|civ|titre|title|sexe?|genre|gender|geslacht|h f|m f|m mme")
+NUMBER_COLUMN = re.compile(r"((votre|son|leur) )?(numero|num|no|n)( d appel| a appeler| a joindre)?")
 ROLE_LABELS = {
     **dict.fromkeys(NAME_ROLES, gettext_lazy("the person’s name")),
     **dict.fromkeys(DETAIL_ROLES, gettext_lazy("their address")),
@@ -102,6 +104,26 @@ def guess_name_column(
         if column not in chosen and _is_unknown_header(column) and 2 * len(names) > len(cells) and not is_apart:
             counts[column] = len(set(names))
     return {**roles, max(counts, key=counts.__getitem__): "last_name"} if counts else dict(roles)
+
+
+def guess_phone_columns(
+    roles: Mapping[str, str], rows: Sequence[Mapping[str, str]], chosen: Container[str], is_phone: Callable[[str], bool]
+) -> dict[str, str]:
+    """Return `roles` with the columns of unknown header that are full of phone numbers read as phones.
+
+    After a relative's column, or beside a known phone column, the numbers may be somebody else's and stay remarks.
+    """
+    guessed = dict(roles)
+    for column, role in roles.items():
+        folded = " ".join(text.tokenize(column))
+        if role == "third_party" or THIRD_PARTY.search(folded):
+            break
+        cells = [row[column] for row in rows if row.get(column)]
+        is_free = role == "other" and column not in chosen and _is_unknown_header(column) and "fax" not in folded
+        is_own = "phone" not in guessed.values() or NUMBER_COLUMN.fullmatch(folded)
+        if is_free and is_own and 3 * sum(map(is_phone, cells)) > 2 * len(cells):
+            guessed[column] = "phone"
+    return guessed
 
 
 def _is_unknown_header(column: str) -> bool:

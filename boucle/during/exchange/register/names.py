@@ -8,6 +8,10 @@ TITLES = {
         ("mme", "madame", "mlle", "melle", "mademoiselle", "veuve", "vve", "mrs", "mevr", "mevrouw", "frau"), "mme"
     ),
 }
+SEXES = {
+    **dict.fromkeys(("h", "homme", "masculin", "male", "man"), "m"),
+    **dict.fromkeys(("f", "femme", "feminin", "female", "v", "vrouw"), "mme"),
+}
 PARTICLES = frozenset("le la l de du des d van von der den el al ben da di dos saint st".split())
 
 
@@ -20,6 +24,17 @@ def build_key(name: str) -> tuple[str, ...]:
 
 def find_titles(name: str) -> set[str]:
     return {TITLES[word] for word in text.tokenize(name) if word in TITLES}
+
+
+def parse_title(cell: str) -> str:
+    """Return “M.” or “Mme” for a cell that holds one title or sex, else ""."""
+    return {"m": "M.", "mme": "Mme"}.get((TITLES | SEXES).get(" ".join(text.tokenize(cell)), ""), "")
+
+
+def add_title(name: str, cell: str) -> str:
+    """Put the title from a cell before a lone surname, which spouses share."""
+    titled = f"{parse_title(cell)} {name}".strip()
+    return titled if name and not find_titles(name) and build_key(titled) != build_key(name) else name
 
 
 def is_same(first: str, second: str) -> bool:

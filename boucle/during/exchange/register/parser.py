@@ -61,14 +61,6 @@ class ListedPerson:
     source: str = ""  # position in the file
     cells: dict[str, str] = field(default_factory=dict, compare=False)  # the row, with its blank cells
 
-    def build_key(self, country: str) -> tuple[str, ...]:
-        """Return the person's deduplication key, made of their name and address.
-
-        Without an address, the first phone number is used instead.
-        """
-        place = text.tokenize(self.address) or [phones.normalize(phone, country) for phone in self.phones[:1]]
-        return (*names.build_key(self.name), "@", *sorted(place))
-
 
 @dataclass
 class ParsedRegister:
@@ -144,7 +136,7 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
     rows = iter(table.rows)
     first = list(islice(rows, SAMPLE_ROWS))
     by_header = {each: parsed.chosen.get(each, role) for each, role in columns.classify_columns(table.columns).items()}
-    roles = columns.guess_name_column(by_header, [row.cells for row in first], parsed.chosen)
+    roles = _guess_roles(by_header, [row.cells for row in first], parsed, country)
     people: list[ListedPerson] = []
     former: list[ListedPerson] = []
     section, street = people, ""
@@ -175,6 +167,19 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
     (parsed.skipped if ARCHIVE_WORKSHEET.search(text.fold(sheet)) else parsed.people).extend(people)
     parsed.skipped += former
     _report_columns(table, roles, sheet, parsed)
+
+
+def _guess_roles(
+    roles: dict[str, str], rows: list[dict[str, str]], parsed: ParsedRegister, country: str
+) -> dict[str, str]:
+    def is_phone(cell: str) -> bool:
+        return not re.search(r"[^\W\d_]{3}", cell) and any(
+            phones.to_e164(each, country) for each in parse_phones(cell, country)
+        )
+
+    return columns.guess_phone_columns(
+        columns.guess_name_column(roles, rows, parsed.chosen), rows, parsed.chosen, is_phone
+    )
 
 
 def _report_columns(table: files.Table, roles: dict[str, str], sheet: str, parsed: ParsedRegister) -> None:
@@ -255,6 +260,7 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
     name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])
     if not name and not {"full_name", "last_name"} & set(roles.values()):
         name = _guess_unlabelled_name(cells)
+    name = names.add_title(name, _find_title(cells))
     street = ", ".join(parts["street"])
     if re.match(r"\d", street):  # the street already starts with a house number, so the number column holds row numbers
         parts["number"] = []
@@ -270,6 +276,12 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
         source=source,
         cells=dict.fromkeys(roles, "") | cells,
     )
+
+
+def _find_title(cells: dict[str, str]) -> str:
+    """Return the cell under the first title or sex column, unless a relative's column comes before it."""
+    own = takewhile(lambda column: not columns.THIRD_PARTY.search(text.fold(column)), cells)
+    return next((cells[each] for each in own if columns.TITLE_COLUMN.fullmatch(" ".join(text.tokenize(each)))), "")
 
 
 def _is_next_to_street(column: str, roles: dict[str, str]) -> bool:

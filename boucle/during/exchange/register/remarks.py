@@ -5,6 +5,8 @@ from datetime import date
 
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import text
+
 EARLIER_MARK = re.compile(r" \[[^\[\]]+ \d\d/\d\d/\d{4}\]$")
 
 
@@ -12,12 +14,22 @@ def merge(stored: str, new: str, stored_on: date) -> str:
     """Return the new lines, then the stored ones. A stored line is dated if its column has a new value."""
     lines = new.splitlines()
     labels = set(map(_get_label, lines)) - {""}
-    mark = _("earlier value, %(date)s") % {"date": f"{stored_on:%d/%m/%Y}"}
     for line in stored.splitlines():
         if EARLIER_MARK.sub("", line) not in lines:
             is_superseded = _get_label(line) in labels and not EARLIER_MARK.search(line)
-            lines.append(f"{line} [{mark}]" if is_superseded else line)
+            lines.append(mark_earlier(line, stored_on) if is_superseded else line)
     return "\n".join(dict.fromkeys(lines))
+
+
+def mark_earlier(line: str, stored_on: date) -> str:
+    mark = _("earlier value, %(date)s") % {"date": f"{stored_on:%d/%m/%Y}"}
+    return f"{line} [{mark}]"
+
+
+def list_current_values(remarks: str) -> list[tuple[str, str]]:
+    """Return the folded column and value of each labelled line that has not been superseded."""
+    lines = (line.split(":", 1) for line in remarks.splitlines() if ":" in line and not EARLIER_MARK.search(line))
+    return [(" ".join(text.tokenize(label)), " ".join(text.tokenize(value))) for label, value in lines]
 
 
 def _get_label(line: str) -> str:

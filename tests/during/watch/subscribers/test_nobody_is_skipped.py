@@ -161,3 +161,10 @@ def test_a_refusal_anywhere_in_the_file_wins(crew, client):
     report = client.post(path, read_form(page, "file_content")).context["report"]
     assert list(AlertSubscriber.objects.values_list("name", "other_numbers")) == [("Eva Roy", [])]
     assert (report.added, len(report.skipped), report.warnings) == (1, 3, page.context["parsed"].warnings)
+
+
+def test_namesakes_on_one_number_are_both_named(crew):
+    rows = "M.;ROY;0465712001;88\nMme;ROY;0465712001;85\n;GIL;0465712002;90\n;GIL;0465712002;60\n"
+    for _import in range(2):
+        run_import(crew, f"Civilité;Nom;Votre numéro;Âge\n{rows}")
+    assert {"M. ROY, Mme ROY", "GIL, GIL (2)"} <= set(AlertSubscriber.objects.values_list("name", flat=True))

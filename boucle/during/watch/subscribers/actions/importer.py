@@ -1,12 +1,13 @@
 """Import subscribers from a town's spreadsheet, and report each row that could not be used."""
 
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any, BinaryIO
 
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.register import parser
+from boucle.during.exchange.register import matching, names, parser
 from boucle.during.watch.enums import AlertChannel
 from boucle.during.watch.subscribers import consent, queries, refusals, rows
 from boucle.during.watch.subscribers.actions import subscriptions
@@ -85,7 +86,24 @@ def _read_rows(
         else:
             _report_skipped(report, person, _("no usable phone number or email address"))
     report.warnings[:0] = report.skipped
-    return report, accepted
+    return report, _number_namesakes(accepted, territory.country)
+
+
+def _number_namesakes(
+    accepted: list[tuple[parser.ListedPerson, rows.Row]], country: str
+) -> list[tuple[parser.ListedPerson, rows.Row]]:
+    """Number the different people who share a name and a destination, so that the call list names each of them."""
+    seen: dict[tuple[str, ...], list[matching.Profile]] = defaultdict(list)
+    numbered = []
+    for person, row in accepted:
+        profile, rank = matching.build_profile(person, country), 0
+        for destination in row.destinations:
+            others = seen[(destination, *names.build_key(person.name))]
+            index = next((i for i, each in enumerate(others) if not profile.differs_in_file(each)), len(others))
+            others += [profile] * (index == len(others))
+            rank = max(rank, index)
+        numbered.append((replace(person, name=f"{person.name[:72]} ({rank + 1})") if rank else person, row))
+    return numbered
 
 
 def _describe_columns(parsed: parser.ParsedRegister, consent_columns: list[str]) -> dict[str, str]:
