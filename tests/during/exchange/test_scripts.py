@@ -1,6 +1,7 @@
 """What staff read out, and what is queued, is true of the request's current state."""
 
 import re
+from contextlib import nullcontext
 from datetime import timedelta
 
 import pytest
@@ -11,6 +12,7 @@ from boucle.during.exchange.board.queries import list_shortages
 from boucle.during.exchange.enums import Event, Stage
 from boucle.during.exchange.matching.actions import notes, periodic, reports, workflow
 from boucle.during.exchange.models import Match, Need
+from boucle.during.exchange.volunteers import actions as volunteers
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -63,6 +65,22 @@ def test_one_card_names_each_volunteer_in_order(place: Territory, staff: Client)
     assert page.index("Kevin ne viendra pas. Ne faites pas entrer Kevin.") < page.index("Inès a accepté")
     assert "Personne à rappeler" in submit(staff, need, page, "called")
     assert "Merci" not in first.notifications.get(event=Event.ENDED, is_for_helper=True).text
+
+
+@pytest.mark.parametrize("is_asked_first", [False, True])
+def test_after_a_hold_the_warning_is_lifted_and_the_follow_up_is_still_made(place, is_asked_first):
+    need, _ = factories.need(place, email="", phone=LANDLINE)
+    match = agree(place, need, "Hugo")
+    later = clock.freeze(Match.objects.get().check_at + timedelta(minutes=1))
+    with later if is_asked_first else nullcontext():
+        periodic.process_matches()
+        volunteers.suspend_pending_review(offer=match.offer)
+        queries.select_callbacks().update(called_at=clock.now())
+        volunteers.reinstate(offer=match.offer)
+    with clock.freeze(Match.objects.get().check_at + timedelta(minutes=2)):
+        periodic.process_matches()
+    lifting, question = queries.select_callbacks().filter(is_for_helper=False).order_by("pk")
+    assert "est levé" in lifting.text and question.event == Event.CHECK
 
 
 def test_a_queued_email_follows_the_request(place: Territory) -> None:

@@ -24,6 +24,7 @@ from boucle.foundation.sms import queries as sms_queries
 CALLBACK_RETRY_DELAY = timedelta(minutes=30)
 # These events replace every pending notification about the match.
 FINAL_EVENTS = (Event.ENDED, Event.OVER, Event.PAUSED)
+RESUMED_MARK = "resumed-"
 
 
 def send_receipt(*, contribution: Contribution, path: str) -> None:
@@ -65,7 +66,14 @@ def request_new_consent(match: Match) -> None:
 
 def notify_resumed(match: Match, *, to_helper: bool) -> None:
     text = wording.format_notification(match, Event.AGREED, to_helper=to_helper, is_resumed=True)
-    notify_match(match, Event.AGREED, to_helper=to_helper, mark=clock.now().isoformat(), text=text)
+    notify_match(match, Event.AGREED, to_helper=to_helper, mark=f"{RESUMED_MARK}{clock.now().timestamp()}", text=text)
+
+
+def ask_outcome(match: Match, *, to_helper: bool) -> None:
+    """Ask whether the help took place: once per deadline, and again after a hold, which withdraws the question."""
+    holds = match.notifications.filter(event=Event.PAUSED).count()
+    mark = str(match.need.due_at.date()) + (f"+{holds}" if holds else "")
+    notify_match(match, Event.CHECK, to_helper=to_helper, mark=mark)
 
 
 def remind_weekly_visit(match: Match) -> None:
@@ -101,10 +109,13 @@ def notify_closed(need: Need) -> None:
 def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
     """Remove one side's notifications of these events from the calls that staff must make.
 
-    Safety warnings are kept. So is the cancellation of a match that the person was counting on.
+    Safety warnings are kept. So is the cancellation of a match that the person was counting on. The lifting of a
+    warning gives way only to a later hold or to the end of the match.
     """
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
+    if Event.PAUSED not in events:
+        superseded = superseded.exclude(key__contains=f":{RESUMED_MARK}")
     _supersede(superseded.exclude(is_expected, event=Event.ENDED))
 
 

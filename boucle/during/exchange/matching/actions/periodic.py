@@ -80,7 +80,7 @@ def _follow_up(match: Match) -> bool:
         match.save(update_fields=["checked_at"])
         for side in (False,) if match.helper_says else workflow.BOTH_SIDES:
             notifications.dismiss_callbacks(match.need, for_helper=side, events=(Event.AGREED, Event.UPCOMING))
-            notifications.notify_match(match, Event.CHECK, to_helper=side, mark=mark)
+            notifications.ask_outcome(match, to_helper=side)
         return True
     # The volunteer alone cannot close a need: it stays overdue until the requester or staff confirm.
     if match.helper_says:

@@ -152,7 +152,7 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
         return end_match(locked, _("it did not happen"))
     if is_helper:
         locked.save()
-        notifications.notify_match(locked, Event.CHECK, to_helper=False, mark=str(need.due_at.date()))
+        notifications.ask_outcome(locked, to_helper=False)
         return locked
     notifications.dismiss_callbacks(need, for_helper=True)
     if need.is_weekly:  # the match continues and is checked again later
