@@ -10,6 +10,8 @@ from datetime import timedelta
 from django.apps import apps
 from django.conf import settings
 from django.db import connection, transaction
+from django.db.models import Value
+from django.db.models.functions import Concat
 from django.test import Client
 
 from boucle.during.exchange.calls import actions as calls
@@ -228,6 +230,10 @@ class Actor:
         report.refresh_from_db()
         signatures.sign_report(report=report, user=self.user, version=report.version, override_reason=mark)
         yield "watch.SituationReport", {"override_reason": mark, "signed_at": self.now}
+
+    def correct_first_message(self, mark):
+        Message.objects.filter(pk=1).update(text=Concat("text", Value(" Elle ne répond plus.")))
+        return []
 
     def draft_alert(self, mark):
         alert = publication.create_alert(draft=alert_draft(hours=6, headline="Fuite de gaz"), **self.common)

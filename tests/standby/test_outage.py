@@ -81,6 +81,7 @@ def check_sign_in_and_refusals(town):
 
 
 def work_on_both_sides(town):
+    [first_text] = town.site.call("select", "watch.Message", "text", {"pk": 1})
     town.operate(town.laptop, "discard_draft")
     assert town.operate(town.site, "approve_draft")
     assert town.operate(town.laptop, "call_first") and town.operate(town.site, "call_first")
@@ -92,6 +93,8 @@ def work_on_both_sides(town):
         assert name in ("drop_task", "end_signal", "merge_signals") or town.operate(town.laptop, name), name
     for side in (town.site, town.laptop):
         assert town.operate(side, "shelter_the_same_family")
+    town.operate(town.laptop, "correct_first_message")
+    town.facts = [fact for fact in town.facts if fact[1] != "watch.Message" or fact[2].get("text") != first_text]
     town.wait_for_sms(town.laptop)
 
 
@@ -100,6 +103,7 @@ def check_merged_rows(town):
     assert select("watch.Shelter", "occupancy", {"name": "Gymnase du Port"}) == [8]
     assert select("watch.Household", "name", {"similar_to__name": "Marie Cadic"}) == ["Marie Cadic"]
     assert select("lifecycle.Contribution", "state", {"title__endswith": "du Port"}).count("published") == 1
+    assert select("watch.Message", "is_unread", {"pk": 1, "text__endswith": "répond plus."}) == [True]
     assert select("exchange.Callee", "outcome", {"pk": 1}) == ["emergency"]
     assert select("watch.LogEntry", "pk", {"text__contains": "signé sur le portable de secours, devient le n°\u00a02"})
     assert "a household may be counted twice" in town.site.read("/open-items/")

@@ -38,6 +38,7 @@ def repair_derived_data(merge: Merge) -> None:
     for signal in _load(merge, Signal, {Signal: "id", Message: "signal_id"}):
         if (before := merge.contested.get(("watch.Signal", signal.pk))) is not None:
             _repair_signal(signal, before["messages_count"])
+    _reopen_corrected_messages(merge)
     for shelter in _load(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
         _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
     for kept, duplicate in merge.twins:
@@ -83,14 +84,29 @@ def _repair_contribution(contribution: Contribution) -> None:
 
 def _repair_signal(signal: Signal, known_messages: int) -> None:
     """Reopen a signal that one side closed or merged while a message reached it on the other side."""
-    has_news, latest = signal.messages.count() != known_messages, signal.messages.order_by("id").last()
+    has_news = signal.messages.count() != known_messages or signal.messages.filter(is_unread=True).exists()
+    latest = signal.messages.order_by("is_unread", "id").last()
     merged, signal = signal, _find_survivor(signal)
     if latest is not None and (signal != merged or (has_news and not signal.is_open)):
         Message.objects.filter(signal=merged).update(signal=signal)
-        suggested = Classification(MessageCategory.RUMOUR, Topic(signal.topic), Urgency(merged.urgency), 0.0)
-        attention.mark_message_as_new(latest, signal, suggested)
+        _mark_as_new(latest, signal, merged.urgency)
     source_counts.recount_sources({merged.pk: merged, signal.pk: signal})
     attention.recompute_unread_since(signal)
+
+
+def _reopen_corrected_messages(merge: Merge) -> None:
+    """Mark as unread each message that its author corrected on one side while staff handled it on the other."""
+    texts = {pk: row["text"] for (label, pk), row in merge.contested.items() if label == "watch.Message"}
+    for message in Message.objects.in_bulk(texts).values():
+        if message.text != texts[message.pk]:
+            signal = _find_survivor(Signal.objects.get(pk=message.signal_id))
+            _mark_as_new(message, signal, Urgency.HIGH if message.is_urgent else signal.urgency)
+            attention.recompute_unread_since(signal)
+
+
+def _mark_as_new(message: Message, signal: Signal, urgency: int) -> None:
+    suggested = Classification(MessageCategory.RUMOUR, Topic(signal.topic), Urgency(urgency), 0.0)
+    attention.mark_message_as_new(message, signal, suggested)
 
 
 def _find_survivor(signal: Signal) -> Signal:
