@@ -132,7 +132,7 @@ def test_a_suspension_without_a_report_warns_too(place: Territory) -> None:
     assert "Ne faites pas entrer" in queries.select_callbacks().get(is_for_helper=False).text
 
 
-@pytest.mark.parametrize(("ending", "pending"), [("met", []), ("unmet", [Event.ENDED, Event.OVER])])
+@pytest.mark.parametrize(("ending", "pending"), [("met", [Event.OVER]), ("unmet", [Event.ENDED, Event.OVER])])
 def test_a_cancelled_visit_is_announced(place: Territory, staff: Client, ending: str, pending: list[Event]) -> None:
     need, secret = exchange_factories.need(place, email="", phone=LANDLINE)
     exchange_factories.agreed(need, exchange_factories.offer(place)[0])

@@ -83,6 +83,13 @@ def test_after_a_hold_the_warning_is_lifted_and_the_follow_up_is_still_made(plac
     assert "est levé" in lifting.text and question.event == Event.CHECK
 
 
+def test_the_answer_given_when_a_request_is_met_reaches_its_requester(place, staff):
+    need, own = factories.need(place, email="", phone=LANDLINE)
+    workflow.close_need(need, Stage.MET, outcome="Le minibus passera à 8 h 15.")
+    for page in (read_callbacks(staff, place), read(Client(), f"/neighbours/need/{own}/")):
+        assert "Le minibus passera à 8 h 15." in page
+
+
 def test_a_queued_email_follows_the_request(place: Territory) -> None:
     need, _ = factories.need(place)
     workflow.end_match(agree(place, need, "Kevin"), "absent")

@@ -99,6 +99,8 @@ def notify_closed(need: Need) -> None:
     with translation.override(need.contribution.language):
         if need.service:
             words = _("Your request was passed on to: %(service)s.") % {"service": need.service}
+        elif need.stage == Stage.MET:
+            words = _("Your request is closed, with this answer:")
         else:
             words = _("We could not find anyone to help you, and we are sorry.")
     _create_and_send_notification(

@@ -271,7 +271,7 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
             Match.objects.filter(pk=match.pk).update(standing=MatchStatus.DONE, ended_at=clock.now())
         else:
             end_match(match, _("the need is over"))
-    if stage != Stage.MET and not is_withdrawn:
+    if (stage != Stage.MET or outcome) and not is_withdrawn:
         notifications.notify_closed(locked)
     return locked
 
