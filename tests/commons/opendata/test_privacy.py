@@ -88,8 +88,14 @@ def test_the_details_of_an_organisation_are_not_personal(value: str) -> None:
         ({"address": "bij Wout, Kerkstraat 2"}, True),
         ({"text": "Clé chez Ysé Gil au 12 rue Neuve"}, True),
         ({"title": "Soupe chez les Bousquet"}, True),
+        ({"source": "Mme Sophie Martin"}, True),
         ({"title": "Boulangerie Chez Marcel", "text": "Livraison à domicile ou chez vous"}, False),
     ],
 )
 def test_a_row_that_points_to_a_home_is_held(data: dict[str, str], is_held: bool) -> None:
     assert bool(privacy.find_personal_details({"title": "Tricot", **data}, is_person=False, country="FR")) == is_held
+
+
+def test_a_person_named_as_the_source_is_not_published(bron, tmp_path):
+    run_import(tmp_path, bron, "Titre;Producteur\nConfitures;Mme Sophie Martin\nCidre;Coopérative du Bourg\n")
+    assert list_published() == {"Cidre"}

@@ -95,7 +95,7 @@ class RowImporter:
 
     def _save_row(self, row: ImportRow, draft: drafts.Draft, notes: list[str]) -> RowResult:
         details = privacy.find_personal_details(
-            draft.data, is_person=self.run.lists_people, country=self.run.territory.country
+            draft.data | {"source": draft.source}, is_person=self.run.lists_people, country=self.run.territory.country
         )
         if any(map(statuses.mentions_death, (row.cells.get(column, "") for column in self.remark_columns))):
             details.append(_("the mention of a death"))

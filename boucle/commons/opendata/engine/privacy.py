@@ -171,8 +171,7 @@ def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: 
     found = find_personal_text(data.values(), country) + _find_homes(data)
     if is_person_name(data["title"]):
         found, is_person = [data["title"], *found], True
-    if is_person_name(data.get("organisation", "")):
-        found.append(data["organisation"])
+    found += [data[name] for name in ("organisation", "source") if is_person_name(data.get(name, ""))]
     last_day = data.get("ends_on", "")
     if re.fullmatch(r"\d{4}-\d\d-\d\d", last_day) and int(last_day[:4]) <= datetime.now(UTC).year - MIN_BIRTH_AGE:
         found.append(last_day)

@@ -18,6 +18,7 @@ PARTS = {
     "closed": re.compile(r"(?:(?:jours?|heure) de )?fermeture(?: hebdomadaire)?|ferme le"),
 }
 LONE_TIME = re.compile(r"\d{1,2} ?[h:] ?(\d\d)?", re.IGNORECASE)
+HOURS_OR_CLOSED = re.compile(r"\d|ferm|closed|gesloten|^\W*$", re.IGNORECASE)
 OSM_COLUMNS = frozenset({"hours", "opening_hours"})  # in that syntax, hours without days do mean every day
 
 
@@ -31,16 +32,19 @@ def classify_column(column: str) -> tuple[str, str]:
 
 def parse_hours(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day: bool) -> ParsedCell[str]:
     """Join and parse the cells of these columns. Only a one-day event may have hours without days."""
-    joined = ""
+    joined, has_day_without_hours = "", False
     for column in sorted(columns, key=lambda each: classify_column(each)[0] != "days"):
         (part, days), cell = classify_column(column), cells.get(column, "")
         if not cell or (len(columns) > 1 and scalars.parse_boolean(cell) is False):
             continue
         if days:
+            has_day_without_hours |= not (scalars.parse_boolean(cell) or HOURS_OR_CLOSED.search(cell))
             cell = days if scalars.parse_boolean(cell) else f"{days} {cell}"
         if LONE_TIME.fullmatch(cell) and LONE_TIME.fullmatch(joined.rpartition(", ")[2]):
             joined += f"-{cell}"
         else:
             joined += ", " * bool(joined) + (f"fermé {cell}" if part == "closed" else cell)
+    if has_day_without_hours:  # such as “sur RDV”: parsing would give that day the next one's hours
+        return opening_hours.keep_unparsed(joined)
     is_explicit = is_one_day or (":" in joined and OSM_COLUMNS.issuperset(columns))
     return opening_hours.parse_opening_hours(joined) if is_explicit else opening_hours.parse_weekly_hours(joined)

@@ -73,7 +73,7 @@ def parse_row(person: parser.ListedPerson, country: str, consent_columns: Sequen
             row.refusal = line
         elif not columns.THIRD_PARTY.search(column):
             _parse_cell(row, column, value, country)
-        if value != row.address and _is_remark(column, value):
+        if value != row.address and _is_remark(column, value, country):
             row.remarks.append(line)
     listed = [*numbers, *row.emails]
     _apply_consent(row, {column: person.cells[column] for column in consent_columns if column in person.cells})
@@ -115,9 +115,9 @@ def describe_column(header: str, reading: str) -> str:
     return next((label for pattern, label in readings.items() if pattern.search(column)), reading)
 
 
-def _is_remark(column: str, value: str) -> bool:
+def _is_remark(column: str, value: str, country: str) -> bool:
     """Return whether a cell may help a caller. Dates, file numbers and the subscription's own details do not."""
-    if columns.THIRD_PARTY.search(column):
+    if columns.THIRD_PARTY.search(column) or phones.to_e164(value, country):
         return True
     is_tick = _normalize(value) in (*YES, *NO)
     if LANGUAGE_COLUMN.search(column) or (is_tick and consent.OPT_OUT_COLUMN.search(column)):

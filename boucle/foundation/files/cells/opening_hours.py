@@ -82,7 +82,7 @@ def parse_opening_hours(cell: str) -> ParsedCell[str]:
             return ParsedCell(remark, AMBIGUOUS_NOTE, {"cell": value}, is_unclear=True)
         expression = _format_rules(rules)
     except weekly_hours.HoursError:
-        return ParsedCell(remark, UNPARSABLE_NOTE, {"cell": value}, is_unclear=True)
+        return keep_unparsed(value)
     return ParsedCell(expression) if expression else ParsedCell(remark, NO_HOURS_NOTE, {"cell": value})
 
 
@@ -97,6 +97,10 @@ def parse_weekly_hours(cell: str) -> ParsedCell[str]:
     if parsed.note or "time" not in kinds or kinds & {"day", *DAY_GROUPS} or OSM_DAYS.search(value):
         return parsed
     return ParsedCell(_format_remark(value), NO_DAYS_NOTE, {"cell": value}, is_unclear=True)
+
+
+def keep_unparsed(value: str) -> ParsedCell[str]:
+    return ParsedCell(_format_remark(value), UNPARSABLE_NOTE, {"cell": value}, is_unclear=True)
 
 
 def _format_remark(value: str) -> str:

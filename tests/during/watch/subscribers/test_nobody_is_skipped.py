@@ -112,15 +112,17 @@ def test_stop_is_not_counted_and_start_brings_the_alert_in_force(crew, gateway, 
 
 
 def test_imported_remarks_reach_the_call_list_and_a_later_import_corrects_them(crew, client):
-    header = "Nom;Téléphone;Courriel;Né le;Remarques;Personne à prévenir\n"
+    header = "Nom;Téléphone;Courriel;Né le;Remarques;Personne à prévenir;Portable conjoint\n"
     for remark in ("absente", "sourde"):
-        run_import(crew, f"{header}Odette;04 65 71 00 04;o@example.org;01/02/1940;{remark};sa fille 06 39 98 00 05")
+        cells = f"{remark};sa fille 06 39 98 00 05;06 39 98 00 06"
+        run_import(crew, f"{header}Odette;04 65 71 00 04;o@example.org;01/02/1940;{cells}")
     alert = send(crew)
     work()
     assert alert.calls.get().subscriber.remarks.splitlines()[0] == "sourde"
     client.force_login(crew.mayor)
     page = client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/calls/").text
     assert "sourde" in page and "sa fille" in page and "1940" not in page
+    assert "06 39 98 00 06" in alert.calls.get().subscriber.remarks
 
 
 def test_only_a_clear_yes_enrols_and_a_relative_is_not_enrolled(crew):
