@@ -143,7 +143,9 @@ def settle_the_task(town):
     assert "Conflicts with the standby laptop" in town.site.read("/open-items/")
     form = dict(re.findall(r'name="(conflict|seen)" value="(\w+)"', page))
     assert "has changed since" in town.site.read("/standby/", form | {"keep": "laptop", "seen": "older"})
-    assert "The conflict is settled" in town.site.read("/standby/", form | {"keep": "laptop"})
+    settled = town.site.read("/standby/", form | {"keep": "laptop"})
+    assert "The conflict is settled" in settled
+    assert re.findall(r"<td>.+</td>", settled) == re.findall(r"<td>.+</td>", page) != []
     assert "already settled" in town.site.read("/standby/", form | {"keep": "site"})
     steps = town.site.call("select", "tasks.Step", "target", {"task__standing": "dropped", "task__pk__lt": 1000})
     assert steps[1:] == ["done", "dropped", "dropped"]

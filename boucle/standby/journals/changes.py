@@ -78,7 +78,7 @@ def _select_unmatched(live: sqlite3.Connection, model: tables.Model, here: str, 
 
 def parse_change(stored: list[Any]) -> Change:
     """Convert a line of a journal. Raise LookupError if this version lacks its table or one of its columns."""
-    label, old, new = stored
+    label, old, new = stored[:3]  # a settled conflict adds the site's row
     model = apps.get_model(label)
     return Change(model, old and _parse_row(model, old), new and _parse_row(model, new))
 

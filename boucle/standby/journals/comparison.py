@@ -62,14 +62,16 @@ COLUMN_LABELS = {
         "due_at due_on expires_at": gettext_lazy("Deadline"),
         "place address": gettext_lazy("Address or place"),
         "phone field_phone": gettext_lazy("Phone number"),
-        "capacity size quantity": gettext_lazy("Quantity"),
+        "size quantity": gettext_lazy("Quantity"),
+        "capacity": gettext_lazy("Capacity"),
+        "access": gettext_lazy("Access"),
         "topic reading event": gettext_lazy("Category"),
         "entry correction": gettext_lazy("Log line"),
     }.items()
     for name in names.split()
 }
 # Derived from other columns, and unreadable as they are stored.
-HIDDEN_COLUMNS = {"uid", "figures", "to_at", "version", "responses", "category", "ready_at"}
+HIDDEN_COLUMNS = {"uid", "figures", "to_at", "version", "responses", "category", "ready_at", "number"}
 SECRET_ENDINGS = ("_key", "_keys", "hash")  # the keys of private links are never shown
 
 
@@ -94,9 +96,11 @@ def _find_name(change: Change) -> str:
     return next((_find_name(Change(model, None, row)) for model, row in rows if row), "")
 
 
-def list_lines(change: Change) -> list[Line]:
-    """Return the columns that differ. A side that has no such row shows nothing."""
-    site, laptop = load_site_row(change) or {}, change.new or {}
+def list_lines(stored: list[Any]) -> list[Line]:
+    """Return the columns of a conflict's row that differ, or that differed when it was settled."""
+    change = changes.parse_change(stored)
+    site = (changes.parse_change(stored[3]).new if stored[3:] else load_site_row(change)) or {}
+    laptop = change.new or {}
     lines = [
         Line(
             str(COLUMN_LABELS.get(field.name, field.verbose_name)),
@@ -116,6 +120,10 @@ def load_site_row(change: Change) -> Row | None:
         return changes.load_row(change.model, change.pk)
     duplicate = changes.find_duplicate(change)
     return duplicate and changes.load_row(change.model, duplicate.pk)
+
+
+def dump_site_row(change: Change) -> Any:
+    return changes.format_change(Change(change.model, None, load_site_row(change)))
 
 
 def compute_digest(change: Change) -> str:

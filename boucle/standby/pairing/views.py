@@ -53,11 +53,13 @@ def _describe_conflict(conflict: Conflict) -> dict[str, Any]:
     group = [changes.parse_change(each) for each in conflict.changes]
     return {
         "row": conflict,
-        "tables": [(comparison.describe_row(each), comparison.list_lines(each)) for each in group],
+        "tables": list(
+            zip(map(comparison.describe_row, group), map(comparison.list_lines, conflict.changes), strict=True)
+        ),
         "seen": comparison.compute_digest(group[0]),
         "is_deleted_on_laptop": group[0].new is None,
-        "is_published_on_site": changes.is_draft_published_on_site(group[0]),
-        "is_missing_on_site": comparison.load_site_row(group[0]) is None,
+        "is_published_on_site": not conflict.is_laptop_chosen and changes.is_draft_published_on_site(group[0]),
+        "is_missing_on_site": not conflict.settled_at and comparison.load_site_row(group[0]) is None,
     }
 
 

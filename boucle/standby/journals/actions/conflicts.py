@@ -29,6 +29,7 @@ def settle_conflict(*, conflict: Conflict, user: User, use_laptop: bool, seen: s
     group = [changes.parse_change(each) for each in locked.changes]
     if comparison.compute_digest(group[0]) != seen:
         raise StandbyError(_("The site’s version has changed since you opened the page. Compare them again."))
+    locked.changes = [[*changes.format_change(each), comparison.dump_site_row(each)] for each in group]
     if use_laptop:
         _apply_laptop_version(locked, group)
     locked.settled_at, locked.settled_by, locked.is_laptop_chosen = clock.now(), user, use_laptop
