@@ -101,7 +101,9 @@ def _build_outlasting_alert_item(alert: PublicAlert) -> OpenItem:
 
 
 def _build_disputed_denial_source() -> ItemSource:
-    denials = Notice.objects.published().filter(is_denial=True, signal__isnull=False)
+    # The subquery keeps SQLite from scanning every published contribution when it has no statistics on notices.
+    ids = Notice.objects.filter(is_denial=True, signal__isnull=False).values("pk")
+    denials = Notice.objects.published().filter(pk__in=ids)
     disputed = denials.exclude(signal__rung=VerificationLevel.DENIED).annotate(moved_at=Max("signal__checks__at"))
     return ItemSource(
         kind="disputed_denial",
