@@ -55,8 +55,7 @@ def setup_database(name: str) -> None:
         call_command("migrate", verbosity=0)
     else:
         create_tables()
-    if not (DATA_DIR / name / "static").exists():
-        call_command("collectstatic", verbosity=0, interactive=False)
+    call_command("collectstatic", verbosity=0, interactive=False)  # a kept database may predate new files
 
 
 def setup_with_fiches(number: int) -> None:
