@@ -9,6 +9,7 @@ from django.views.decorators.http import require_safe
 
 from boucle.during.initiatives.actions import visitors
 from boucle.foundation.actors.actions import retention
+from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.messages.actions.subscriptions import RETENTION_AFTER_DIGEST, UNCONFIRMED_RETENTION
 from boucle.foundation.territories.basemap import tile_source
@@ -17,7 +18,7 @@ from boucle.site.views import pages
 from boucle.together.consultations.draw import actions as draw_actions
 
 ACCESSIBILITY_DECLARED = date(2026, 12, 18)
-LOCAL_HOSTS = {"", "localhost", "127.0.0.1", "::1"}
+LOCAL_HOSTS = {"", *LOOPBACK_HOSTS}
 
 
 @require_safe

@@ -3,6 +3,7 @@
 from collections import Counter
 from uuid import UUID, uuid5
 
+from django.db.models import Exists
 from django.utils.translation import gettext as _
 
 from boucle.during.watch.alerts import changes, named_shelters, queries
@@ -38,8 +39,7 @@ def review_after_zone(zone: Zone) -> None:
 
 def review_diverging_versions(room: Room) -> None:
     """Ask which version holds, if the site and the standby laptop each updated or lifted the same alert."""
-    latest = [each for each in queries.list_room_alerts(room) if each.sent_at and each.follows_id]
-    latest = [each for each in latest if not each.is_followed]  # type: ignore[attr-defined]  # annotated
+    latest = room.alerts.filter(~Exists(queries.SENT_SUCCESSORS), sent_at__isnull=False, follows__isnull=False)
     versions = Counter(map(queries.find_first_version, latest))
     for alert in filter(queries.is_in_force, latest):
         if versions[queries.find_first_version(alert)] > 1:
