@@ -13,11 +13,13 @@ unexport PYTHONDONTWRITEBYTECODE
 .PHONY: demo test test-all check install lock translations screenshots
 
 # $(1) is a lock file. pip installs uv, which installs the rest; pip takes over where uv fails.
+# uv is then removed, because it weighs 39 MB.
 define install_from
 @test -x $(BIN)/python || $(PYTHON) -m venv $(VENV)
 @awk '/^[a-z]/ {is_uv = /^uv==/} is_uv' $(1) > $(VENV)/uv.lock
 @$(PIP) --require-hashes -r $(VENV)/uv.lock
 @$(BIN)/uv pip install --quiet --python $(BIN)/python --require-hashes -r $(1) || $(PIP) --require-hashes -r $(1)
+@$(BIN)/python -m pip uninstall --quiet --yes uv
 @PYTHONWARNINGS=ignore $(PIP) --no-deps --no-build-isolation -e .
 endef
 

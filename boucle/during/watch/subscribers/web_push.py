@@ -2,14 +2,15 @@
 
 import base64
 import time
-from typing import Any
 from urllib.parse import urlsplit
 
+import http_ece
 import orjson
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from django.conf import settings
 from django.utils.crypto import salted_hmac
+from py_vapid import Vapid02
 
 from boucle.foundation.core import http_client
 
@@ -54,11 +55,6 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
 
     The endpoint comes from a visitor, so only public IP addresses are contacted.
     """
-    # Imported late: it loads aiohttp, which no web process needs.
-    from py_vapid import Vapid02
-    from pywebpush import WebPusher
-
-    subscription: dict[str, Any] = {"endpoint": endpoint, "keys": dict(keys)}
     parts = urlsplit(endpoint)
     claims = {
         "aud": f"{parts.scheme}://{parts.netloc}",
@@ -72,7 +68,13 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
         "Urgency": "high",
         "Topic": payload["tag"],
     }
-    body = WebPusher(subscription).encode(_serialize(payload))["body"]
+    body = http_ece.encrypt(
+        _serialize(payload),
+        private_key=ec.generate_private_key(ec.SECP256R1()),  # RFC 8291 requires a new key for each message
+        dh=base64.urlsafe_b64decode(keys["p256dh"] + "=="),
+        auth_secret=base64.urlsafe_b64decode(keys["auth"] + "=="),
+        version="aes128gcm",
+    )
     return http_client.fetch(
         endpoint,
         user_agent="Boucle",
