@@ -1,1 +1,1 @@
-"""Page layout, public navigation, staff menu, home pages, guides and error pages."""
+"""The site around the apps: page layout, menus, home and error pages, set-up, open data and static copies."""

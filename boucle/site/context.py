@@ -56,7 +56,7 @@ def _guess_country(request: HttpRequest) -> str:
         return configured
     if len(countries) == 1:
         return countries[0].lower()
-    # Other packages' pages, such as private links, may concern either country, so they show only 112.
+    # The site serves both countries. A page of another app may concern either country, so it shows only 112.
     return configured if navigation.get_view_module(request).startswith("boucle.site") else ""
 
 

@@ -34,9 +34,10 @@ def maintenance(get_response: GetResponse) -> GetResponse:
 
 
 def secure_cookies(get_response: GetResponse) -> GetResponse:
-    """Mark cookies as secure on an https origin that was entered in the browser.
+    """Mark cookies as Secure when the site has an https origin and the request is for that host.
 
-    Other hosts are left alone, so that an administrator who mistypes the origin can still sign in and correct it.
+    Requests for other hosts are left alone, so that an administrator who mistypes the origin can still sign in and
+    correct it.
     """
 
     def middleware(request: HttpRequest) -> HttpResponseBase:

@@ -5,12 +5,12 @@ from typing import Any
 
 from django.test import Client
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.enums import ANY_TIME_SLOT, NOT_SENSITIVE
 from boucle.during.exchange.matching.actions import workflow
 from boucle.during.exchange.models import Match, Need, Offer
 from boucle.during.exchange.needs import actions as needs_actions
 from boucle.during.exchange.offers import actions as offers_actions
+from boucle.during.exchange.queries import open_items as exchange_open_items
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories import actions as territories_actions
@@ -103,7 +103,7 @@ def staff_path(request: Need) -> str:
 
 def items(kind: str, *, unattended: bool = False) -> list[OpenItem]:
     """The open items of a kind, or only those that staff are notified of."""
-    [source] = [each for each in queries.list_item_sources() if each.kind == kind]
+    [source] = [each for each in exchange_open_items.list_item_sources() if each.kind == kind]
     if not unattended:
         return [source.build(row) for row in source.rows]
     return [item for item in map(source.build, source.rows.filter(source.unattended)) if item.unattended_since]

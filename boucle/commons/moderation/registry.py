@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from boucle.foundation.accounts.queries import AnyUser
 from boucle.foundation.territories.models import Territory
 
-# Each returns the unmet needs that the user may see, largest first; only the template reads them.
+# Each provider returns the shortages of volunteers that the user may see, largest first.
 SHORTAGE_PROVIDERS: list[Callable[[Territory, AnyUser], Sequence[object]]] = []
 
 

@@ -20,8 +20,8 @@ class SearchConfig(AppConfig):
         from boucle.foundation.messages import registry as messages_registry
 
         registry.register_facts("search", counts_actions.list_search_facts)
-        registry.register_job(registry.Job("index", jobs.index_changed, jobs.INDEXED_VERBS))
-        registry.register_job(registry.Job("alerts", jobs.alert_followers, frozenset({Verb.PUBLISH})))
+        registry.register_job(registry.Job("index", jobs.reindex_contribution, jobs.INDEXED_VERBS))
+        registry.register_job(registry.Job("alerts", jobs.record_alert_hits, frozenset({Verb.PUBLISH})))
         registry.register_periodic(
             registry.PeriodicTask("pieces of the full text", NIGHTLY, rebuild.merge_fts_segments)
         )

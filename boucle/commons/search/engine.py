@@ -17,9 +17,9 @@ MIN_TYPO_LENGTH = 4  # in a shorter word, changing one letter gives another real
 MIN_PLURAL_LENGTH, UNSTEMMED_PLURALS = 4, ("as", "is", "os", "us", "eux", "oux")
 APPROXIMATE_OFFSET = 1 << 50  # added to the tile of a contribution located only by its commune
 NO_TILE = -1
-NO_LANE = -1  # always empty
+NO_LANE = -1  # a lane that holds no rows
 MAX_DISTANCE_DM = 1 << 40  # sorts unlocated rows last
-COLUMN_MASK = 0x555555555555  # a tile's interleaved column bits; masked values compare as columns do
+COLUMN_MASK = 0x555555555555  # selects the column bits of a tile's Morton code
 ROW_MASK = COLUMN_MASK << 1
 MAX_KINDS = 100  # kind numbers stay below this
 
@@ -123,9 +123,9 @@ def compute_idf(documents: int, all_documents: int) -> int:
 
 
 def estimate_document_frequency(word: WeightedStem) -> float:
-    """Estimate the share of documents that contain a term.
+    """Estimate the share of documents that contain a term, from the term's weight.
 
-    The estimate is never too high, and at worst half the truth.
+    The estimate lies between half of the true share and the true share.
     """
     return float(2 ** ((2 - word.weight / 1000) / 2)) / 2
 
@@ -193,7 +193,7 @@ class Circle:
         self.column, self.row = tiles.to_column_row(*point)
         around = 2 * math.pi * tiles.EARTH_RADIUS_M * math.cos(math.radians(point[0]))
         reach = metres / (around / (1 << tiles.ZOOM))
-        self.surely, self.hardly = (
+        self.inner_square, self.outer_square = (
             (reach * (1 - self.PLANAR_TOLERANCE)) ** 2,
             (reach * (1 + self.PLANAR_TOLERANCE)) ** 2,
         )
@@ -201,8 +201,8 @@ class Circle:
     def contains(self, tile: int) -> bool:
         column, row = tiles.deinterleave(tile & (APPROXIMATE_OFFSET - 1))
         square = (column - self.column) ** 2 + (row - self.row) ** 2
-        if square <= self.surely or square >= self.hardly:
-            return square <= self.surely
+        if square <= self.inner_square or square >= self.outer_square:
+            return square <= self.inner_square
         return tile_distance_dm(self.point, tile) <= self.metres * 10
 
 

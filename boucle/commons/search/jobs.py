@@ -11,12 +11,12 @@ INDEXED_VERBS = frozenset(
 )
 
 
-def index_changed(transition_id: int) -> None:
+def reindex_contribution(transition_id: int) -> None:
     contribution_id = Transition.objects.values_list("contribution_id", flat=True).get(pk=transition_id)
     update.index_contributions(ids=[contribution_id])
 
 
-def alert_followers(transition_id: int) -> None:
+def record_alert_hits(transition_id: int) -> None:
     transition = Transition.objects.select_related("contribution").get(pk=transition_id)
     if transition.source == State.PROPOSED:
         global_search_actions.match_alerts(transition=transition)

@@ -1,4 +1,4 @@
-"""Flag needs and welfare calls as urgent, and assign their owner.
+"""Flag needs and welfare calls as urgent, claim them, and lock and update needs.
 
 Automatic checks may raise urgency, but only a person can lower it.
 """
@@ -9,10 +9,13 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange import events, queries
+from boucle.during.exchange import events
 from boucle.during.exchange.enums import OPEN_STAGES, Outcome, Stage
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import Callee, Campaign, CircleNote, Need, Notification
+from boucle.during.exchange.queries import screening
+from boucle.during.exchange.queries.callees import select_other_open_calls
+from boucle.during.exchange.queries.needs import SNOOZE, URGENT_SNOOZE
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -26,16 +29,16 @@ from boucle.foundation.territories.models import Territory
 def flag_danger_by_key(key: str) -> None:
     """Flag a text as an emergency, unless staff have dealt with it meanwhile.
 
-    `key` identifies the text, and comes from `queries.list_recent_texts`.
+    `key` identifies the text, and comes from `screening.list_recent_texts`.
     """
     kind, pk = key.split(":")
-    if kind == "need" and (need := queries.select_unflagged_needs().filter(pk=int(pk)).first()):
+    if kind == "need" and (need := screening.select_unflagged_needs().filter(pk=int(pk)).first()):
         flag_need_as_urgent(need=need, text=need.contribution.text)
-    elif kind == "note" and (note := queries.select_unflagged_notes().filter(pk=int(pk)).first()):
-        flag_need_as_urgent(need=note.match.need, text=format_with_side(note.text, is_helper=note.is_of_helper))
-    elif kind == "circle" and (posted := queries.select_unflagged_circle_notes().filter(pk=int(pk)).first()):
+    elif kind == "note" and (note := screening.select_unflagged_notes().filter(pk=int(pk)).first()):
+        flag_need_as_urgent(need=note.match.need, text=prefix_with_author_role(note.text, is_helper=note.is_of_helper))
+    elif kind == "circle" and (posted := screening.select_unflagged_circle_notes().filter(pk=int(pk)).first()):
         flag_circle_note(note=posted)
-    elif kind == "call" and (attempt := queries.select_unflagged_attempts().filter(pk=int(pk)).first()):
+    elif kind == "call" and (attempt := screening.select_unflagged_attempts().filter(pk=int(pk)).first()):
         flag_callee_as_urgent(callee=attempt.callee)
 
 
@@ -64,7 +67,7 @@ def flag_circle_note(*, note: CircleNote) -> None:
 
     The note's whole thread is copied, since the address or phone number is often in another note.
     """
-    if not queries.select_unflagged_circle_notes().filter(pk=note.pk).update(is_urgent=True):
+    if not screening.select_unflagged_circle_notes().filter(pk=note.pk).update(is_urgent=True):
         return
     note.is_urgent = True
     first = CircleNote.objects.select_for_update().get(pk=note.answers_id or note.pk)
@@ -107,8 +110,11 @@ def _create_circle_need(note: CircleNote) -> Need:
     return submission.contribution.need
 
 
-def format_with_side(text: str, *, is_helper: bool) -> str:
-    """Prefix a message with the side that wrote it, as one paragraph: the board shows only an alarm's last one."""
+def prefix_with_author_role(text: str, *, is_helper: bool) -> str:
+    """Prefix a message with its author's role: volunteer or requester.
+
+    Blank lines are removed, because the board shows only the last paragraph of a need's `danger_text`.
+    """
     author = _("Message from the volunteer") if is_helper else _("Message from the requester")
     return "\n".join(filter(None, f"{author} — {text}".splitlines()))
 
@@ -152,13 +158,17 @@ def select_requester_calls(need: Need) -> QuerySet[Notification]:
 
 
 def claim_callee(*, callee: Callee, user: User) -> None:
-    snooze = queries.URGENT_SNOOZE if callee.is_urgent else queries.SNOOZE
-    alike = [
+    """Make the user the callee's owner, and snooze the reminders.
+
+    The person's other open calls are claimed too if they have the same outcome and urgency.
+    """
+    snooze = URGENT_SNOOZE if callee.is_urgent else SNOOZE
+    same_status_ids = [
         each.pk
-        for each in queries.select_other_open_calls(callee)
+        for each in select_other_open_calls(callee)
         if (each.outcome, each.is_urgent) == (callee.outcome, callee.is_urgent)
     ]
-    Callee.objects.filter(pk__in=[callee.pk, *alike]).update(owner=user, attention_at=clock.now() + snooze)
+    Callee.objects.filter(pk__in=[callee.pk, *same_status_ids]).update(owner=user, attention_at=clock.now() + snooze)
 
 
 def lock_need(need: Need) -> Need:

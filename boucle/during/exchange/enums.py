@@ -1,4 +1,4 @@
-"""Statuses of needs, matches and calls; verification levels; availability."""
+"""Choices of the exchange app: statuses, verification levels, sensitivities, time slots and notification events."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _

@@ -5,5 +5,5 @@ from django.dispatch import Signal
 # Sent inside the transaction with `territory`, `situation` (may be None) and `summary` (free of personal data).
 danger_reported = Signal()
 
-# Sent inside the transaction with `campaign`, once each of its people has been called, whether or not they answered.
+# Sent inside the transaction with `campaign`, when every callee has been called at least once, even without an answer.
 everybody_called = Signal()

@@ -1,4 +1,4 @@
-"""Field labels of needs and offers, which are never exported publicly."""
+"""Field labels of needs and offers. These two kinds have no export columns, because they are private."""
 
 from django.utils.translation import gettext_lazy as _
 

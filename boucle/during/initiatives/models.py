@@ -1,8 +1,7 @@
-"""Models of initiatives.
+"""Models of initiatives, and of the reports, claims and pending proposals about them.
 
-`Initiative` extends a contribution with its side, audiences, dates, hours and public contact details. `OpenSpan` is one
-opening interval of the week, so that "open now" is an index range. A `Photo` is re-encoded without metadata; a new one
-is moderated with its revision.
+`Initiative` extends a contribution with audiences, dates, hours and public contact details. An `OpenSpan` is one
+opening interval of the week, which lets the "open now" filter use an index.
 """
 
 from django.db import models

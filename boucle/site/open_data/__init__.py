@@ -1,4 +1,4 @@
-"""A territory's open data: its datasets as files, as a DCAT-AP catalogue and as OGC API - Features, and the iframes.
+"""A territory's open data: file downloads, a DCAT-AP catalogue, OGC API - Features and embeddable pages.
 
-Every output reads the datasets of `queries.datasets`, so what may leave the site is decided once, in `queries`.
+The downloads, the catalogue and the API all read the datasets in `queries`, which decides what is public.
 """

@@ -1,4 +1,4 @@
-"""What a dataset and its rows are, and the filters by area and time."""
+"""Data classes for datasets and their rows, and helpers that filter rows by area and time."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -14,14 +14,14 @@ from boucle.foundation.territories.models import Territory
 BATCH_SIZE = 500
 
 Period = tuple[datetime | None, datetime | None]  # None: no limit on that side
-Position = tuple[int, ...]  # where a row stands in its dataset, for paging
+Position = tuple[int, ...]  # a row's sort key in its dataset, used as a pagination cursor
 
 
 @dataclass(frozen=True)
 class Field:
     name: str
     description: Any  # lazy translation
-    type: str = "string"  # in Table Schema's terms
+    type: str = "string"  # a Table Schema type
 
 
 class Row(NamedTuple):
@@ -33,7 +33,10 @@ class Row(NamedTuple):
 
 @dataclass(frozen=True)
 class Selection:
-    """Hints that let a large dataset use its indexes. Sources must honour `after` and `id`, and may ignore the rest."""
+    """The rows to read from a dataset.
+
+    A dataset must apply `after` and `id`. `box` and `size` are optional hints that let a large dataset use its indexes.
+    """
 
     after: Position = ()
     id: str = ""
@@ -55,7 +58,7 @@ class Summary:
 
 @dataclass(frozen=True)
 class Layer:
-    """An OGC collection. Each has one type of geometry, because QGIS shows only one type per layer."""
+    """A map layer, served as an OGC collection. It has one geometry type, because QGIS shows only one per layer."""
 
     key: str
     title: Any
@@ -68,7 +71,7 @@ class Dataset:
     title: Any
     description: Any
     keywords: Any  # separated by commas
-    route: str  # of the public page that shows the same rows; takes the territory's slug
+    route: str  # URL name of the public page that shows the same rows; it takes the territory's slug
     fields: Sequence[Field]
     read: Callable[[Territory, Selection], Iterator[Row]]
     summarize: Callable[[Territory], Summary]
@@ -76,13 +79,16 @@ class Dataset:
     layers: Sequence[Layer] = ()
 
 
-def select(rows: Iterable[Row], selection: Selection) -> Iterator[Row]:
+def filter_rows(rows: Iterable[Row], selection: Selection) -> Iterator[Row]:
     """Apply a selection to the rows of a small dataset, which must be in ascending order of position."""
     return (row for row in rows if row.position > selection.after and selection.id in ("", row.values["id"]))
 
 
 def get_geometry(row: Row, dimension: int | None = None) -> Mapping[str, Any] | None:
-    """Return the row's GeoJSON geometry of that dimension, or its most detailed one."""
+    """Return the row's GeoJSON geometry, or None.
+
+    `dimension` selects its point (0), lines (1) or areas (2). By default, return its shape, or else its point.
+    """
     if dimension == 0 or (dimension is None and row.shape is None):
         lat, lon = row.values.get("lat"), row.values.get("lon")
         return None if lat is None else {"type": "Point", "coordinates": [lon, lat]}
@@ -97,7 +103,10 @@ def _extract_parts(shape: Any, dimension: int) -> Any:
 
 
 def is_in_box(geometry: Mapping[str, Any] | None, box: Box) -> bool:
-    """A row without a geometry matches any box, as OGC API - Features requires. A box may cross the antimeridian."""
+    """Return whether a geometry intersects a box, which may cross the antimeridian.
+
+    A missing geometry matches every box, as OGC API - Features requires.
+    """
     if geometry is None:
         return True
     spans = [(box.west, box.east)] if box.west <= box.east else [(box.west, 180.0), (-180.0, box.east)]
@@ -109,5 +118,5 @@ def is_in_box(geometry: Mapping[str, Any] | None, box: Box) -> bool:
     return any(shape.intersects(each.envelope) for each in corners)
 
 
-def overlaps(one: Period, other: Period) -> bool:
+def periods_overlap(one: Period, other: Period) -> bool:
     return all(start is None or end is None or start <= end for start, end in ((one[0], other[1]), (other[0], one[1])))

@@ -1,6 +1,6 @@
 """Public navigation and footer links.
 
-Routes are referenced by name, never imported. An entry is current when the page's view is in its package.
+Routes are referenced by name, so that this module imports no views.
 """
 
 from collections.abc import Iterable, Sequence
@@ -60,11 +60,13 @@ FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
 
 
 def find_home_territory(territory: Territory | None) -> Territory | None:
+    """Return the nearest open territory that contains this one, or None."""
     found = territory and territories_queries.find_nearest_open(territory)
     return found if found and found.is_open else None
 
 
 def get_request_home(request: HttpRequest, territory: Territory | None) -> Territory | None:
+    """Return `find_home_territory(territory)`, cached on the request."""
     attributes = vars(request)
     if "home" not in attributes:
         attributes["home"] = find_home_territory(territory)

@@ -11,7 +11,7 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.moderation.queries import queue
-from boucle.during.exchange.queries import select_open_needs
+from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.enums import Post
@@ -56,10 +56,10 @@ class StaffMenuItem:
     is_for_administrators: bool = False
     in_territory: bool = False  # the route takes the coordinated territory's slug
     is_public: bool = False  # the route is a public page, so it takes the enclosing open territory
-    pages: str = ""  # dotted path of the URL patterns on which the item is current
+    pages: str = ""  # dotted path of a list of URL patterns; the item is highlighted on their pages
 
 
-def _for_coordinators(label: Any, route: str, pages: str = "", *, is_public: bool = False) -> StaffMenuItem:
+def _build_coordinator_item(label: Any, route: str, pages: str = "", *, is_public: bool = False) -> StaffMenuItem:
     return StaffMenuItem(label, route, _is_coordinator, in_territory=True, is_public=is_public, pages=pages)
 
 
@@ -84,44 +84,49 @@ STAFF_MENU = (
             StaffMenuItem(
                 _("Crisis room"), "watch:rooms", _can_see_all_themes, pages="boucle.during.watch.urls.patterns"
             ),
-            _for_coordinators(_("Situations"), "moderation:situations"),
-            _for_coordinators(_("Alert subscribers"), "watch:subscribers"),
+            _build_coordinator_item(_("Situations"), "moderation:situations"),
+            _build_coordinator_item(_("Alert subscribers"), "watch:subscribers"),
         ),
     ),
     StaffMenuGroup(
         _("Mutual aid"),
         (
-            _for_coordinators(_("Neighbours"), "exchange:board", "boucle.during.exchange.urls.dispatcher_patterns"),
-            _for_coordinators(_("Dashboard"), "moderation:dashboard"),
+            _build_coordinator_item(
+                _("Neighbours"), "exchange:board", "boucle.during.exchange.urls.dispatcher_patterns"
+            ),
+            _build_coordinator_item(_("Dashboard"), "moderation:dashboard"),
         ),
     ),
     StaffMenuGroup(
         _("Plans"),
         (
-            _for_coordinators(_("Plans"), "plans:kept", "boucle.before.plans.urls.staff.patterns"),
-            _for_coordinators(_("Dominoes"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True),
+            _build_coordinator_item(_("Plans"), "plans:kept", "boucle.before.plans.urls.staff.patterns"),
+            _build_coordinator_item(
+                _("Dominoes"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
+            ),
         ),
     ),
     StaffMenuGroup(
         _("Participation"),
         (
-            _for_coordinators(
+            _build_coordinator_item(
                 _("Consultations"), "consultations:prepared", "boucle.together.consultations.urls.facilitator_patterns"
             ),
-            _for_coordinators(
+            _build_coordinator_item(
                 _("Workshops"), "workshops:prepared", "boucle.together.workshops.urls.facilitator_patterns"
             ),
         ),
     ),
     StaffMenuGroup(
-        _("Lessons"), (_for_coordinators(_("The loop"), "lessons:kept", "boucle.after.lessons.urls.staff_patterns"),)
+        _("Lessons"),
+        (_build_coordinator_item(_("The loop"), "lessons:kept", "boucle.after.lessons.urls.staff_patterns"),),
     ),
     StaffMenuGroup(
         _("Administration"),
         (
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
-            _for_coordinators(_("Import"), "opendata:import"),
+            _build_coordinator_item(_("Import"), "opendata:import"),
             StaffMenuItem(_("State of this site"), "running:state", _is_coordinator),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),
         ),

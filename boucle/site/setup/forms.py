@@ -17,7 +17,7 @@ from boucle.foundation.running.queries import stored_settings
 from boucle.foundation.sms import backends
 from boucle.site.registry.accessibility import AUDIT_PATTERN
 
-LOGO_PIXELS = 160  # a public page weighs under 50 kB in all
+LOGO_PIXELS = 160  # small, so that a public page stays under 50 kB
 BREVO_SENDER = re.compile(r"[A-Za-z0-9]{0,11}|[0-9]{12,15}")
 VARIABLE = re.compile(r"BOUCLE_([A-Z_]+)")
 
@@ -29,28 +29,31 @@ class SecretField(forms.CharField):
         super().__init__(required=False, max_length=500, **options)
 
 
-def _line(label: Any, help_text: Any = "", **options: Any) -> LineField:
+def _build_line_field(label: Any, help_text: Any = "", **options: Any) -> LineField:
     return LineField(label=label, help_text=help_text, **{"required": False, "max_length": 300, **options})
 
 
-def _euros(label: Any) -> forms.DecimalField:
+def _build_euro_field(label: Any) -> forms.DecimalField:
     return forms.DecimalField(label=label, min_value=0, max_digits=10, decimal_places=4, localize=True, required=False)
 
 
-def get_variable(field_name: str) -> str:
+def get_variable_name(field_name: str) -> str:
     return f"BOUCLE_{field_name.upper()}"
 
 
 class SettingsForm(forms.Form):
-    """Shows the stored settings, and locks those of the environment. A secret is never shown."""
+    """Base form for stored settings.
 
-    extra_fields: tuple[str, ...] = ()  # that are not settings
+    A field is disabled if its environment variable is set. Saved secrets are never displayed.
+    """
+
+    extra_fields: tuple[str, ...] = ()  # names of the fields that are not settings
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.stored = stored_settings.load()
-        for name in self.list_names():
-            field, variable = self.fields[name], get_variable(name)
+        for name in self.list_setting_names():
+            field, variable = self.fields[name], get_variable_name(name)
             if stored_settings.is_locked(variable):
                 field.disabled, field.required = True, False
                 field.help_text = _("Locked: the server’s configuration decides this.")
@@ -59,36 +62,41 @@ class SettingsForm(forms.Form):
             elif variable in self.stored and not field.disabled:
                 field.help_text = _("One is saved. Leave this empty to keep it, unless you change servers.")
 
-    def list_names(self) -> list[str]:
+    def list_setting_names(self) -> list[str]:
         return [name for name in self.fields if name not in self.extra_fields]
 
     def get_current(self, name: str) -> str:
-        variable = get_variable(name)
+        variable = get_variable_name(name)
         return (os.environ if stored_settings.is_locked(variable) else self.stored).get(variable, "")
 
     def _clean_fields(self) -> None:
-        # The environment accepts values that these fields would not, and the user could not correct them.
+        # Ignore errors in disabled fields. Their values come from the environment, so the user cannot correct them.
         super()._clean_fields()  # type: ignore[misc]  # private, so absent from the stubs
-        for name in self.list_names():
+        for name in self.list_setting_names():
             if self.fields[name].disabled:
                 self.errors.pop(name, None)
                 self.cleaned_data[name] = self.get_current(name)
 
     def get_values(self) -> dict[str, str]:
-        """Return the values by variable. A secret left empty is kept, unless it would now be sent elsewhere."""
+        """Return the values to store, keyed by environment variable.
+
+        A secret field left empty keeps its stored value. If the server that receives the secret has changed, the secret
+        is cleared instead.
+        """
         data = self.cleaned_data
         values = {
-            get_variable(name): "1" if data[name] is True else str(data[name] or "") for name in self.list_names()
+            get_variable_name(name): "1" if data[name] is True else str(data[name] or "")
+            for name in self.list_setting_names()
         }
-        for name in self.list_names():
-            variable = get_variable(name)
+        for name in self.list_setting_names():
+            variable = get_variable_name(name)
             if isinstance(self.fields[name], SecretField) and not values[variable]:
                 destinations = stored_settings.DESTINATIONS.get(variable, ())
                 if all(values[each] == self.get_current(each.removeprefix("BOUCLE_")) for each in destinations):
                     values[variable] = self.stored.get(variable, "")
         return values
 
-    def name_fields(self, text: str) -> str:
+    def replace_variables_with_labels(self, text: str) -> str:
         """Replace the environment variables that a message names with this form's labels."""
 
         def replace(match: re.Match[str]) -> str:
@@ -101,7 +109,9 @@ class SettingsForm(forms.Form):
 class IdentityForm(SettingsForm):
     extra_fields = ("logo", "removes_logo")
 
-    name = _line(gettext_lazy("Name of the site"), gettext_lazy("Usually the name of the commune."), max_length=40)
+    name = _build_line_field(
+        gettext_lazy("Name of the site"), gettext_lazy("Usually the name of the commune."), max_length=40
+    )
     logo = ImageField(
         label=gettext_lazy("Logo"), help_text=gettext_lazy("PNG or JPEG."), required=False, max_side=LOGO_PIXELS
     )
@@ -117,7 +127,7 @@ class IdentityForm(SettingsForm):
 
 
 class OriginForm(SettingsForm):
-    origin = _line(
+    origin = _build_line_field(
         gettext_lazy("Public URL"),
         gettext_lazy("Such as https://crise.ma-commune.fr. Emails, SMS and printed plans link to it."),
     )
@@ -128,11 +138,11 @@ class OriginForm(SettingsForm):
     )
 
     def clean_origin(self) -> str:
-        typed: str = self.cleaned_data["origin"]
-        if not typed:
+        submitted: str = self.cleaned_data["origin"]
+        if not submitted:
             return ""
         try:
-            url = urlsplit(typed if "://" in typed else f"https://{typed}")
+            url = urlsplit(submitted if "://" in submitted else f"https://{submitted}")
             host = url.netloc.encode("idna").decode().lower()
             is_valid = url.scheme in ("http", "https") and host_validation_re.match(host) and url.port != 0
         except ValueError:
@@ -150,10 +160,10 @@ class LegalForm(SettingsForm):
         widget=textarea(4),
     )
     contact = EmailField(label=gettext_lazy("Contact email address"))
-    data_protection_officer = _line(
+    data_protection_officer = _build_line_field(
         gettext_lazy("Data protection officer"), gettext_lazy("An email address, or a name and a postal address.")
     )
-    audit = _line(
+    audit = _build_line_field(
         gettext_lazy("Latest accessibility audit"),
         gettext_lazy("Such as: 72 % Atelier Accès, March 2027. Without one, the site says that it does not conform."),
         validators=[RegexValidator(f"^{AUDIT_PATTERN.pattern}", gettext_lazy("Begin with the percentage."))],
@@ -161,7 +171,7 @@ class LegalForm(SettingsForm):
 
 
 class EmailForm(SettingsForm):
-    smtp_host = _line(
+    smtp_host = _build_line_field(
         gettext_lazy("Outgoing mail server (SMTP)"),
         gettext_lazy("OVHcloud: ssl0.ovh.net. Infomaniak: mail.infomaniak.com. Microsoft 365: smtp.office365.com."),
         required=True,
@@ -175,9 +185,9 @@ class EmailForm(SettingsForm):
         choices=[("", gettext_lazy("automatic (ports 465 and 587)")), ("1", gettext_lazy("always required"))],
         required=False,
     )
-    smtp_user = _line(gettext_lazy("User name"), gettext_lazy("Usually the full email address."))
+    smtp_user = _build_line_field(gettext_lazy("User name"), gettext_lazy("Usually the full email address."))
     smtp_password = SecretField(label=gettext_lazy("Password of the mailbox"))
-    mail_from = _line(
+    mail_from = _build_line_field(
         gettext_lazy("Sender"), gettext_lazy("An email address, or: Name of the commune <address>"), required=True
     )
 
@@ -201,14 +211,16 @@ class SmsForm(SettingsForm):
         required=False,
     )
     sms_key = SecretField(label=gettext_lazy("API key, application secret or password"))
-    sms_sender = _line(gettext_lazy("Sender’s name"), gettext_lazy("Brevo: required, 11 letters or digits at most."))
-    sms_user = _line(gettext_lazy("User name or application key"), "OVHcloud, Android, Kannel")
-    sms = _line(
+    sms_sender = _build_line_field(
+        gettext_lazy("Sender’s name"), gettext_lazy("Brevo: required, 11 letters or digits at most.")
+    )
+    sms_user = _build_line_field(gettext_lazy("User name or application key"), "OVHcloud, Android, Kannel")
+    sms = _build_line_field(
         gettext_lazy("URL of the gateway"),
         "Android, Kannel, HTTP",
         validators=[RegexValidator(r"^https?://\S+$", gettext_lazy("Begin with http:// or https://."))],
     )
-    sms_account = _line(gettext_lazy("SMS account"), "OVHcloud (sms-ab12-1)")
+    sms_account = _build_line_field(gettext_lazy("SMS account"), "OVHcloud (sms-ab12-1)")
     sms_consumer_key = SecretField(label=gettext_lazy("Consumer key"), help_text="OVHcloud")
     sms_signing_key = SecretField(label=gettext_lazy("Webhook signing key"), help_text="Android")
     sms_daily_limit = forms.IntegerField(
@@ -217,8 +229,8 @@ class SmsForm(SettingsForm):
         min_value=1,
         required=False,
     )
-    sms_daily_budget = _euros(gettext_lazy("Maximum spending a day, in euros"))
-    sms_price = _euros(gettext_lazy("Price of one SMS, in euros"))
+    sms_daily_budget = _build_euro_field(gettext_lazy("Maximum spending a day, in euros"))
+    sms_price = _build_euro_field(gettext_lazy("Price of one SMS, in euros"))
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
@@ -240,7 +252,7 @@ class SmsForm(SettingsForm):
 
 
 class EcowattForm(SettingsForm):
-    ecowatt_client_id = _line(
+    ecowatt_client_id = _build_line_field(
         gettext_lazy("Client ID"), gettext_lazy("Of an application subscribed to Ecowatt at data.rte-france.com.")
     )
     ecowatt_client_secret = SecretField(label=gettext_lazy("Client secret"))

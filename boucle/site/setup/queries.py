@@ -1,4 +1,4 @@
-"""The steps of the set-up checklist. A step is done only when the site's data shows it."""
+"""Build the set-up checklist. Whether a step is done is worked out from the site's settings and data."""
 
 from dataclasses import dataclass
 

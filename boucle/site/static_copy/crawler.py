@@ -22,9 +22,9 @@ from boucle.site.static_copy import engine
 
 DOWNLOAD = re.compile(r"/t/[^/]+/(s/[^/]+/archive\.\w+|data/\w+\.(csv|geojson))$")
 IMAGE = re.compile(r".*\.(svg|webp)$")
-# Each fiche and section has these forms. Requesting them only to find that out would double the time.
+# Form pages of fiches and plan sections. They are skipped without a request, which halves the crawl time.
 FORM = re.compile(r"/[fs]/[^/]+/(report|message|claim|propose|annotate)/$")
-# Public, but never cached, because they greet a participant who has a cookie.
+# Public pages that lack `Cache-Control: public`, because their content varies for participants with a cookie.
 UNCACHED = re.compile(r"/(c/[^/]+/(projects/|results/(\d+/|report/)?)?|workshops/[^/]+/)$")
 CSS_URL = re.compile(r"""url\(["']?([^"')]+)""")
 
@@ -51,7 +51,7 @@ class Crawler:
         self._territory_ids = {0, *related.values_list("pk", flat=True)}
 
     def crawl(self, urls: Iterable[str]) -> None:
-        """Save these URLs and what they link to. An archive takes only their images, styles and downloads."""
+        """Fetch these URLs and follow their links. For an archive, follow only links to files, not to other pages."""
         queue = deque(urls)
         while queue:
             url = queue.popleft()
@@ -90,7 +90,7 @@ class Crawler:
         origin = urlsplit(self.origin)
         headers = {"Host": origin.netloc, "Accept": "text/html,*/*", "Accept-Language": settings.LANGUAGE_CODE}
         response = self._client.get(url, secure=origin.scheme == "https", headers=headers)
-        # Going on would remove good pages from the copy, just when the site is failing.
+        # Abort on a server error. Otherwise the failing pages would be deleted from the existing copy.
         if response.status_code >= HTTPStatus.TOO_MANY_REQUESTS:
             message = _("%(url)s answered with error %(code)s. The copy has not been changed.")
             raise ExportError(message % {"url": url, "code": response.status_code})

@@ -1,4 +1,4 @@
-"""Name the file of a URL, and rewrite a page so that it works without a server."""
+"""Map URLs to file names, and rewrite HTML pages so that they work without a server."""
 
 import hashlib
 import posixpath
@@ -20,7 +20,10 @@ DEAD_ELEMENTS = (
 
 
 def normalize_url(link: str, base: str, origin: str) -> str:
-    """Return the path and kept parameters that a link leads to, or "" if it leaves the site or stays in the page."""
+    """Return the path of a link with its KEPT_PARAMETERS, or "" for an external or fragment-only link.
+
+    Links to a search or a map view become SEARCH_PAGE.
+    """
     try:
         parts = urlsplit(urljoin(base, link.removeprefix(origin) if link.startswith(f"{origin}/") else link))
     except ValueError:
@@ -49,14 +52,17 @@ def parse_page(content: bytes) -> Any:
 
 
 def strip_page(page: Any, *, is_archive: bool) -> None:
-    """Remove what cannot work in a file. An archive also loses the banners, which are about today."""
+    """Remove the elements that need a server or a script. For an archive, also remove today's alert banners."""
     banners = " | //body/header/following-sibling::*[following-sibling::main]" if is_archive else ""
     for element in page.xpath(DEAD_ELEMENTS + banners):
         element.drop_tree()
 
 
 def replace_forms(page: Any, search_form: str, whom_to_call: str) -> None:
-    """Replace a search form by the offline one and the first form that sends something by phone numbers."""
+    """Remove every form from the page.
+
+    The first search form is replaced with `search_form`, and the first POST form with `whom_to_call`.
+    """
     replacements = {"search": search_form, "post": whom_to_call}
     for form in page.xpath("//form"):
         if markup := replacements.pop(form.get("role") or form.get("method", "").lower(), ""):
@@ -75,7 +81,8 @@ def rewrite_links(page: Any, convert: Callable[[str], str]) -> None:
             element.set(name, " ".join(convert(link) if link else "" for link in links))
 
 
-def prepend(page: Any, markup: str) -> None:
+def add_banner_and_noindex(page: Any, markup: str) -> None:
+    """Insert `markup` at the top of the page, and tell search engines not to index the page."""
     page.body.insert(0, html.fragment_fromstring(markup))
     page.head.append(html.Element("meta", name="robots", content="noindex"))
 

@@ -32,11 +32,12 @@ MAX_WORDS = 400  # distinct words indexed per page
 
 
 def export_site(territory: Territory, root: Path, situation: Situation | None = None) -> folder.Changes:
-    """Write the territory's public side to a folder, or the archive of one closed situation."""
+    """Write the territory's public pages to a folder. With `situation`, write only that closed situation's pages."""
     saved_at = formats.date_format(timezone.localtime(clock.now()), "DATETIME_FORMAT")
-    copy = _Copy(territory, situation)
+    copy = _SiteCopy(territory, situation)
     script = f"document.getElementById('saved-at').textContent = {json.dumps(saved_at)};\n"
-    copy.crawler.files[DATE_SCRIPT] = script.encode()  # so that a page that has not changed need not be written again
+    # A script supplies the export date, so that unchanged pages need not be rewritten.
+    copy.crawler.files[DATE_SCRIPT] = script.encode()
     copy.crawler.files[UNAVAILABLE_PAGE] = copy.render("unavailable").encode()
     names = [unquote(engine.get_file_name(url)) for url in copy.list_urls()]
     dated = DATE_PLACEHOLDER.replace("><", f">{escape(saved_at)}<").encode()
@@ -44,7 +45,7 @@ def export_site(territory: Territory, root: Path, situation: Situation | None = 
     return folder.update(root, names, files, lambda page: page.replace(DATE_PLACEHOLDER.encode(), dated, 1))
 
 
-class _Copy:
+class _SiteCopy:
     def __init__(self, territory: Territory, situation: Situation | None) -> None:
         self.territory, self.situation = territory, situation
         self.crawler = crawler = Crawler(territory, is_archive=situation is not None)
@@ -56,8 +57,8 @@ class _Copy:
         crawler.crawl([self.home, *(row["url"] for row in self.rows), *map(static, SCRIPTS + MAP_FILES)])
         if self.home not in crawler.pages:
             raise ExportError(_("%(url)s is not a public page.") % {"url": self.home})
-        if situation:  # its debrief and lessons
-            links = engine.list_links(self._load(self.home).find(".//main"))
+        if situation:  # also copy the pages that the situation links to, such as its debrief and lessons
+            links = engine.list_links(self._load_page(self.home).find(".//main"))
             crawler.crawl(engine.normalize_url(link, self.home, crawler.origin) for link in links)
         else:
             crawler.crawl(queries.list_tile_urls(territory))
@@ -74,18 +75,18 @@ class _Copy:
     def build_files(self) -> Iterator[bytes]:
         """Yield each file's content, in the order of `list_urls`."""
         for url in self.crawler.pages:
-            yield self._finish(self._load(url), url, url)
-        yield self._finish(self._load(self.home), "/", self.home)
+            yield self._convert_to_static(self._load_page(url), url, url)
+        yield self._convert_to_static(self._load_page(self.home), "/", self.home)
         yield self._build_page(engine.CALL_PAGE, self.render("call_page"))
-        # A page opened from a file may fetch a data: URL, but no other file.
+        # Browsers do not let a file:// page fetch other files, so the outline is embedded as a data: URL.
         outline = f"data:application/json,{quote(json.dumps(background.serialize_background(self.territory)))}#"
         yield self._build_page(engine.SEARCH_PAGE, self.render("search", entries=self._list_entries(), outline=outline))
         yield from self.crawler.files.values()
 
-    def _load(self, url: str) -> Any:
+    def _load_page(self, url: str) -> Any:
         page = engine.parse_page(zlib.decompress(self.crawler.pages[url]))
         engine.strip_page(page, is_archive=self.situation is not None)
-        # The footer's date would make every page differ at each run, and the banner replaces it.
+        # Remove the date from the footer, or every page would change at each export. The banner shows the date.
         page_date = re.escape(_("Page of %(moment)s.") % {"moment": "MOMENT"}).replace("MOMENT", ".*")
         for paragraph in page.xpath("//footer/div/p[last()]"):
             words = re.sub(page_date, "", paragraph.text_content(), flags=re.DOTALL)
@@ -94,16 +95,16 @@ class _Copy:
         return page
 
     def _build_page(self, url: str, markup: str) -> bytes:
-        page, main = self._load(self.home), engine.parse_page(markup.encode()).find(".//main")
+        page, main = self._load_page(self.home), engine.parse_page(markup.encode()).find(".//main")
         engine.replace_forms(page, "", "")
         page.body.replace(page.find(".//main"), main)
         page.find(".//title").text = f"{engine.get_text(main.find('h1'))} · {self.territory.name}"
-        return self._finish(page, url, self.home, has_own_forms=True)
+        return self._convert_to_static(page, url, self.home, has_own_forms=True)
 
-    def _finish(self, page: Any, url: str, live_url: str, *, has_own_forms: bool = False) -> bytes:
+    def _convert_to_static(self, page: Any, url: str, live_url: str, *, has_own_forms: bool = False) -> bytes:
         if not has_own_forms:
             engine.replace_forms(page, self.search_form, self.whom_to_call)
-        engine.prepend(page, self.render("banner"))
+        engine.add_banner_and_noindex(page, self.render("banner"))
         engine.rewrite_links(page, partial(self._convert_link, live_url, url))
         page.get_element_by_id("saved-live").set("href", self.crawler.origin + live_url)
         return engine.serialize_page(page)
@@ -124,11 +125,15 @@ class _Copy:
         """List what can be searched: the places of the datasets, then the other pages."""
         pages = {}
         for url in (url for url in self.crawler.pages if "?" not in url):
-            page = self._load(url)
+            page = self._load_page(url)
             for about_others in page.xpath("//main//nav | //main//section[contains(@class, 'near')]"):
                 about_others.drop_tree()
             title = engine.get_text(page.find(".//title")).rpartition(" · ")[0]
-            pages[url] = {"url": url, "title": title, "words": _index(engine.get_text(page.find(".//main")))}
+            pages[url] = {
+                "url": url,
+                "title": title,
+                "words": _extract_search_words(engine.get_text(page.find(".//main"))),
+            }
         places = []
         for row in (row for row in self.rows if row.get("lat") is not None):
             title, detail = row.get("name") or row["title"], f"{row['dataset']} · {row.get('address') or ''}"
@@ -139,5 +144,5 @@ class _Copy:
         return places + sorted((each for url, each in pages.items() if url not in placed), key=lambda each: each["url"])
 
 
-def _index(content: str) -> str:
+def _extract_search_words(content: str) -> str:
     return " ".join(list(dict.fromkeys(text.tokenize(content)))[:MAX_WORDS])

@@ -25,14 +25,18 @@ class Changes(NamedTuple):
 def update(
     root: Path, names: Collection[str], files: Iterable[tuple[str, bytes]], add_date: Callable[[bytes], bytes]
 ) -> Changes:
-    """Write the files that changed and remove those that are gone. `add_date` applies after the comparison."""
+    """Write the files that changed, and remove those that are no longer exported.
+
+    `add_date` is applied to an HTML file after its digest is computed, so a new date does not count as a change.
+    """
     root.mkdir(parents=True, exist_ok=True)
     lock = os.open(root, os.O_RDONLY)
     try:
         fcntl.flock(lock, fcntl.LOCK_EX)
         known = _load_manifest(root)
         _check_names(root, names, known)
-        # Claimed first and without digests, so that the next run repairs and cleans up after an interrupted one.
+        # First list every name with an empty digest. If this run is interrupted, the next run rewrites or removes
+        # all of these files.
         _write(root / MANIFEST, json.dumps(dict.fromkeys([*known, *names], "")).encode())
         gone = known.keys() - set(names)
         for name in gone:

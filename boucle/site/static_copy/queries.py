@@ -1,4 +1,4 @@
-"""What a static copy holds that no link leads to: its first pages, its map's points and its street tiles."""
+"""List the dataset rows and street tiles that a static copy needs, which crawling alone would miss."""
 
 from collections.abc import Iterator
 from itertools import product
@@ -25,7 +25,10 @@ def list_rows(territory: Territory) -> Iterator[dict[str, Any]]:
 
 
 def list_archive_rows(situation: Situation) -> Iterator[dict[str, Any]]:
-    """Yield the contributions of a closed situation that were public. Their pages decide whether they still are."""
+    """Yield the URL of each contribution of a closed situation that was ever published.
+
+    The crawler skips the pages that are no longer public.
+    """
     archived = Contribution.objects.filter(uid__in=select_archive(situation).values("uid"))
     for each in archived | Contribution.objects.filter(situation=situation).exclude(published_at=None):
         if route := registry.get_kind(each.kind).url_name:

@@ -1,4 +1,4 @@
-"""Built-in template tags: layout, navigation, icons, states and form fields."""
+"""Built-in template tags: navigation links and URLs, icons, state badges and form fields."""
 
 from typing import Any
 
@@ -23,7 +23,7 @@ EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 
 
 @register.simple_tag(takes_context=True)
-def trial(context: Context) -> bool:
+def is_exercise_page(context: Context) -> bool:
     """Return whether the page belongs to an exercise or a test, judging by its situation or the `exercise` variable."""
     situation = context.get("situation")
     return bool(context.get("exercise")) or getattr(situation, "nature", None) in EXERCISE_NATURES
@@ -35,7 +35,7 @@ def home_url(context: Context) -> str:
 
 
 @register.simple_tag(takes_context=True)
-def rooms(context: Context) -> list[NavLink]:
+def main_menu_links(context: Context) -> list[NavLink]:
     """Return the main menu's links. A view may set `menu_folder` in its context to choose the current link."""
     request = context.get("request")
     folder = context.get("menu_folder") or (navigation.get_view_module(request) if request else "")
@@ -55,6 +55,7 @@ def icon(name: str) -> SafeString:
 
 @register.simple_tag
 def mark(state: str, word: str = "") -> SafeString:
+    """Render a badge for a contribution's state. `word` replaces the state's label."""
     return format_html('<span class="mark {}">{}</span>', state, word or State(state).label)
 
 

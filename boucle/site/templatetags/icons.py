@@ -1,4 +1,4 @@
-"""SVG line icons on a 32 × 32 grid, in the current colour. Keys are French, as in the data."""
+"""SVG line icons on a 32 × 32 grid, in the current colour. Keys are the French names stored in `Theme.icon`."""
 
 ICONS = {
     "chaleur": '<path d="M4 15 16 5l12 10M7 13v14h18V13"/>'

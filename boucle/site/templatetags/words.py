@@ -1,4 +1,4 @@
-"""Template filters for localised dates, durations and distances."""
+"""Template filters that format dates, times, durations, distances and text in the active language."""
 
 from datetime import date, datetime, timedelta
 
@@ -146,5 +146,6 @@ def spaced(value: object) -> object:
 
 @register.filter
 def lowered(value: object) -> str:
+    """Lower-case the first letter."""
     text = str(value)
     return text[:1].lower() + text[1:]

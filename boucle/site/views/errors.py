@@ -36,7 +36,7 @@ def _build_problem_response(status: int, detail: str = "") -> HttpResponse:
 def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
     if isinstance(exception, DisallowedHost):
         logger.warning("Unknown host name: if it is this site's, add it to BOUCLE_HOSTS.")
-        # The usual layout needs a valid host.
+        # Render without the request, because the usual layout needs a valid host.
         page = loader.render_to_string("site/errors/unknown_host.html", {"origin": settings.ORIGIN, "emergency": ""})
         return HttpResponse(page, status=400)
     return _render_error(request, 413 if isinstance(exception, RequestDataTooBig) else 400)

@@ -93,7 +93,7 @@ def _render_home(request: HttpRequest, visited: Territory) -> HttpResponse:
 def _build_resident_context(
     visited: Territory, place: Territory, situation: Situation | None, *, is_exercise: bool
 ) -> dict[str, Any]:
-    """Return what a resident needs first: help during a crisis, preparation outside one."""
+    """Return the context for residents: shelters, a help phone, plans and, outside a crisis, the local risks."""
     if is_exercise:
         return {}
     is_crisis = situation is not None and situation.nature == Nature.REAL and not situation.is_closed

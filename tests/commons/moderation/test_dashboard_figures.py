@@ -79,7 +79,7 @@ def test_ten_decisions_have_a_ninth_decile() -> None:
     for hours in range(1, 11):
         decided(40, after=hours)
     shown = board(contributions.commune())
-    assert (shown.delay.decided, shown.delay.median, shown.delay.ninth) == (10, 5 * HOUR, 9 * HOUR)
+    assert (shown.delay.decided, shown.delay.median, shown.delay.p90) == (10, 5 * HOUR, 9 * HOUR)
 
 
 def test_the_database_ranks_delays_as_percentiles_do(place: Territory) -> None:

@@ -129,7 +129,9 @@ def test_the_bar_shows_how_much_of_the_delay_has_passed(db: None, climbs: int) -
     now = clock.now()
     Contribution.objects.update(asked_at=now - timedelta(hours=12), due_at=now + timedelta(hours=36), climbs=climbs)
     line = queue.list_queue_entries([row.reference], coordinator)[0]
-    assert (line.share, line.is_late, line.is_over) == ((25, False, False) if not climbs else (100, True, False))
+    assert (line.share, line.is_escalated, line.is_overdue) == (
+        (25, False, False) if not climbs else (100, True, False)
+    )
 
 
 def test_a_page_of_the_queue_leads_to_the_next_without_a_gap_or_a_repeat(bron: Territory, signed_in: SignedIn) -> None:
@@ -137,12 +139,12 @@ def test_a_page_of_the_queue_leads_to_the_next_without_a_gap_or_a_repeat(bron: T
     for _ in range(queue.PAGE_SIZE + 3):
         contributions.contribution(territory=bron)
     found = queue.build_queue(coordinator, Tab.MINE)
-    first = found.page()
-    second = found.page(after=first[-1])
+    first = found.get_page()
+    second = found.get_page(after=first[-1])
     assert first + second == found.order
     page = signed_in(coordinator).get(f"/moderation/?vue=moi&apres={first[-1]}")
     assert [line.row.reference for line in page.context["lines"]] == list(second)
-    assert found.page(shown=second[0]) == second
+    assert found.get_page(shown=second[0]) == second
     assert found.get_neighbours(first[0]) == ("", first[1])
     assert found.get_neighbours(second[0]) == (first[-1], second[1])
     assert found.get_neighbours(second[-1]) == (second[-2], "")

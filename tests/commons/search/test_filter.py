@@ -41,17 +41,10 @@ def test_a_change_goes_back_to_the_first_page(place: Territory) -> None:
     second = search.follow(place, pagination.get_page(search.build_filter(place)).next).filter
     assert "apres=" in second.to_query()
     assert second.to_query(depuis=30) == "?depuis=30"
-    assert second.without == {}
 
 
-def test_each_parameter_can_be_removed() -> None:
+def test_only_search_parameters_narrow_a_list() -> None:
     asked = search.build_filter(contributions.commune(), q="soupe", lat="45.7", lon="4.9", depuis=7)
-    assert asked.without == {
-        "q": "?lat=45.70000&lon=4.90000&depuis=7",
-        "lat": "?q=soupe&depuis=7",
-        "lon": "?q=soupe&depuis=7",
-        "depuis": "?q=soupe&lat=45.70000&lon=4.90000",
-    }
     assert asked.is_narrowed
     assert not search.build_filter(contributions.commune(), vue="carte").is_narrowed
 

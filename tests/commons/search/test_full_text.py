@@ -100,9 +100,9 @@ def test_rows_matching_every_word_come_first_and_partial_matches_follow() -> Non
     search.published(title="Vélo générateur", text="Pour recharger un téléphone.")
     page = pagination.get_page(search.build_filter(contributions.commune(), q="vélo générateur"))
     assert [row.title for row in page.rows] == ["Vélo générateur", "Prêt de vélos"]
-    assert page.is_close
+    assert page.has_partial_matches
     whole = pagination.get_page(search.build_filter(contributions.commune(), q="vélo"))
-    assert (len(whole.rows), whole.is_close) == (2, False)
+    assert (len(whole.rows), whole.has_partial_matches) == (2, False)
 
 
 def test_words_are_searched_in_the_territory_only() -> None:

@@ -42,7 +42,7 @@ def test_similar_contributions_are_related_whatever_their_kind(place: Territory,
     contributions.contribution(State.PROPOSED, territory=place, title="Pompes secrètes", text=FLOOD)
     search.work()
     assert set(titles(own, place)) == {"Relever les pompes", "Crue et pompes"}
-    assert titles(own, place, besides="sheet") == ["Crue et pompes"]
+    assert titles(own, place, excluded_kind="sheet") == ["Crue et pompes"]
     page = Client().get(f"/f/{own.reference}/").content.decode()
     assert "À lire aussi" in page
     assert "Fiche de la bibliothèque · Bron" in page

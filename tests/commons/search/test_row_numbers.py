@@ -4,6 +4,7 @@ import pytest
 from django.http import QueryDict
 
 from boucle.commons.search.lists import pagination, parser
+from boucle.commons.search.lists.choices import Choice, build_choices, list_choices
 from tests.factories import contributions, search
 
 pytestmark = pytest.mark.django_db
@@ -38,10 +39,10 @@ def test_an_invalid_start_number_falls_back_to_one(entered: str) -> None:
 
 def test_a_select_shows_the_current_choice_and_lists_the_neutral_option_first() -> None:
     offered = [("a", "Un"), ("b", "Deux")]
-    assert [(each.value, each.is_chosen) for each in pagination.list_choices("b", "Tout", offered)] == [
+    assert [(each.value, each.is_chosen) for each in list_choices("b", "Tout", offered)] == [
         ("", False),
         ("a", False),
         ("b", True),
     ]
-    assert pagination.list_choices("", "Tout", offered)[0] == pagination.Choice("", "Tout", True)
-    assert [each.label for each in pagination.build_choices("a", offered)] == ["Un", "Deux"]
+    assert list_choices("", "Tout", offered)[0] == Choice("", "Tout", True)
+    assert [each.label for each in build_choices("a", offered)] == ["Un", "Deux"]

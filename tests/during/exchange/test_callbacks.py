@@ -5,10 +5,10 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.enums import Event, Stage, TrustLevel
 from boucle.during.exchange.matching.actions import periodic, reports, withdrawal, workflow
 from boucle.during.exchange.models import Match, Need, Note
+from boucle.during.exchange.queries.callbacks import select_callbacks
 from boucle.during.exchange.volunteers import actions as volunteers_actions
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
@@ -41,7 +41,7 @@ def call(staff: Client, need: Need, do: str = "unanswered", times: int = 1) -> N
 
 
 def list_pending(need: Need) -> list[str]:
-    return [each.event for each in queries.select_callbacks().filter(need=need, is_for_helper=False).order_by("pk")]
+    return [each.event for each in select_callbacks().filter(need=need, is_for_helper=False).order_by("pk")]
 
 
 def propose(place: Territory, need: Need) -> Match:
@@ -129,7 +129,7 @@ def test_a_suspension_without_a_report_warns_too(place: Territory) -> None:
     volunteers_actions.suspend(
         offer=exchange_factories.agreed(need, exchange_factories.offer(place)[0]).offer, user=None, reason="Plainte"
     )
-    assert "Ne faites pas entrer" in queries.select_callbacks().get(is_for_helper=False).text
+    assert "Ne faites pas entrer" in select_callbacks().get(is_for_helper=False).text
 
 
 @pytest.mark.parametrize(("ending", "pending"), [("met", [Event.OVER]), ("unmet", [Event.ENDED, Event.OVER])])

@@ -9,7 +9,7 @@ from django.test import Client
 from boucle.during.exchange.calls import actions
 from boucle.during.exchange.enums import Outcome
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
-from boucle.during.exchange.queries import URGENT_CALLEE
+from boucle.during.exchange.queries.callees import URGENT_CALLEE
 from boucle.during.exchange.register.actions import purge_register
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError

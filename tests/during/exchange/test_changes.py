@@ -6,11 +6,11 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.actions import flag_danger_by_key
 from boucle.during.exchange.enums import Stage
 from boucle.during.exchange.matching.actions import erasure, workflow
 from boucle.during.exchange.models import Match, Need, Offer
+from boucle.during.exchange.queries import screening
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories import actions as territories_actions
@@ -104,7 +104,7 @@ def test_an_emergency_stays_before_staff_until_checked(place: Territory, staff: 
 def test_the_second_detector_still_reads_a_withdrawn_request(place: Territory) -> None:
     _, secret = exchange_factories.need(place)
     read(Client(), f"/neighbours/need/{secret}/withdraw/", sure="1")
-    [(key, _)] = queries.list_recent_texts(clock.now() - timedelta(hours=1))
+    [(key, _)] = screening.list_recent_texts(clock.now() - timedelta(hours=1))
     flag_danger_by_key(key)
     assert exchange_factories.items("need")[0].is_urgent
 

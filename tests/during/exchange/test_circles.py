@@ -5,9 +5,10 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
-from boucle.during.exchange import actions, queries
+from boucle.during.exchange import actions
 from boucle.during.exchange.matching.actions import periodic
 from boucle.during.exchange.models import Circle, CircleNote, Member, Need
+from boucle.during.exchange.queries import screening
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests import scenes
@@ -104,7 +105,7 @@ def test_an_alarming_note_reaches_staff(place: Territory, alarms: list[str]) -> 
     )
     [item] = exchange_factories.items("need", unattended=True)
     assert item.is_urgent and "inconscient" in item.title and len(alarms) == 1
-    [(key, _text)] = queries.list_recent_texts(clock.now() - timedelta(days=1))
+    [(key, _text)] = screening.list_recent_texts(clock.now() - timedelta(days=1))
     actions.flag_danger_by_key(key)
     assert len(exchange_factories.items("need")) == 2
 

@@ -1,6 +1,8 @@
 """No request is refused, forgotten or disclosed."""
 
-from boucle.during.exchange import actions, queries
+from boucle.during.exchange import actions
+from boucle.during.exchange.queries import open_items as exchange_open_items
+from boucle.during.exchange.queries import screening
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts
@@ -15,13 +17,13 @@ def place() -> Territory:
 def test_a_second_detector_raises_urgency_but_never_overrules_a_person(place: Territory, alarms: list[str]) -> None:
     need, _ = exchange_factories.need(place)
     since = need.contribution.created_at
-    [(key, text)] = queries.list_recent_texts(since)
+    [(key, text)] = screening.list_recent_texts(since)
     actions.flag_danger_by_key(key)
-    assert [len(source.rows) for source in queries.list_item_sources()] == [1, 0, 0, 0, 0, 0]
+    assert [len(source.rows) for source in exchange_open_items.list_item_sources()] == [1, 0, 0, 0, 0, 0]
     assert exchange_factories.items("need", unattended=True)[0].is_urgent and text not in alarms[0]
     actions.lower_urgency(need=need, user=accounts.coordinator(place))
     actions.flag_danger_by_key(key)
-    assert (queries.list_recent_texts(since), len(alarms), exchange_factories.items("need")[0].is_urgent) == (
+    assert (screening.list_recent_texts(since), len(alarms), exchange_factories.items("need")[0].is_urgent) == (
         [],
         1,
         False,

@@ -7,11 +7,11 @@ from datetime import timedelta
 import pytest
 from django.test import Client
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.board.queries import list_shortages
 from boucle.during.exchange.enums import Event, Stage
 from boucle.during.exchange.matching.actions import notes, periodic, reports, workflow
 from boucle.during.exchange.models import Match, Need
+from boucle.during.exchange.queries.callbacks import select_callbacks
 from boucle.during.exchange.volunteers import actions as volunteers
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
@@ -58,7 +58,7 @@ def test_one_card_names_each_volunteer_in_order(place: Territory, staff: Client)
     workflow.end_match(first, "absent")
     submit(staff, need, read_callbacks(staff, place), "unanswered")
     reports.report_match(match=first, is_helper=False)
-    assert "Ne faites pas entrer Kevin" in queries.select_callbacks().get().text
+    assert "Ne faites pas entrer Kevin" in select_callbacks().get().text
     agree(place, need, "Inès")
     page = read_callbacks(staff, place)
     assert page.count('id="callback-') == 1 and "nous cherchons" not in page
@@ -75,11 +75,11 @@ def test_after_a_hold_the_warning_is_lifted_and_the_follow_up_is_still_made(plac
     with later if is_asked_first else nullcontext():
         periodic.process_matches()
         volunteers.suspend_pending_review(offer=match.offer)
-        queries.select_callbacks().update(called_at=clock.now())
+        select_callbacks().update(called_at=clock.now())
         volunteers.reinstate(offer=match.offer)
     with clock.freeze(Match.objects.get().check_at + timedelta(minutes=2)):
         periodic.process_matches()
-    lifting, question = queries.select_callbacks().filter(is_for_helper=False).order_by("pk")
+    lifting, question = select_callbacks().filter(is_for_helper=False).order_by("pk")
     assert "est levé" in lifting.text and question.event == Event.CHECK
 
 
@@ -140,9 +140,9 @@ def test_a_form_submitted_twice_counts_one_call(place: Territory, staff: Client)
     page = read_callbacks(staff, place)
     submit(staff, need, page, "unanswered")
     page = submit(staff, need, page, "unanswered")
-    assert queries.select_callbacks().get().unanswered == 1
+    assert select_callbacks().get().unanswered == 1
     submit(staff, need, page, "unanswered")
-    assert queries.select_callbacks().get().unanswered == 2
+    assert select_callbacks().get().unanswered == 2
 
 
 def test_the_board_says_who_wrote_an_alarm(place: Territory, staff: Client) -> None:

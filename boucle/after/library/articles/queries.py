@@ -9,7 +9,8 @@ from django.utils.translation import gettext as _
 
 from boucle.after.library.enums import PLURALS, ArticleType
 from boucle.after.library.models import Article, Subject
-from boucle.commons.search.lists import filters, pagination, projection
+from boucle.commons.search.lists import filters, projection
+from boucle.commons.search.lists.choices import Choice, list_choices
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Hazard, Phase
 from boucle.foundation.situations.models import Theme
@@ -118,13 +119,13 @@ def list_type_counts(place: Territory, search_filter: filters.Filter) -> list[Ty
     ]
 
 
-def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
+def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[Choice]]:
     themes = [(theme.slug, theme.name) for theme in situations_queries.list_root_themes()]
     return {
-        "type": pagination.list_choices(search_filter.extra("type"), _("Everything"), ArticleType.choices),
-        "phase": pagination.list_choices(search_filter.extra("phase"), _("At any time"), Phase.choices),
-        "alea": pagination.list_choices(search_filter.extra("alea"), _("Every hazard"), Hazard.choices),
-        "sujet": pagination.list_choices(search_filter.extra("sujet"), _("All themes"), themes),
+        "type": list_choices(search_filter.extra("type"), _("Everything"), ArticleType.choices),
+        "phase": list_choices(search_filter.extra("phase"), _("At any time"), Phase.choices),
+        "alea": list_choices(search_filter.extra("alea"), _("Every hazard"), Hazard.choices),
+        "sujet": list_choices(search_filter.extra("sujet"), _("All themes"), themes),
     }
 
 

@@ -46,7 +46,7 @@ class Pin:
 @dataclass(frozen=True)
 class ClusterMarker:
     count: int
-    words: str  # `38`, `1000+`
+    count_text: str  # such as `38` or `1000+`
     label: str
     x: float
     y: float

@@ -1,7 +1,7 @@
 """Close a situation, then take a snapshot of each fiche and either archive it or hand it over.
 
 A fiche that is handed over is detached from the situation and stays in use. Each fiche is processed in its own
-transaction, so the worker can resume after a crash without repeating any.
+transaction, so the worker can resume after a crash.
 """
 
 from typing import Any
@@ -36,8 +36,8 @@ BATCH_SIZE = 50  # fiches processed during the request, then per worker run
 def close_situation(*, situation: Situation, by: User, hand_over: HandOver | None = None) -> Situation:
     """Close the situation, and save its statistics and the choice of fiches to hand over.
 
-    Does nothing if it is already closed. An exercise's fiches are never handed over. Raises PermissionDenied for
-    non-coordinators.
+    Do nothing if the situation is already closed. An exercise's fiches are never handed over. Raise PermissionDenied
+    for non-coordinators.
     """
     accounts_rules.check_coordinate(by, situation.territory_id)
     locked = situations_situation.lock_situation(situation)

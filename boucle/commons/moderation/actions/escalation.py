@@ -53,10 +53,10 @@ def reassign_unattended() -> int:
     staffed: set[ScopeKey] = set(available.values_list("territory", "theme"))
     pairs = queue.select_waiting().order_by().values_list("asked_territory", "asked_theme").distinct()
     unstaffed: list[ScopeKey] = [pair for pair in pairs if pair not in staffed]
-    return sum(_reassign(id_, staffed) for id_ in _list_orphan_ids(unstaffed)) if staffed else 0
+    return sum(_reassign(id_, staffed) for id_ in _list_unattended_ids(unstaffed)) if staffed else 0
 
 
-def _list_orphan_ids(pairs: Iterable[ScopeKey]) -> list[int]:
+def _list_unattended_ids(pairs: Iterable[ScopeKey]) -> list[int]:
     found: list[int] = []
     for territory, theme in pairs:
         contributions = queue.select_waiting().filter(_match_assigned(territory, theme)).order_by("due_at", "id")

@@ -27,8 +27,8 @@ BATCH_SIZE = 500
 def _select_due(until: date) -> QuerySet[Contribution]:
     """Select the published fiches that are due for review by `until`.
 
-    Three kinds of fiche are skipped: those of closed situations, those that mirror another record, and those of a kind
-    that is never archived when overdue.
+    A fiche is skipped if its situation is closed, if it is generated from another record, or if its kind is never
+    archived when overdue.
     """
     is_open = Q(situation__isnull=True) | Q(situation__closed_at__isnull=True)
     kinds = [kind.code for kind in registry.KINDS.values() if kind.archives_when_overdue]
@@ -78,7 +78,7 @@ def archive_unconfirmed() -> int:
     unconfirmed = [
         contribution
         for contribution in _select_due(clock.today() - GRACE_PERIOD)[:BATCH_SIZE]
-        if _ensure_notice_elapsed(contribution)
+        if _send_notice_and_check_elapsed(contribution)
     ]
     for contribution in unconfirmed:
         with translation.override(contribution.language):
@@ -87,7 +87,7 @@ def archive_unconfirmed() -> int:
     return len(unconfirmed)
 
 
-def _ensure_notice_elapsed(contribution: Contribution) -> bool:
+def _send_notice_and_check_elapsed(contribution: Contribution) -> bool:
     """Queue the review request if it is missing, and return whether the author's notice period is over."""
     email = _send_review_request(contribution)
     return email is None or email.created_at <= clock.now() - GRACE_PERIOD

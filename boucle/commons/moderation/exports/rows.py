@@ -1,4 +1,4 @@
-"""CSV export of every fiche in a user's scope, in any state. It omits contacts, private links and claims."""
+"""CSV export of every fiche in a user's scope, in any state. Private contact details and links are left out."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -83,7 +83,7 @@ def _iter_lookup_annotations(kind: registry.Kind) -> Iterator[tuple[str, RawSQL]
 
 
 class RecordAdapter:
-    """Wraps a contribution so that the open data columns can read it. They expect `theme` to be a slug."""
+    """Wraps a contribution for the open data columns, which expect `theme` to be a slug."""
 
     def __init__(self, contribution: Contribution) -> None:
         self.row, self.theme = contribution, contribution.theme.slug if contribution.theme else ""

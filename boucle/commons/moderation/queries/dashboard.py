@@ -49,7 +49,7 @@ class DelayStats:
     theme: Theme | None
     decided: int
     median: int | None
-    ninth: int | None
+    p90: int | None
 
 
 @dataclass(frozen=True)
@@ -116,8 +116,8 @@ def summarize_delays(theme: Theme | None, decided: Sequence[Decision]) -> DelayS
 
 def compute_delay_since(scope: Scope, since: datetime) -> DelayStats:
     """Aggregate every decision since `since` in one query."""
-    spread = delays.measure_delays(scope, since)
-    p90 = spread.ninth if spread.decided >= MIN_P90_SAMPLE else None
+    spread = delays.compute_delay_percentiles(scope, since)
+    p90 = spread.p90 if spread.decided >= MIN_P90_SAMPLE else None
     return DelayStats(None, spread.decided, spread.median, p90)
 
 

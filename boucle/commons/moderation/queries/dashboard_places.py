@@ -17,7 +17,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 RECENT_DAYS = 8
-MAX_COMMUNES_SHOWN = 100  # on the page, most populated first; CSV files have them all
+MAX_COMMUNES_SHOWN = 100  # on the dashboard page; the CSV files list every commune
 MAX_SILENT_SHOWN = 3
 
 
@@ -39,9 +39,9 @@ class CommuneStats:
 
 @dataclass(frozen=True)
 class CommuneSummary:
-    """Statistics by commune.
+    """Statistics by commune. `silent` is the number of communes without any fiche.
 
-    `shown` is a sample: the largest communes, the recently active ones and a few inactive ones.
+    In a large territory, `shown` holds only the largest communes, the recently active ones and a few silent ones.
     """
 
     shown: list[CommuneStats]

@@ -1,4 +1,4 @@
-"""Seconds from submission to first decision, with nearest-rank percentiles."""
+"""Measure the delay from the submission of a fiche to its first moderation decision."""
 
 import math
 from collections.abc import Sequence
@@ -57,7 +57,7 @@ class DelayPercentiles:
 
     decided: int
     median: int | None
-    ninth: int | None
+    p90: int | None
 
 
 def list_recent_decisions(scope: Scope) -> list[Decision]:
@@ -68,14 +68,14 @@ def list_recent_decisions(scope: Scope) -> list[Decision]:
     return [Decision(theme, seconds, bool(recent)) for theme, seconds, recent in transitions]
 
 
-def measure_delays(scope: Scope, since: datetime) -> DelayPercentiles:
+def compute_delay_percentiles(scope: Scope, since: datetime) -> DelayPercentiles:
     """Compute the median and 90th percentile in the database, for any number of decisions."""
     ranked = _select_first_decisions(scope, since).annotate(
         rank=Window(RowNumber(), order_by="seconds"), among=Window(Count("pk"))
     )
     return DelayPercentiles(
         **ranked.aggregate(
-            decided=Count("pk"), median=_build_percentile_aggregate(50), ninth=_build_percentile_aggregate(90)
+            decided=Count("pk"), median=_build_percentile_aggregate(50), p90=_build_percentile_aggregate(90)
         )
     )
 
@@ -97,7 +97,10 @@ def _select_first_decisions(scope: Scope, since: datetime) -> QuerySet[Transitio
 
 
 def _build_percentile_aggregate(share: int) -> Min:
-    """Build the SQL version of `compute_percentile`. `share` is a percentage, and rows need `rank` and `among`."""
+    """Build the SQL equivalent of `compute_percentile`, with `share` as a percentage.
+
+    The rows must be annotated with their `rank` and with the total number of rows, `among`.
+    """
     return Min("seconds", filter=Q(GreaterThanOrEqual(F("rank") * 100, F("among") * share)))
 
 

@@ -25,7 +25,7 @@ DECIDING_VERBS = frozenset(DECISIONS) - {Verb.REVISE}
 class HistoryEntry:
     transition: Transition
     done: Any
-    who: Any  # a name; "" for the author; None for the system
+    who: Any  # the staff member's name or role; "" for the author; None for the system
 
 
 @dataclass(frozen=True)

@@ -41,12 +41,11 @@ class QueueEntry:
     is_held_by_me: bool
 
     @property
-    def is_late(self) -> bool:
+    def is_escalated(self) -> bool:
         return self.row.climbs > 0
 
     @property
-    def is_over(self) -> bool:
-        """Whether the item is past its deadline but not yet escalated by the worker."""
+    def is_overdue(self) -> bool:
         return self.due_in is not None and self.due_in <= timedelta(0)
 
     @property
@@ -62,25 +61,29 @@ class Queue:
     urgent: int
     oldest: datetime | None
 
-    def place(self, reference: str) -> int | None:
+    def find_index(self, reference: str) -> int | None:
         return self.order.index(reference) if reference in self.order else None
 
     def get_neighbours(self, reference: str) -> tuple[str, str]:
-        index = self.place(reference)
+        """Return the references before and after this one, with "" for none.
+
+        If `reference` is not in the queue, the next reference is the first of the queue.
+        """
+        index = self.find_index(reference)
         if index is None:
             return "", self.order[0] if self.order else ""
         return "".join(self.order[max(0, index - 1) : index]), "".join(self.order[index + 1 : index + 2])
 
-    def page(self, *, shown: str = "", after: str = "", size: int = PAGE_SIZE) -> tuple[str, ...]:
+    def get_page(self, *, shown: str = "", after: str = "", size: int = PAGE_SIZE) -> tuple[str, ...]:
         """Return one page of references.
 
         If `after` is given, the page starts after that reference. Otherwise it is the page that contains `shown`, or
         else the first page.
         """
         start = 0
-        if (at := self.place(after)) is not None:
+        if (at := self.find_index(after)) is not None:
             start = at + 1
-        elif (at := self.place(shown)) is not None:
+        elif (at := self.find_index(shown)) is not None:
             start = at - at % size
         return self.order[start : start + size]
 

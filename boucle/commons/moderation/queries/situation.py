@@ -116,7 +116,7 @@ def build_report(situation: Situation) -> dict[str, Any]:
         **counted,
         "decided": delay.decided,
         "median": delay.median,
-        "ninth": delay.ninth,
+        "ninth": delay.p90,
         "themes": _count_published_by_theme(contributions),
     }
 

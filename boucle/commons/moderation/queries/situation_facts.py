@@ -36,7 +36,7 @@ class SituationCounts:
     silent: int
 
 
-def count_situation(situation: Situation) -> SituationCounts | None:
+def compute_situation_counts(situation: Situation) -> SituationCounts | None:
     scope = Scope(situation.territory, situation)
     active_communes = Count("territory", distinct=True, filter=Q(territory__level=Level.COMMUNE))
     rows = Contribution.objects.filter(stats.match_place(scope))
@@ -67,13 +67,13 @@ def _count_decisions_by_verb(scope: Scope, situation: Situation) -> dict[str, in
 
 
 def list_situation_facts(situation: Situation) -> list[Fact]:
-    counts = count_situation(situation)
+    counts = compute_situation_counts(situation)
     if counts is None:
         return []
     page = f"{reverse('moderation:dashboard', args=[situation.territory.slug])}?situation={situation.slug}"
     return [
         Fact(what, figure, unit, page)
-        for what, figure, unit in (*_list_decision_figures(counts), *_list_silence_figures(counts))
+        for what, figure, unit in (*_list_decision_figures(counts), *_list_inactive_commune_figures(counts))
     ]
 
 
@@ -87,13 +87,13 @@ def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float 
         (_("Decisions: refused with a reason, or merged"), refused, ""),
         (_("Decisions: returned with a question"), by_verb.get(Verb.RETURN, 0), ""),
         (_("From the deposit to the first decision, median"), _to_hours(delay.median), HOURS_LABEL),
-        (_("From the deposit to the first decision, nine times out of ten below"), _to_hours(delay.ninth), HOURS_LABEL),
+        (_("From the deposit to the first decision, nine times out of ten below"), _to_hours(delay.p90), HOURS_LABEL),
         (_("Still waiting for a decision"), waiting.waiting, ""),
         (_("Waiting beyond the delay, or asked of nobody"), waiting.late, ""),
     ]
 
 
-def _list_silence_figures(counts: SituationCounts) -> list[tuple[object, float | None, object]]:
+def _list_inactive_commune_figures(counts: SituationCounts) -> list[tuple[object, float | None, object]]:
     if counts.communes < 2:
         return []
     return [(_("Communes from which nothing came"), counts.silent, _("out of %(all)s") % {"all": counts.communes})]

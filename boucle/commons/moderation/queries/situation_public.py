@@ -67,7 +67,7 @@ class ClosingSummary:
 
     report: dict[str, Any]
     median: timedelta | None
-    ninth: timedelta | None
+    p90: timedelta | None
     themes: Sequence[tuple[Theme | None, int]]
     archived: int  # fiches in the archive now
     remaining: int  # not yet processed by the worker
@@ -84,7 +84,7 @@ def build_closing_summary(situation: Situation) -> ClosingSummary:
     return ClosingSummary(
         report=report,
         median=_to_timedelta(report.get("median")),
-        ninth=_to_timedelta(report.get("ninth")),
+        p90=_to_timedelta(report.get("ninth")),
         themes=[(named.get(slug), amount) for slug, amount in report.get("themes", ())],
         archived=moderation_situation.select_archive(situation).count(),
         remaining=remaining,

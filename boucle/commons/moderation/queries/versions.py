@@ -52,6 +52,7 @@ def list_versions(contribution: Contribution) -> list[Version]:
 
 
 def compare_versions(versions: Sequence[Version], before: str, after: str) -> Change | None:
+    """Compare the versions numbered `before` and `after`, or else the two latest. Return None without two versions."""
     numbers = {str(version.number): version for version in versions}
     if before in numbers and after in numbers and before != after:
         return build_change(numbers[before], numbers[after])

@@ -34,10 +34,10 @@ def bulk_decide(request: HttpRequest) -> HttpResponse:
         form.add_error(None, _("Tick at least one fiche."))
     if not form.is_valid():
         return _render_bulk(request, form, chosen=chosen, status=422)
-    return _apply_and_report(request, form, chosen)
+    return _decide_and_render_report(request, form, chosen)
 
 
-def _apply_and_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpResponse:
+def _decide_and_render_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpResponse:
     user, seen = current_user.get_member(request), dict(_parse_choice(each) for each in chosen)
     contributions = _list_visible(request, list(seen))
     outcomes = decide.decide_many(
@@ -79,7 +79,7 @@ def _render_bulk(
 ) -> HttpResponse:
     user = current_user.get_member(request)
     queue = moderation_queue.build_queue(user, workspace.get_tab(request))
-    references = queue.page(after=request.GET.get("apres", ""), size=MAX_ITEMS)
+    references = queue.get_page(after=request.GET.get("apres", ""), size=MAX_ITEMS)
     context = workspace.set_subpage_context(request) | {
         "form": form,
         "queue": queue,

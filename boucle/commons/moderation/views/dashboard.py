@@ -24,7 +24,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 ALL_SITUATIONS = "tout"  # value of `?situation=`
-MAX_SHORTAGES_SHOWN = 6  # their own page lists them all
+MAX_SHORTAGES_SHOWN = 6  # the dispatchers' board shows a longer list
 
 
 @require_safe

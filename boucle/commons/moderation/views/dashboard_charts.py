@@ -18,7 +18,7 @@ from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.ranges import Range, RangeChart
 
 SECONDS_PER_HOUR = 3600
-MAX_LANES = 9
+MAX_LANES = 9  # communes in the activity chart
 QUIET_DAYS = 3  # a commune inactive for this long is flagged
 
 
@@ -38,7 +38,7 @@ def _build_flow_chart(span: Sequence[DailyFlow]) -> Figure:
         key="flux",
         headline=_format_flow_title(proposed, published),
         reading=_("Fiches proposed and published each day, %(from)s to %(to)s.")
-        % _get_date_range_labels([day.day for day in span]),
+        % _format_date_range([day.day for day in span]),
         title=_("Fiches proposed and published by day"),
         description=_("%(proposed)d proposed and %(published)d published; the most on %(day)s: %(top)d proposed.")
         % {"proposed": proposed, "published": published, "day": _format_day(top.day), "top": top.proposed},
@@ -71,7 +71,7 @@ def _format_flow_title(proposed: int, published: int) -> str:
 
 def _build_delays_chart(board: Dashboard) -> Figure:
     limit = board.scope.decision_hours
-    slowest = max(board.by_theme, key=lambda delay: delay.ninth or delay.median or 0)
+    slowest = max(board.by_theme, key=lambda delay: delay.p90 or delay.median or 0)
     return Figure(
         key="delai",
         headline=_format_delays_title(slowest, limit),
@@ -94,7 +94,7 @@ def _build_delays_chart(board: Dashboard) -> Figure:
                 [
                     str(delay.theme),
                     dashboard_labels.format_duration(delay.median),
-                    dashboard_labels.format_duration(delay.ninth) or "–",
+                    dashboard_labels.format_duration(delay.p90) or "–",
                     delay.decided,
                 ]
                 for delay in board.by_theme
@@ -104,10 +104,10 @@ def _build_delays_chart(board: Dashboard) -> Figure:
 
 
 def _format_delays_title(slowest: DelayStats, limit: int) -> str:
-    if slowest.ninth is not None and slowest.ninth > limit * SECONDS_PER_HOUR:
+    if slowest.p90 is not None and slowest.p90 > limit * SECONDS_PER_HOUR:
         return _("%(theme)s: one fiche out of ten waits more than %(time)s") % {
             "theme": slowest.theme,
-            "time": dashboard_labels.format_duration(slowest.ninth),
+            "time": dashboard_labels.format_duration(slowest.p90),
         }
     return _("The slowest theme is %(theme)s: half within %(time)s") % {
         "theme": slowest.theme,
@@ -120,7 +120,7 @@ def _build_delay_range(delay: DelayStats) -> Range:
 
     With too few decisions, the row shows the median only.
     """
-    extreme = delay.ninth if delay.ninth is not None else delay.median
+    extreme = delay.p90 if delay.p90 is not None else delay.median
     typical = (delay.median or 0) / SECONDS_PER_HOUR
     return Range(
         str(delay.theme),
@@ -133,7 +133,7 @@ def _build_delay_range(delay: DelayStats) -> Range:
 def _build_communes_chart(board: Dashboard) -> Figure:
     span = [day.day for day in board.flow[-len(board.communes[0].by_day) :]]
     shown = _pick_communes(board.communes)
-    quiet = [commune for commune in shown if _format_silence_note(commune)]
+    quiet = [commune for commune in shown if _format_inactivity_note(commune)]
     most = max((max(commune.by_day) for commune in shown), default=0)
     return Figure(
         key="muettes",
@@ -147,13 +147,13 @@ def _build_communes_chart(board: Dashboard) -> Figure:
         % {"names": ", ".join(commune.name for commune in quiet) or _("none")},
         picture=DotChart(
             [str(day.day) for day in span],
-            [Lane(commune.name, commune.by_day, _format_silence_note(commune)) for commune in shown],
+            [Lane(commune.name, commune.by_day, _format_inactivity_note(commune)) for commune in shown],
             min_label=_("1 fiche"),
             max_label=ngettext("%(count)d fiche", "%(count)d fiches", most) % {"count": most},
             warning_label=_("silent"),
         ),
         table=Table(
-            _("%(from)s to %(to)s.") % _get_date_range_labels(span),
+            _("%(from)s to %(to)s.") % _format_date_range(span),
             [_("Commune"), *(str(day.day) for day in span), _("In all")],
             [[commune.name, *commune.by_day, commune.total] for commune in shown],
         ),
@@ -169,7 +169,7 @@ def _pick_communes(communes: Sequence[CommuneStats]) -> list[CommuneStats]:
     return active[: MAX_LANES - len(silent)] + silent
 
 
-def _format_silence_note(commune: CommuneStats) -> str:
+def _format_inactivity_note(commune: CommuneStats) -> str:
     if commune.is_silent:
         return _("never anything received")
     if not any(commune.by_day):
@@ -179,7 +179,7 @@ def _format_silence_note(commune: CommuneStats) -> str:
     return _("nothing since %(day)s") % {"day": commune.last.day}
 
 
-def _get_date_range_labels(span: Sequence[date]) -> dict[str, str]:
+def _format_date_range(span: Sequence[date]) -> dict[str, str]:
     return {"from": _format_day(span[0]), "to": _format_day(span[-1])}
 
 

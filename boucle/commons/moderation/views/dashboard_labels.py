@@ -23,7 +23,7 @@ def build_labels(board: Dashboard) -> dict[str, Any]:
         "lede": f"{_format_speed(board.delay)} {_format_backlog(board)}",
         "median": _split_duration(board.delay.median),
         "median_note": _format_median_note(board),
-        "ninth": _split_duration(board.delay.ninth),
+        "ninth": _split_duration(board.delay.p90),
         "ninth_note": _format_p90_note(board),
         "searches_title": _format_searches_title(board),
         "visits_summary": _format_visits(board),
@@ -92,7 +92,7 @@ def _format_median_note(board: Dashboard) -> str:
 
 
 def _format_p90_note(board: Dashboard) -> str:
-    if board.delay.ninth is None:
+    if board.delay.p90 is None:
         return _("too few decisions to say: ten are needed, there are %(count)d") % {"count": board.delay.decided}
     return _("the limit that you set: %(hours)d h") % {"hours": board.scope.decision_hours}
 

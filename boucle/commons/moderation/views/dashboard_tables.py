@@ -1,4 +1,4 @@
-"""Complete dashboard tables, as (header, rows)."""
+"""Build the dashboard's coverage grid, and its CSV tables as (header, rows)."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -47,7 +47,7 @@ def _build_delays_table(board: Dashboard) -> TableData:
     header = [_("Theme"), _("Median, hours"), _("9 out of 10, hours"), _("Decisions")]
     every = [*board.by_theme, board.delay]
     return header, [
-        [str(delay.theme) if delay.theme else _("All"), _to_hours(delay.median), _to_hours(delay.ninth), delay.decided]
+        [str(delay.theme) if delay.theme else _("All"), _to_hours(delay.median), _to_hours(delay.p90), delay.decided]
         for delay in every
     ]
 

@@ -28,7 +28,8 @@ SUCCESS_MESSAGES = {
     Verb.ARCHIVE: gettext_lazy("Archived: “%(title)s”."),
     Verb.RESTORE: gettext_lazy("Brought back: “%(title)s”."),
 }
-# The fragment scrolls to the flash message. Without one, browsers would reuse the fragment of the form's URL.
+# An empty fragment opens the next page at the top, where the flash message is. Without a fragment, browsers would keep
+# the fragment of the form's URL.
 TOP_FRAGMENT = "#"
 
 

@@ -32,6 +32,6 @@ def get_visible_situation_or_404(territory: Territory, slug: str) -> Situation:
 
 
 def set_situation_context(request: HttpRequest, situation: Situation | None) -> dict[str, Any]:
-    """Set the situation in the page layout, so that an exercise shows its ribbon. Return the template context."""
+    """Set the page's situation, so that the layout can flag an exercise. Return the template context."""
     layout.set_page_context(request, layout.get_request_territory(request), situation)
     return {"situation": situation}

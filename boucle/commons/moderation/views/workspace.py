@@ -68,7 +68,7 @@ def render_workspace(
     user, tab = current_user.get_member(request), get_tab(request)
     queue = moderation_queue.build_queue(user, tab)
     after = request.GET.get("apres", "")
-    references = queue.page(shown=contribution.reference if contribution else "", after=after)
+    references = queue.get_page(shown=contribution.reference if contribution else "", after=after)
     is_start = contribution is None
     if contribution is None and references:
         contribution = lifecycle_queries.find_by_reference(references[0])
@@ -100,8 +100,8 @@ def render_workspace(
 def _build_exercise_context(contribution: Contribution | None, *, is_start: bool) -> dict[str, bool]:
     """Return the template flags for an item that belongs to an exercise.
 
-    `exercise` shows a ribbon saying that nothing on the page is real. It is false on the staff home page (`is_start`),
-    which also lists real crises.
+    The `exercise` flag shows a banner saying that nothing on the page is real. The banner is not shown on the staff
+    home page (`is_start`), because that page also lists real crises.
     """
     is_exercise = contribution is not None and contribution.nature in EXERCISE_NATURES
     return {"exercise": is_exercise and not is_start, "is_exercise_item": is_exercise}
@@ -119,7 +119,7 @@ def _get_queue_entry(
 
 
 def _build_item_context(item: moderation_item.Item, queue: moderation_queue.Queue) -> dict[str, Any]:
-    index = queue.place(item.row.reference)
+    index = queue.find_index(item.row.reference)
     previous, following = queue.get_neighbours(item.row.reference)
     return {
         "position": index + 1 if index is not None else None,

@@ -1,4 +1,4 @@
-"""Record zero-result searches and page views as anonymous counts."""
+"""Record zero-result searches and page views as anonymous counts, and report the searches of a situation."""
 
 import ipaddress
 import re
@@ -30,7 +30,10 @@ IPV6_PREFIX_LENGTH = 64  # IPv6 clients keep this prefix when they rotate their 
 
 
 def record_empty_search(*, territory: Territory, q: str, address: str) -> None:
-    """Count a zero-result search once per IP address, stripped of personal data. Buffered in memory."""
+    """Count a zero-result search once per IP address, after removing personal data from the query.
+
+    The count is buffered in memory and saved later by `save_searchers`.
+    """
     words = _anonymize_query(q)
     if words:
         counters.increment(EMPTY_SEARCHES, (territory.pk, words, clock.today(), _hash_searcher(address, words)))

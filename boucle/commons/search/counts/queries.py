@@ -1,4 +1,4 @@
-"""Figures for a territory's home page: totals, counts by theme, latest fiches and searches."""
+"""Figures for a territory's home page (totals, counts by theme, latest fiches), and its cache revision."""
 
 from dataclasses import dataclass
 

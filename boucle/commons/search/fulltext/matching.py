@@ -17,8 +17,8 @@ from boucle.commons.search.lists.filters import BaseFilter, Cursor, Filter
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.enums import Level
 
-MAX_PARTIAL_SCORED = 120  # scoring more would cost more than it helps
-MAX_FULL_SCORED = 40  # two pages of results
+MAX_PARTIAL_SCORED = 120  # limit on the partial matches that are scored, for speed
+MAX_FULL_SCORED = 40  # how many full matches are scored: two pages of results
 FIRST_PAGE_LIMIT = 300  # also the cap on a text search's count
 MIN_FULL_MATCHES = 5  # with fewer, partial matches are shown too
 FULL_MATCH_BONUS = 1 << 40  # ranks full matches before partial ones
@@ -37,7 +37,7 @@ class Match(NamedTuple):
 class Matches(NamedTuple):
     rows: list[FoundRow]  # unordered
     total: int  # up to COUNT_LIMIT + 1
-    is_close: bool  # some rows match only part of the query
+    has_partial_matches: bool  # some rows match only part of the query
     groups: tuple[engine.StemGroup, ...]
     rest: int = 0  # older matches may exist below this id; 0 if there are none
 
@@ -50,8 +50,8 @@ class MatchBatch(NamedTuple):
 def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matches:
     """Return the rows that match the filter's text, up to COUNT_LIMIT + 1.
 
-    The first page of a search sorted by relevance gets at most FIRST_PAGE_LIMIT + 1. The order is the same with either
-    limit: the scored rows come first, then the others from newest to oldest.
+    For speed, the first page of a search by relevance reads only FIRST_PAGE_LIMIT + 1 rows. This does not change the
+    order, because only the newest rows are scored and the others follow from newest to oldest.
     """
     is_first = after is None and search_filter.sort == Sort.RELEVANCE
     below = after.below if after else 0
@@ -60,7 +60,7 @@ def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matc
     )
 
 
-def _keep_phrases(matches: Matches, phrases: list[str]) -> Matches:
+def _filter_by_phrases(matches: Matches, phrases: list[str]) -> Matches:
     """Keep the rows whose title or text contains every phrase.
 
     The index cannot check phrases, because it stores stems without their positions.
@@ -68,7 +68,7 @@ def _keep_phrases(matches: Matches, phrases: list[str]) -> Matches:
     texts = Contribution.objects.filter(pk__in=[row.id for row in matches.rows]).values_list("pk", "title", "text")
     ids = {pk for pk, title, text in texts.order_by() if excerpts.has_phrases(f"{title} {text}", phrases)}
     rows = [row for row in matches.rows if row.id in ids]
-    return matches._replace(rows=rows, total=len(rows), is_close=False)
+    return matches._replace(rows=rows, total=len(rows), has_partial_matches=False)
 
 
 def get_query_groups(search_filter: BaseFilter, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
@@ -90,7 +90,7 @@ def match_groups(
     partial = find_partial_matches(search_filter, words, full) if is_few and len(groups) > 1 else []
     rows = _add_sort_keys(search_filter, groups, full, partial, max_scored=0 if below else MAX_FULL_SCORED)
     matches = Matches(rows, COUNT_LIMIT + 1 if below else len(rows), len(rows) > len(full), groups, rest)
-    return _keep_phrases(matches, phrases) if phrases else matches
+    return _filter_by_phrases(matches, phrases) if phrases else matches
 
 
 def locate_matches(search_filter: Filter) -> tuple[list[Match], bool]:

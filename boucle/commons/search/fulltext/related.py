@@ -34,7 +34,7 @@ MAX_TEXT_LENGTH = 20_000  # characters
 MIN_SHARED_WEIGHT = 0.2  # texts that share less of the key stems' weight are unrelated
 MIN_SHARED_WEIGHT_WITH_MODEL = 0.1  # lower, because the model re-ranks the candidates
 DEFAULT_LIMIT = 5
-CANDIDATES_PER_STEM, ENOUGH_CANDIDATES = 30, 45  # reading more would cost more than it helps
+CANDIDATES_PER_STEM, ENOUGH_CANDIDATES = 30, 45  # limits on the documents read, for speed
 MODEL_FILES = ("model.safetensors", "tokenizer.json", "config.json")
 MAX_ENCODED_LENGTH = 4000  # characters given to the model
 
@@ -61,7 +61,7 @@ def list_related(
     `exclude` is the id of the text's own contribution. If an embedding model is installed, its ranking is fused with
     the ranking by stems.
     """
-    groups, total_weight = _extract_key_stems(text, known_once=exclude is None)
+    groups, total_weight = _extract_key_stems(text, include_unique_stems=exclude is None)
     search_filter = Filter(territory, kind=kind, sort=Sort.RELEVANCE, situation=situation)
     ids = [id_ for id_ in _list_candidates(search_filter, groups) if id_ != exclude]
     documents = _load_documents(ids)
@@ -110,24 +110,26 @@ def _weigh_shared_stems(weights: Mapping[str, int], stems: str) -> int:
     return sum(weights[stem] for stem in weights.keys() & set(stems.split()))
 
 
-def _extract_key_stems(text: str, *, known_once: bool = True) -> tuple[tuple[engine.StemGroup, ...], int]:
+def _extract_key_stems(text: str, *, include_unique_stems: bool = True) -> tuple[tuple[engine.StemGroup, ...], int]:
     """Return a text's most distinctive indexed stems by TF-IDF, rarest first, and their total weight.
 
     The total also includes distinctive stems that are not in the index. If the text is itself indexed, pass
-    `known_once=False` to ignore the stems that no other document has.
+    `include_unique_stems=False` to ignore the stems that no other document has.
     """
     frequencies = Counter(engine.stem_text(text[:MAX_TEXT_LENGTH]).split())
-    return select_key_stems(frequencies, vocabulary.estimate_document_count(), known_once=known_once)
+    return select_key_stems(
+        frequencies, vocabulary.estimate_document_count(), include_unique_stems=include_unique_stems
+    )
 
 
 def select_key_stems(
-    frequencies: Mapping[str, int], total_documents: int, *, known_once: bool
+    frequencies: Mapping[str, int], total_documents: int, *, include_unique_stems: bool
 ) -> tuple[tuple[engine.StemGroup, ...], int]:
     documents = vocabulary.get_document_frequencies(frequencies)
     weights = {stem: 1000 * engine.compute_idf(documents.get(stem, 1), total_documents) for stem in frequencies}
     ranked = sorted(frequencies, key=lambda stem: (-weights[stem] * _weigh_repetition(frequencies[stem]), stem))
-    min_weight = 1 if known_once else 2
-    chosen = [stem for stem in ranked if documents.get(stem, 0) >= min_weight][:MAX_KEY_STEMS]
+    min_documents = 1 if include_unique_stems else 2
+    chosen = [stem for stem in ranked if documents.get(stem, 0) >= min_documents][:MAX_KEY_STEMS]
     groups = (
         (engine.WeightedStem(stem, weights[stem]),) for stem in sorted(chosen, key=lambda stem: (documents[stem], stem))
     )
@@ -146,7 +148,7 @@ def rank_by_embedding(text: str, ids: Sequence[int]) -> list[int]:
     model = get_model()
     assert model is not None, "asked where a model is ready"
     contributions = Contribution.objects.filter(pk__in=ids).order_by().values_list("pk", "title", "text")
-    texts = {pk: f"{title} {frequencies}"[:MAX_ENCODED_LENGTH] for pk, title, frequencies in contributions}
+    texts = {pk: f"{title} {body}"[:MAX_ENCODED_LENGTH] for pk, title, body in contributions}
     known = [id_ for id_ in ids if id_ in texts]
     vectors = np.asarray(model.encode([text[:MAX_ENCODED_LENGTH], *(texts[id_] for id_ in known)]), dtype=np.float64)
     lengths = np.linalg.norm(vectors, axis=1)

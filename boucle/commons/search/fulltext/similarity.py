@@ -28,7 +28,7 @@ MAX_WAITING = 300  # newest pending contributions compared
 SAME_PLACE_METRES = 200.0
 SIMILAR_TITLE_SCORE, SAME_TITLE_SCORE = 0.45, 0.8  # Dice coefficient of the titles' stems
 SIMILAR_TEXT_SCORE = 0.35
-MAX_KEY_STEMS = 6  # two stems must match, which makes fifteen pairs
+MAX_KEY_STEMS = 6  # the query lists every pair of stems, and six stems make fifteen pairs
 MAX_CANDIDATES = 60
 MAX_RELATED = 4
 MIN_SHARED_WEIGHT = 0.35  # texts that share less of the key stems' weight are unrelated
@@ -92,10 +92,7 @@ def list_similar(
 
 
 def _find_exercise(situation: Situation | None) -> Situation | None:
-    """Return the situation if it is an exercise or a test, else None.
-
-    A search in an exercise finds only its own data.
-    """
+    """Return the situation if it is an exercise or a test, else None."""
     return situation if situation is not None and situation.nature not in PUBLIC_NATURES else None
 
 
@@ -150,11 +147,11 @@ def _measure_distance_m(point: Point | None, contribution: Contribution) -> int 
 
 
 def list_related_results(
-    contribution: Contribution, place: Territory, *, besides: str = "", limit: int = MAX_RELATED
+    contribution: Contribution, place: Territory, *, excluded_kind: str = "", limit: int = MAX_RELATED
 ) -> list[results.SearchResult]:
     """Return the public contributions in `place` that are most similar to `contribution`.
 
-    Contributions of the kind `besides` are left out. Return [] if `contribution` belongs to an exercise or is not
+    Contributions of the kind `excluded_kind` are left out. Return [] if `contribution` belongs to an exercise or is not
     indexed.
     """
     if contribution.nature not in PUBLIC_NATURES:
@@ -163,8 +160,10 @@ def list_related_results(
     if not rows:
         return []
     title, body, total = rows[0]
-    groups, total_weight = related.select_key_stems(Counter(f"{title} {body}".split()), total, known_once=False)
-    search_filter = GlobalFilter(place, besides=besides)
+    groups, total_weight = related.select_key_stems(
+        Counter(f"{title} {body}".split()), total, include_unique_stems=False
+    )
+    search_filter = GlobalFilter(place, excluded_kind=excluded_kind)
     document_stems = [
         document for document in _load_candidates(search_filter, groups) if document.id != contribution.pk
     ]

@@ -1,4 +1,4 @@
-"""Saved searches (alerts), matched against each contribution when it is published.
+"""Describe saved searches (alerts), and find those that a newly published contribution may match.
 
 A saved search is never run again. Instead, each new contribution looks up the alerts that share its territories and
 stems. The cost therefore does not grow with the number of alerts.

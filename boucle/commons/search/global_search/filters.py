@@ -31,7 +31,7 @@ def list_searchable_kinds() -> list[registry.Kind]:
 @dataclass(frozen=True, kw_only=True)
 class GlobalFilter(filters.BaseFilter):
     kind: str = ""  # empty: every kind
-    besides: str = ""  # code of a kind to leave out; not part of the URL
+    excluded_kind: str = ""  # code of a kind to leave out; not part of the URL
     phase: str = ""
     first: date | None = None  # `first` and `last` bound the date of last verification, inclusive
     last: date | None = None
@@ -39,7 +39,7 @@ class GlobalFilter(filters.BaseFilter):
     @property
     def kinds(self) -> list[registry.Kind]:
         chosen = [
-            kind for kind in list_searchable_kinds() if self.kind in ("", kind.code) and kind.code != self.besides
+            kind for kind in list_searchable_kinds() if self.kind in ("", kind.code) and kind.code != self.excluded_kind
         ]
         return [kind for kind in chosen if not self.phase or kind.phase in ("", self.phase)]
 
@@ -88,8 +88,8 @@ class GlobalFilter(filters.BaseFilter):
 
 
 def parse_global_filter(query: parser.QueryParams, territory: Territory) -> tuple[GlobalFilter, list[str]]:
-    everywhere_reader = GlobalFilterParser(query, territory, parser.get_default_kind())
-    return everywhere_reader.parse_global(), everywhere_reader.sentences
+    global_parser = GlobalFilterParser(query, territory, parser.get_default_kind())
+    return global_parser.parse_global(), global_parser.warnings
 
 
 class GlobalFilterParser(parser.FilterParser):

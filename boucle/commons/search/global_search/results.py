@@ -81,17 +81,17 @@ class GlobalPage:
         return pagination.count_rows(self.filter) if self.batch.total is None else self.batch.total
 
     @property
-    def most(self) -> int:
+    def count_limit(self) -> int:
         return matching.FIRST_PAGE_LIMIT if self.filter.q else COUNT_LIMIT
 
     @property
     def total(self) -> int:
         """The number of results, capped at 1,000, or at 300 with a text query."""
-        return min(self.raw_count, self.most)
+        return min(self.raw_count, self.count_limit)
 
     @property
     def is_more(self) -> bool:
-        return self.raw_count > self.most or self.batch.rest != 0
+        return self.raw_count > self.count_limit or self.batch.rest != 0
 
 
 def get_global_page(search_filter: GlobalFilter, text_matches: TextMatches | None = None) -> GlobalPage:

@@ -23,8 +23,9 @@ from boucle.commons.search.global_search.alerts import build_alert_filter, descr
 from boucle.commons.search.global_search.filters import GlobalFilter
 from boucle.commons.search.global_search.histogram import MonthHistogram
 from boucle.commons.search.global_search.results import KindFacet, SearchResult
+from boucle.commons.search.lists.choices import Choice, build_choices, list_choices
 from boucle.commons.search.lists.conditions import COUNT_LIMIT
-from boucle.commons.search.lists.pagination import Choice, RowBatch, build_choices, list_choices
+from boucle.commons.search.lists.pagination import RowBatch
 from boucle.foundation.core import page_cache
 from boucle.foundation.figures.engine.bars import BarChart, Series
 from boucle.foundation.figures.engine.figure import Figure, Table

@@ -85,7 +85,7 @@ def to_milliseconds(timestamp: datetime) -> int:
 
 
 def match_extras(search_filter: BaseFilter) -> Conditions:
-    """Apply the kind's own filters as EXISTS subqueries on the row's contribution."""
+    """Return the conditions for the kind's own filters, as EXISTS subqueries on the row's contribution."""
     conditions = Conditions()
     for rows in search_filter.get_extra_querysets():
         sql, parameters = rows.filter(pk=RawSQL("s.contribution_id", ())).values("pk").query.sql_with_params()

@@ -89,7 +89,7 @@ class BaseFilter(ABC):
     @property
     @abstractmethod
     def lanes(self) -> tuple[int, ...]:
-        """The index lanes to read; see `search.engine`."""
+        """The index partitions to read; see `engine.compute_lane`."""
 
     @property
     @abstractmethod
@@ -102,7 +102,7 @@ class BaseFilter(ABC):
 
     @property
     def is_open_now(self) -> bool:
-        """Always False here. The filters of kinds with opening hours override it."""
+        """Whether only the places that are open now should match. `Filter` overrides this."""
         return False
 
     @property
@@ -112,7 +112,7 @@ class BaseFilter(ABC):
 
     @abstractmethod
     def get_extra_querysets(self) -> Sequence[QuerySet[Any]]:
-        """Return the querysets whose union is the rows that match `extras`. Return none if there is no restriction."""
+        """Return querysets whose union holds the rows that match `extras`. An empty result means no restriction."""
 
     @abstractmethod
     def list_parameters(self) -> dict[str, object]:
@@ -147,6 +147,7 @@ class BaseFilter(ABC):
         return "?" + urlencode(self.parameters(**changes), safe=",")
 
     def changed(self, **fields: Any) -> Self:
+        """Return a copy of the filter with these fields replaced."""
         return dataclasses.replace(self, **fields)
 
 
@@ -186,7 +187,7 @@ class Filter(BaseFilter):
         return () if contributions is unfiltered else (contributions,)
 
     @property
-    def public(self) -> str:
+    def audience(self) -> str:
         return self.extra("public")
 
     @property
@@ -194,7 +195,7 @@ class Filter(BaseFilter):
         return self.extra("cote")
 
     @property
-    def variety(self) -> str:
+    def initiative_type(self) -> str:
         return self.extra("genre")
 
     @property
@@ -202,6 +203,7 @@ class Filter(BaseFilter):
         return self.extra("ouvert") == "1"
 
     def extra(self, name: str) -> str:
+        """Return the value of one of the kind's own filters, or ""."""
         return dict(self.extras).get(name, "")
 
     def list_parameters(self) -> dict[str, object]:
@@ -221,9 +223,3 @@ class Filter(BaseFilter):
             "tri": self.sort if self.is_sort_chosen else "",
             "vue": self.view,
         }
-
-    @property
-    def without(self) -> dict[str, str]:
-        together = {"lat": {"lat": "", "lon": ""}, "lon": {"lat": "", "lon": ""}}
-        names = self.parameters(vue="", tri="", apres="")
-        return {name: self.to_query(**together.get(name, {name: ""})) for name in names}

@@ -1,10 +1,9 @@
-"""Cursor pagination and counts, giving the same rows in the same order for every format."""
+"""Paginate, count and number the rows of a list. Pages and exports get the same rows in the same order."""
 
 import dataclasses
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any
 
 from boucle.commons.search import engine
 from boucle.commons.search.enums import Sort
@@ -22,13 +21,16 @@ MAX_OFFSET_DIGITS = 6
 
 @dataclass(frozen=True)
 class ListPage:
-    """One page of a list. `next` and `previous` are query strings. `total` is capped at 1,000 (300 for text)."""
+    """One page of a list.
+
+    `next` and `previous` are query strings. `total` is capped at 1,000, or at 300 for a text search.
+    """
 
     filter: Filter
     ids: list[int]  # in list order
     total: int
     is_more: bool  # there are more rows than `total`
-    is_close: bool  # text search: some rows match only part of the query
+    has_partial_matches: bool  # text search: some rows match only part of the query
     next: str
     previous: str
 
@@ -43,7 +45,7 @@ class RowBatch:
     found: list[FoundRow]  # in list order
     is_more: bool  # more rows exist in the requested direction
     total: int | None  # if known
-    is_close: bool = False
+    has_partial_matches: bool = False
     groups: tuple[engine.StemGroup, ...] = ()
     stop: FoundRow | None = None  # a long scan stopped here before filling the page
     below: int = 0  # text search: only ids below this were read; see `Cursor.below`
@@ -69,7 +71,12 @@ def get_page(search_filter: Filter) -> ListPage:
     ids = [row.id for row in batch.found]
     is_more = counted > count_limit or batch.rest != 0
     return ListPage(
-        search_filter, ids, min(counted, count_limit), is_more, batch.is_close, *build_page_links(search_filter, batch)
+        search_filter,
+        ids,
+        min(counted, count_limit),
+        is_more,
+        batch.has_partial_matches,
+        *build_page_links(search_filter, batch),
     )
 
 
@@ -108,7 +115,7 @@ def fetch_batch(search_filter: BaseFilter, after: Cursor | None, number: int) ->
 
 def slice_matches(matches: matching.Matches, after: Cursor | None, number: int) -> RowBatch:
     rows = slice_at_cursor(matches.rows, after, number + 1)
-    batch = _build_batch(rows, after, number, matches.total, matches.is_close, matches.groups)
+    batch = _build_batch(rows, after, number, matches.total, matches.has_partial_matches, matches.groups)
     is_back = after is not None and after.is_back
     return dataclasses.replace(
         batch,
@@ -123,13 +130,13 @@ def _build_batch(
     after: Cursor | None,
     number: int,
     total: int | None = None,
-    is_close: bool = False,
+    has_partial_matches: bool = False,
     groups: tuple[engine.StemGroup, ...] = (),
 ) -> RowBatch:
     page_rows = rows[:number]
     if after is not None and after.is_back:
         page_rows.reverse()
-    return RowBatch(page_rows, len(rows) > number, total, is_close, groups)
+    return RowBatch(page_rows, len(rows) > number, total, has_partial_matches, groups)
 
 
 def count_rows(search_filter: BaseFilter) -> int:
@@ -158,7 +165,8 @@ def list_first_rows(search_filter: Filter, limit: int) -> list[ListRow]:
 class NumberedPage:
     """The row numbering of a page.
 
-    `first` is the number of the page's first row. The `next` and `previous` links carry a row number in `rang`.
+    `first` is the number of the first row. The `next` and `previous` links pass the numbering on in their `rang`
+    parameter.
     """
 
     first: int
@@ -174,18 +182,3 @@ def number_page(page: ListPage, query: QueryParams) -> NumberedPage:
         next=f"{page.next}&rang={first + len(page.rows)}" if page.next else "",
         previous=f"{page.previous}&rang={before}" if page.previous and before > 1 else page.previous,
     )
-
-
-@dataclass(frozen=True)
-class Choice:
-    value: str
-    label: Any  # may be lazy
-    is_chosen: bool
-
-
-def list_choices(chosen: str, all_label: Any, offered: Iterable[tuple[str, Any]]) -> list[Choice]:
-    return build_choices(chosen, [("", all_label), *offered])
-
-
-def build_choices(chosen: str, offered: Iterable[tuple[str, Any]]) -> list[Choice]:
-    return [Choice(value, label, value == chosen) for value, label in offered]

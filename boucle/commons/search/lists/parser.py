@@ -31,7 +31,7 @@ class QueryParams(Protocol):
 
 def parse_filter(query: QueryParams, territory: Territory, kind: str = "") -> tuple[Filter, list[str]]:
     parser = FilterParser(query, territory, kind or get_default_kind())
-    return parser.parse(), parser.sentences
+    return parser.parse(), parser.warnings
 
 
 def get_default_kind() -> str:
@@ -43,7 +43,7 @@ class FilterParser:
         self.query = query
         self.territory = territory
         self.kind = kind
-        self.sentences: list[str] = []
+        self.warnings: list[str] = []
 
     def parse(self) -> Filter:
         fields: dict[str, Any] = {"q": self.get_text("q")[:MAX_QUERY_LENGTH], "ou": self.get_text("ou")}
@@ -63,7 +63,7 @@ class FilterParser:
         return text.clean_line(str(raw)[:1000]) if raw else ""
 
     def warn(self, sentence: str) -> None:
-        self.sentences.append(sentence)
+        self.warnings.append(sentence)
 
     def parse_location(self) -> dict[str, Any]:
         lat, lon = engine.parse_number(self.get_text("lat")), engine.parse_number(self.get_text("lon"))

@@ -1,4 +1,4 @@
-"""Load list rows with their kind's row, theme and territory in one raw query."""
+"""Load list rows in one raw SQL query that joins each contribution to its kind's table, theme and territory."""
 
 import functools
 from collections.abc import Sequence
@@ -106,22 +106,6 @@ class ListRow:
     def own(self) -> Any:
         """The contribution's row in its kind's table, such as its `Initiative`."""
         return getattr(self.contribution, self.contribution.kind)
-
-    def public(self) -> dict[str, Any]:
-        return {
-            "uid": self.uid,
-            "reference": self.reference,
-            "title": self.title,
-            "summary": self.summary,
-            "theme": self.theme_slug,
-            "territory": self.territory,
-            "territory_code": self.territory_code,
-            "lat": self.lat,
-            "lon": self.lon,
-            "distance_m": self.distance_m,
-            "verified_at": self.verified_at,
-            "published_at": self.published_at,
-        }
 
 
 class Projection:

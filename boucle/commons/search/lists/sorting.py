@@ -1,7 +1,7 @@
-"""Fetch list rows in each sort order.
+"""Fetch and count list rows, sorted by freshness or by distance.
 
-For "freshest first", scan the index, or sort the rows if the area is small. For "nearest first", search in widening
-circles.
+For freshness, the index is scanned in order, unless the area is small enough to sort all of its rows. For distance, the
+search radius grows until a page is full.
 """
 
 from typing import Any, NamedTuple
@@ -205,7 +205,7 @@ def _fetch_circle(search_filter: Filter, radius: float) -> tuple[list[FoundRow],
 
 
 def fetch_without_point(search_filter: Filter, below: int, number: int) -> list[int]:
-    """Fetch the ids, below `below` and highest first, of the rows that have no point of their own."""
+    """Return the ids of the rows that have no coordinates, in descending order. Only ids under `below` are read."""
     ranges = [(engine.NO_TILE, engine.NO_TILE), (engine.APPROXIMATE_OFFSET, conditions.MAX_KEY)]
     tables, condition = conditions.join_ranges(ranges)
     where = conditions.match_index_key(search_filter).add(condition).add("+s.contribution_id < %s", below)

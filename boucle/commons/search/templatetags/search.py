@@ -1,4 +1,4 @@
-"""The related content tag, for any kind's detail page."""
+"""Template tag that lists the contributions related to the one on the page."""
 
 from typing import Any
 
@@ -12,6 +12,6 @@ register = template.Library()
 
 
 @register.inclusion_tag("search/related.html", takes_context=True)
-def beside(context: Context, one: Contribution, besides: str = "") -> dict[str, Any]:
-    place = context.get("territory") or one.territory
-    return {"rows": similarity.list_related_results(one, place, besides=besides)}
+def related_contributions(context: Context, contribution: Contribution, excluded_kind: str = "") -> dict[str, Any]:
+    place = context.get("territory") or contribution.territory
+    return {"rows": similarity.list_related_results(contribution, place, excluded_kind=excluded_kind)}

@@ -17,10 +17,10 @@ QUESTION_EVENTS = (Event.ASKED, Event.UNANSWERED, Event.CHECK)
 
 @dataclass(frozen=True)
 class Script:
-    """Everything to tell one person about one request, oldest first."""
+    """The messages to read out to one person about one request, oldest first."""
 
     notifications: list[Notification]
-    messages: list[tuple[str, Notification]]  # each text as it reads now
+    messages: list[tuple[str, Notification]]  # each distinct text, updated to the current state
     question: Notification | None  # the latest one that awaits an answer
     last_tried: Notification  # the one with the most unanswered calls
     match_details: disclosure.VisibleMatch | None  # what the volunteer's private page would show

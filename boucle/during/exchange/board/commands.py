@@ -33,10 +33,11 @@ def run_command(name: str, data: QueryDict, need: Need, user: User, *, seen: str
     """Run a dispatcher's command on a need.
 
     Most commands also acknowledge the need, and claim it if it has no owner. `seen` is the length of the `danger_text`
-    that the page showed. If the need is urgent and that text has since changed, raise NotAllowedError so that the
-    dispatcher reads the new text first.
+    that the page showed. If an urgent need's text has changed since, NotAllowedError is raised so that the dispatcher
+    reads it first.
     """
-    # Sent from the callback list, which does not show the request.
+    # A command with a `notification` comes from the callback list. That page does not show the request, so the command
+    # does not acknowledge the need.
     if name in NON_ACKNOWLEDGING_COMMANDS or "notification" in data:
         COMMANDS[name](data, need, user)
         if name not in NON_ACKNOWLEDGING_COMMANDS:

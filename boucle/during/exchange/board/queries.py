@@ -5,10 +5,11 @@ from dataclasses import dataclass
 from django.db.models import Case, Count, F, Q, QuerySet, When
 from django.urls import reverse
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.enums import OPEN_STAGES, Stage
 from boucle.during.exchange.matching import wording
 from boucle.during.exchange.models import Need, Notification, Offer
+from boucle.during.exchange.queries import callbacks as callbacks_queries
+from boucle.during.exchange.queries.needs import UNRESOLVED_NEED, annotate_warnings
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock
@@ -44,8 +45,8 @@ def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> 
     Emergencies come first. Next come the needs with a reported match, even if closed, then the others by deadline.
     Possible spam comes last.
     """
-    is_open = queries.UNRESOLVED_NEED
-    needs = queries.annotate_warnings(_select_needs(territory, user))
+    is_open = UNRESOLVED_NEED
+    needs = annotate_warnings(_select_needs(territory, user))
     rank = Case(
         When(is_open & Q(urgent_since__isnull=False), then=0),
         When(Q(is_reported=True) | Q(is_on_hold=True), then=1),
@@ -57,7 +58,7 @@ def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> 
 
 
 def select_callbacks(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Notification]:
-    callbacks = queries.select_callbacks().filter(need__in=_select_needs(territory, user).values("pk"))
+    callbacks = callbacks_queries.select_callbacks().filter(need__in=_select_needs(territory, user).values("pk"))
     return callbacks.select_related("need__contribution__territory", *wording.RELATED)
 
 

@@ -1,18 +1,15 @@
 """Dispatcher views: the board, callbacks, needs taken by phone, and a need's detail page."""
 
-from collections.abc import Callable
-
 from django.contrib import messages
-from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.exchange.board import commands, queries
+from boucle.during.exchange.board.access import get_board_territory, private_login_required
 from boucle.during.exchange.board.callbacks import group_by_person, list_callbacks_and_log_access
 from boucle.during.exchange.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Sensitivity, Stage, TrustLevel
 from boucle.during.exchange.matching import candidates as matching_candidates
@@ -29,41 +26,21 @@ from boucle.during.exchange.policy.queries import (
     get_safe_trust,
     list_sensitivities,
 )
-from boucle.during.exchange.queries import annotate_warnings, get_unattended_since
+from boucle.during.exchange.queries.needs import annotate_warnings, get_unattended_since
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import phones
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
 
 CALLBACKS_ON_BOARD = 5
-
-
-def private_login_required(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
-    return never_cache(login_required(view))
-
-
-def get_user(request: HttpRequest) -> User:
-    assert isinstance(request.user, User), "behind for_dispatcher"
-    return request.user
-
-
-def get_board_territory(request: HttpRequest, slug: str) -> Territory:
-    """Return the territory, open or not, and set the page context. Raise Http404 or PermissionDenied."""
-    territory = territories_queries.find_by_slug(slug)
-    if territory is None:
-        raise Http404
-    accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
-    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
-    return territory
 
 
 @require_safe
@@ -91,7 +68,7 @@ def dispatch_board(request: HttpRequest, slug: str) -> HttpResponseBase:
 @private_login_required
 def callback_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List the calls that staff must make to requesters and volunteers."""
-    territory, user = get_board_territory(request, slug), get_user(request)
+    territory, user = get_board_territory(request, slug), current_user.get_member(request)
     people = group_by_person(queries.select_callbacks(territory, user))
     page = Paginator(people, queries.PAGE_SIZE).get_page(request.GET.get("page"))
     context = {"place": territory, "page": page, "callbacks": list_callbacks_and_log_access(page, user)}
@@ -112,7 +89,7 @@ def create_need_for_caller(request: HttpRequest, slug: str) -> HttpResponseBase:
                 territory=form.place,
                 content=form.content(),
                 contact=form.contact(),
-                user=get_user(request),
+                user=current_user.get_member(request),
                 is_by_agent=True,
                 follow=PAGES.build_private_path,
                 alarm=form.alarm,
@@ -146,7 +123,7 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
     row = found.contribution
     accounts_rules.check_right(request.user, Right.SEE, territory_id=row.territory_id, theme_id=row.theme_id)
     layout.set_nearest_page_context(request, row.territory)
-    return found, get_user(request)
+    return found, current_user.get_member(request)
 
 
 @require_safe
@@ -154,7 +131,7 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
 def need_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a need with its matches, callbacks and candidate volunteers."""
     erased = Contribution.objects.filter(kind="need", reference=reference).exclude(erased_at=None).first()
-    if erased:  # emails to staff still link here
+    if erased:  # emails sent to staff before the erasure still link to this page
         accounts_rules.check_right(request.user, Right.SEE, territory_id=erased.territory_id, theme_id=erased.theme_id)
         messages.info(request, _("This request was deleted at its author’s request."))
         return redirect("exchange:board", erased.territory.slug)

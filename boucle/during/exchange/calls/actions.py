@@ -8,11 +8,12 @@ from django.db import transaction
 from django.db.models import Count, Q
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange import events, queries
+from boucle.during.exchange import events
 from boucle.during.exchange.actions import flag_callee_as_urgent
 from boucle.during.exchange.enums import OUTCOMES_TO_CALL, SAFE_OUTCOMES, Outcome
 from boucle.during.exchange.models import CallAttempt, Callee, Campaign, RegisteredPerson
 from boucle.during.exchange.models.calls import MAX_UNANSWERED
+from boucle.during.exchange.queries.callees import URGENT_CALLEE, select_other_open_calls
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.danger import detector
@@ -87,7 +88,7 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
 def claim_next_callee(*, campaign: Campaign, user: User) -> Callee | None:
     """Reserve and return the callee who has waited longest, or None if nobody is due.
 
-    If the user has already reserved a callee, that one is returned.
+    If the user already has a reservation, return the reserved callee.
     """
     now = clock.now()
     Campaign.objects.select_for_update().get(pk=campaign.pk)  # so that two callers never claim the same person
@@ -115,8 +116,8 @@ def record_call(
 ) -> Callee:
     """Record the outcome of a call or a visit, and schedule the next call in `hours`.
 
-    `has_answered` is True if the person asked to be called again. A safe outcome ends an emergency only if the user's
-    page showed it: `knows_emergency` says so for this call, and `seen` holds the versions of the person's other calls.
+    `has_answered` means that the person asked to be called again. A safe outcome ends only emergencies that the page
+    showed: this callee's if `knows_emergency`, and those of other calls whose `Callee.version` is in `seen`.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
@@ -131,25 +132,28 @@ def record_call(
     elif _is_alarming(locked, outcome, note):
         flag_callee_as_urgent(callee=locked)
     if locked.outcome != Outcome.EMERGENCY or ends_emergency:
-        _apply_outcome(locked, outcome, is_unanswered=is_unanswered)
+        _set_outcome_and_escalate(locked, outcome, is_unanswered=is_unanswered)
     locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
     _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
     locked.taken_by = locked.taken_until = None
     locked.save()
     if locked.is_safe:
-        _settle_person(locked, user, seen)
-    else:  # perhaps submitted from a page opened before the campaign ended
+        _propagate_safe_outcome(locked, user, seen)
+    else:  # reopen the campaign, in case it ended while the caller had the page open
         Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     _announce_if_all_called(locked)
     return locked
 
 
-def _settle_person(callee: Callee, user: User | None, seen: Container[str]) -> None:
-    """Copy a safe outcome to the person's other open calls, except an unseen emergency or visit."""
+def _propagate_safe_outcome(callee: Callee, user: User | None, seen: Container[str]) -> None:
+    """Copy a safe outcome to the person's open calls in other campaigns.
+
+    A call that needs help or a visit is skipped unless its `version` is in `seen`.
+    """
     if callee.outcome == Outcome.FINE:
         RegisteredPerson.objects.filter(contact=callee.contact_id).update(confirmed_on=clock.today())
     note = _("Recorded in the campaign “%(name)s”.") % {"name": callee.campaign.name}
-    for other in queries.select_other_open_calls(callee):
+    for other in select_other_open_calls(callee):
         if other.needs_help and other.version not in seen:
             continue
         unchanged = Callee.objects.filter(pk=other.pk, outcome=other.outcome, calls=other.calls)
@@ -175,7 +179,7 @@ def _announce_if_all_called(callee: Callee) -> None:
         events.everybody_called.send(sender=None, campaign=campaign)
 
 
-def _apply_outcome(callee: Callee, outcome: Outcome, *, is_unanswered: bool) -> None:
+def _set_outcome_and_escalate(callee: Callee, outcome: Outcome, *, is_unanswered: bool) -> None:
     if is_unanswered:
         callee.unanswered += 1
     elif outcome != Outcome.VISIT:  # asking for a visit does not mean that the person was reached
@@ -206,7 +210,7 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
     locked = Campaign.objects.select_for_update().get(pk=campaign.pk)
     if locked.ended_at is not None:
         return locked
-    if locked.callees.filter(queries.URGENT_CALLEE | Q(outcome=Outcome.VISIT)).exists():
+    if locked.callees.filter(URGENT_CALLEE | Q(outcome=Outcome.VISIT)).exists():
         raise NotAllowedError(_("Somebody still needs a visit or help. Record what was done for them first."))
     counts, locked.handed_to = count_outcomes(locked), text.clean_line(handed_to)[:120]
     if counts[Outcome.WAITING] + counts[Outcome.AGAIN] and not locked.handed_to:

@@ -13,12 +13,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_callee
-from boucle.during.exchange.board.views import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory, private_login_required
 from boucle.during.exchange.calls import actions
 from boucle.during.exchange.enums import Access, Outcome
 from boucle.during.exchange.models import Callee, Campaign, RegisteredPerson
+from boucle.during.exchange.queries.callees import select_callees, select_other_open_calls
 from boucle.during.exchange.register import actions as register_actions
 from boucle.during.exchange.register.forms import RegisterFileField
 from boucle.during.exchange.register.parser import PHONE
@@ -130,7 +130,7 @@ def campaign_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         )
         return redirect("exchange:campaign", campaign.pk)
     counts = campaign.counts or actions.count_outcomes(campaign)
-    callees = queries.select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
+    callees = select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
     page = Paginator(callees, PAGE_SIZE).get_page(request.GET.get("page"))
     contacts = [callee.contact for callee in page]
     register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=contacts)
@@ -172,7 +172,7 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     if request.POST.get("outcome") in (*Outcome.values, "later") and request.POST["outcome"] != Outcome.WAITING:
         return _record_call(request, callee, user)
     register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
-    others = list(queries.select_other_open_calls(callee).prefetch_related("attempts__user"))
+    others = list(select_other_open_calls(callee).prefetch_related("attempts__user"))
     context = {
         "callee": callee,
         "others": [each for each in others if each.outcome != Outcome.WAITING],
@@ -197,7 +197,7 @@ def _record_call(request: HttpRequest, callee: Callee, user: User) -> HttpRespon
         knows_emergency="knows_emergency" in request.POST,
         seen=request.POST.getlist("seen"),
     )
-    if saved.is_safe and (unseen := queries.select_other_open_calls(saved).first()):
+    if saved.is_safe and (unseen := select_other_open_calls(saved).first()):
         messages.warning(
             request, _("An emergency or a visit is still open for this person. Read it before closing it.")
         )

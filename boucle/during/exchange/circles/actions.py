@@ -19,7 +19,7 @@ MAX_MEMBERS, MAX_NOTE_LENGTH = 300, 1000
 
 @transaction.atomic
 def create_circle(*, territory: Territory, name: str, nickname: str) -> tuple[Circle, str]:
-    """Create a circle, and return it with the secret that identifies its creator as its moderator."""
+    """Create a circle whose moderator is its creator. Return the circle and the creator's member secret."""
     clean_name = core_text.clean_line(name)[:80]
     if not clean_name:
         raise NotAllowedError(_("Say which building, street or village it is for."))

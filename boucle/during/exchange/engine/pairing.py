@@ -12,9 +12,9 @@ from scipy.spatial import cKDTree
 from boucle.during.exchange.engine import auction
 
 KM_PER_DEGREE = 111.2
-NEAREST_OFFERS = 16  # compared for each need
+NEAREST_OFFERS = 16  # how many offers are compared for each need
 MIN_DISTANCE_KM = 0.3  # shorter distances cost the same
-TIME_MISMATCH_FACTOR = 2.0  # no common time slot, but they may still agree on one
+TIME_MISMATCH_FACTOR = 2.0  # cost multiplier when the two people have no time slot in common
 PENALTY_PER_REQUEST = 0.1  # for each time the volunteer was asked
 UNMET_COST, UNMET_COST_PER_DAY = 40.0, 4.0
 JITTER_KM = 0.005
@@ -82,6 +82,7 @@ def compute_costs(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndar
 
 
 def rank_offers(needs: Needs, offers: Offers, limit: int = 5) -> Pairs:
+    """Return the `limit` cheapest feasible offers for the first need, cheapest first."""
     offer = np.arange(len(offers.lat))
     cost = compute_costs(needs, offers, np.zeros_like(offer), offer)
     if limit < len(cost):

@@ -36,7 +36,7 @@ def find_private_detail(text: str, *, identity: str, public: str) -> str:
 
 
 def list_proper_nouns(raw_text: str) -> list[str]:
-    """Return the capitalised words of an unfolded text that do not begin a sentence and are not well-known acronyms."""
+    """Return the capitalised words of a text, except well-known acronyms and the first word of each sentence."""
     return [word for word in _INNER_WORD.findall(raw_text) if word[0].isupper() and word not in _ACRONYMS]
 
 

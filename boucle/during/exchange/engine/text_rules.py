@@ -1,4 +1,4 @@
-"""Infer sensitivities, a deadline and payment demands from the lower-case, unaccented text of a need or offer."""
+"""Infer a need's sensitivities and deadline, and detect paid offers. Texts are lower-case and unaccented."""
 
 import re
 

@@ -95,7 +95,10 @@ def save_scores(
 
 @transaction.atomic
 def decide_call(*, call: InterestCall) -> None:
-    """Decide every application and email each applicant the reason. Raise NotAllowedError if one has none."""
+    """Decide every application, and email each applicant the reason.
+
+    Raise NotAllowedError if an application has no reason, or if the call is already decided.
+    """
     locked = InterestCall.objects.select_for_update().get(pk=call.pk)
     if locked.decided_at is not None:
         raise NotAllowedError(_("This call is decided already."))

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.board.views import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory, private_login_required
 from boucle.during.exchange.interest import actions
 from boucle.during.exchange.models import InterestCall
 from boucle.foundation.accounts import rules as accounts_rules

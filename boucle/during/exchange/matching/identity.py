@@ -54,7 +54,7 @@ def list_blocked_offer_ids(need: Need) -> set[int]:
 
 
 def is_involved_in_report(need: Need) -> bool:
-    """Return whether a reported match of this requester awaits review, or a report against them was upheld."""
+    """Return whether the requester has a match with a pending report, or has had a report upheld against them."""
     matches = Match.objects.filter(Q(is_reported=True) | Q(keeps_apart=True, reported_by_helper=True))
     return matches.exists() and matches.filter(need__in=list_ids_by_same_author(need.contribution)).exists()
 

@@ -1,4 +1,4 @@
-"""Word the notifications about a match, from the current state of the match and of its request."""
+"""Build the text of the notifications about a match, from the current state of the match and its need."""
 
 from datetime import datetime
 
@@ -10,7 +10,7 @@ from boucle.during.exchange.enums import Event, Stage
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import Match, Need, Notification
 
-# What `format_current_text` reads from a notification, for `select_related`.
+# The relations that `format_current_text` follows. Pass them to `select_related`.
 RELATED = ("match__offer__contribution", "match__need__contribution__territory", "match__need__contribution__theme")
 
 
@@ -112,7 +112,11 @@ def _list_warnings(match: Match, event: Event) -> list[str]:
     """List the sentences that tell a requester not to expect a volunteer."""
     warning = [_("Do not let %(name)s in."), _("If you gave them a door code, change it.")]
     if event == Event.ENDED:
-        return [_("%(name)s will not come."), *(warning if match.is_helper_unsafe else []), _format_search(match.need)]
+        return [
+            _("%(name)s will not come."),
+            *(warning if match.is_helper_unsafe else []),
+            _format_replacement_status(match.need),
+        ]
     if match.ended_at is None:
         return [_("This match is on hold: do not expect %(name)s."), *warning]
     if match.is_helper_unsafe:
@@ -120,7 +124,7 @@ def _list_warnings(match: Match, event: Event) -> list[str]:
     return [_("%(name)s will not come."), *warning]
 
 
-def _format_search(need: Need) -> str:
+def _format_replacement_status(need: Need) -> str:
     """Return how far the search for a replacement has got, or "" if the request is closed."""
     if not need.is_open:
         return ""

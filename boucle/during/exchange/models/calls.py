@@ -31,7 +31,7 @@ class RegisteredPerson(models.Model):
     contact = models.OneToOneField(Contact, models.CASCADE, related_name="registration")
     phones = models.JSONField(default=list)
     remarks = models.TextField(blank=True)
-    confirmed_on = models.DateField()  # last imported, edited or reached
+    confirmed_on = models.DateField()  # when the person was last imported, edited or reached
 
     class Meta:
         ordering = ["pk"]
@@ -86,7 +86,7 @@ class Campaign(models.Model):
     created_at = models.DateTimeField()
     ended_at = models.DateTimeField(null=True, blank=True)
     counts = models.JSONField(default=dict)  # by outcome, once it has ended
-    handed_to = models.CharField(max_length=120, blank=True)  # who took over the people not reached by then
+    handed_to = models.CharField(max_length=120, blank=True)  # who took over the unreached people at the end
 
     class Meta:
         ordering = ["-pk"]
@@ -107,7 +107,7 @@ class Callee(models.Model):
     calls = models.PositiveSmallIntegerField(default=0)
     due_at = models.DateTimeField()  # earliest time of the next call
     unanswered = models.PositiveSmallIntegerField(default=0)  # consecutive calls
-    urgent_after = models.PositiveSmallIntegerField(default=MAX_UNANSWERED)  # unanswered calls; 1 on life support
+    urgent_after = models.PositiveSmallIntegerField(default=MAX_UNANSWERED)  # a number of unanswered calls
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     attention_at = models.DateTimeField(null=True, blank=True)  # the time from which staff are notified
     taken_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -141,7 +141,7 @@ class Callee(models.Model):
 
     @property
     def version(self) -> str:
-        """A token that a form carries to prove that it showed this call as it now stands."""
+        """A token that changes with each recorded call. Forms post it back so that stale pages can be detected."""
         return f"{self.pk}:{self.outcome}:{self.calls}"
 
     @property

@@ -53,7 +53,8 @@ class Need(models.Model):
     urgency_lowered_at = models.DateTimeField(null=True, blank=True)
     urgency_lowered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     is_weekly = models.BooleanField(default=False)
-    # Weekly needs: the visit after the last confirmed one. `due_at` is then the next visit that needs confirming.
+    # For a weekly need, the visit that follows the last confirmed visit. When this is set, `due_at` is the date of the
+    # next visit that must be confirmed.
     next_visit_at = models.DateTimeField(null=True, blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
     cares = models.JSONField(default=list)  # the requester's answer: Sensitivity values or NOT_SENSITIVE
@@ -299,8 +300,8 @@ class Match(models.Model):
     def answer_delay(self) -> timedelta:
         """Return the time allowed to answer a proposal.
 
-        It is half of the time left before the need's deadline, within fixed limits, so that another volunteer can still
-        be asked.
+        The delay is half of the time left before the need's deadline, so that another volunteer can still be asked. It
+        stays between MIN_ANSWER_DELAY and MAX_ANSWER_DELAY.
         """
         return min(max((self.need.due_at - self.proposed_at) / 2, MIN_ANSWER_DELAY), MAX_ANSWER_DELAY)
 

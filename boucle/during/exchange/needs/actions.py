@@ -1,4 +1,4 @@
-"""Submit and revise needs."""
+"""Submit and revise needs, and change their deadline and sensitivities."""
 
 from collections.abc import Callable
 from dataclasses import replace
@@ -9,7 +9,6 @@ from uuid import UUID
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.actions import claim_need, flag_need_as_urgent, lock_need, save_need_fields
 from boucle.during.exchange.engine import text_rules
 from boucle.during.exchange.enums import Stage
@@ -18,6 +17,7 @@ from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Need
 from boucle.during.exchange.needs.content import NEED_FIELDS, compute_deadline
 from boucle.during.exchange.policy.queries import is_auto_matchable
+from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.danger import detector
@@ -105,7 +105,7 @@ def revise_need(
     if has_moved:
         save_need_fields(need, are_cares_reviewed=False)
     is_rescheduled = need.next_due_at != previous.next_due_at or (need.is_weekly and not previous.is_weekly)
-    workflow.handle_need_change(need=need, has_new_terms=has_moved or is_rescheduled)
+    workflow.update_match_after_revision(need=need, has_new_terms=has_moved or is_rescheduled)
 
 
 def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
@@ -144,7 +144,7 @@ def change_deadline(*, need: Need, day: date, time_of_day: time | None) -> None:
     save_need_fields(
         need, due_on=day, due_time=time_of_day, due_at=compute_deadline(day, time_of_day), next_visit_at=None
     )
-    workflow.handle_need_change(need=need, has_new_terms=need.next_due_at != previous)
+    workflow.update_match_after_revision(need=need, has_new_terms=need.next_due_at != previous)
 
 
 def _get_street(need: Need) -> str:
@@ -204,7 +204,7 @@ def _find_duplicate_need(
     if not contact.phone and not contact.email:
         return None
     needs = (
-        queries.select_open_needs()
+        select_open_needs()
         .filter(
             contribution__text=content["text"],
             contribution__contacts__email=contact.email,

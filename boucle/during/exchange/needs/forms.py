@@ -203,7 +203,7 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestFor
         self.fields["text"].help_text = f"{self.fields['text'].help_text} {hint}"
 
     def clean(self) -> dict[str, Any]:
-        """Accept a request that waited in an outbox despite its errors: its author is no longer there to fix them."""
+        """Accept an invalid request that was queued offline, because its author can no longer correct it."""
         data = super().clean()
         is_reachable = self._get_raw("phone") or self._get_raw("email")
         if self.errors and clock.backdated_to.get() and is_reachable and data.get("text"):

@@ -12,7 +12,7 @@ from boucle.during.exchange.enums import (
 )
 from boucle.during.exchange.matching import identity
 from boucle.during.exchange.models import HelpRules, Need
-from boucle.during.exchange.queries import select_open_needs
+from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.core import text as core_text
 from boucle.foundation.territories.models import Territory
 

@@ -6,7 +6,7 @@ from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.exchange.board.views import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory, private_login_required
 from boucle.during.exchange.policy.actions import save_rules
 from boucle.during.exchange.policy.forms import RulesForm
 from boucle.during.exchange.policy.queries import find_rules

@@ -41,7 +41,7 @@ class ImportedRow:
 @transaction.atomic
 def import_people(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
     """Add new people to the register and update known ones, without removing anybody. Return one result per row."""
-    # So that a resubmitted form adds nobody twice.
+    # Lock the territory, so that a form submitted twice does not add the same people twice.
     Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)
     country = territory.country
     entries = {each.pk: each for each in RegisteredPerson.objects.filter(territory=territory).select_related("contact")}
@@ -147,7 +147,10 @@ def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake:
 def _update_person(
     person: RegisteredPerson, listed: ListedPerson, country: str, first_source: str | None
 ) -> ImportedRow:
-    """Merge a row into an entry. `first_source` is the row of the same file that already matched it, if any."""
+    """Merge a row into an entry and save it.
+
+    If an earlier row of the same file matched this entry, `first_source` is the position of that row.
+    """
     stored = to_listed_person(person)
     if first_source is None:
         kept = remarks.merge(stored.remarks, listed.remarks, person.confirmed_on)
@@ -170,7 +173,10 @@ def _update_person(
 
 
 def _merge_addresses(merged: ListedPerson, stored: str, new: str, stored_on: date | None) -> ListedPerson:
-    """Keep one address, and the other as a remark if it is another place. `stored_on` is None within one file."""
+    """Return `merged` with one address. If the two addresses differ, the other one is added to the remarks.
+
+    `stored_on` is the date of the stored address, or None if both addresses come from the same file.
+    """
     if not (stored and new) or matching.parse_home(stored).is_same(matching.parse_home(new)):
         return replace(merged, address=max(stored or new, new, key=lambda each: len(matching.parse_home(each).flat)))
     line = _("%(who)s: %(words)s") % {"who": _("Address"), "words": stored if stored_on else new}

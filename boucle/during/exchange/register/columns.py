@@ -1,4 +1,4 @@
-"""Tell what each column of a list of people holds, from its header and its first cells."""
+"""Classify the columns of an imported list of people, from their headers and first cells."""
 
 import re
 from collections.abc import Callable, Container, Mapping, Sequence
@@ -49,6 +49,8 @@ ROLE_LABELS = {
 
 
 class KnownHeaders:
+    """A container of the headers that help `files.read_table` to find the header row."""
+
     def __contains__(self, header: object) -> bool:
         return classify_header(str(header)) in ("phone", "full_name", "first_name", "last_name") or header in (
             "adresse",
@@ -67,10 +69,11 @@ def classify_header(header: str) -> str:
 
 
 def classify_columns(columns: Sequence[str]) -> dict[str, str]:
-    """Map each column to the kind of data it holds.
+    """Map each column to its role, which is the kind of data that it holds.
 
-    A "Nom" or "Tél." column repeated after "Personne à prévenir" describes the emergency contact. So does a second
-    name, with the details that follow it if the person's own came before.
+    Some columns describe an emergency contact and get the role "third_party". This applies to a "Nom" or "Tél." column
+    that is repeated after "Personne à prévenir", and to a second name column. If a phone or street column precedes the
+    second name, the name, phone and address columns after it also describe the contact.
     """
     roles: dict[str, str] = {}
     taken: set[str] = set()  # roles that now describe a third party
@@ -90,7 +93,10 @@ def classify_columns(columns: Sequence[str]) -> dict[str, str]:
 def guess_name_column(
     roles: Mapping[str, str], rows: Sequence[Mapping[str, str]], chosen: Container[str]
 ) -> dict[str, str]:
-    """Return `roles` with one column of unknown header, such as "Foyer", read as the name if no other column is."""
+    """Return `roles`, with a guessed name column if it has none.
+
+    The guess is a column with an unknown header, such as "Foyer", whose cells look like names.
+    """
     if {"full_name", "last_name"} & set(roles.values()):
         return dict(roles)
     counts: dict[str, int] = {}
@@ -109,9 +115,10 @@ def guess_name_column(
 def guess_phone_columns(
     roles: Mapping[str, str], rows: Sequence[Mapping[str, str]], chosen: Container[str], is_phone: Callable[[str], bool]
 ) -> dict[str, str]:
-    """Return `roles` with the columns of unknown header that are full of phone numbers read as phones.
+    """Return `roles`, giving the phone role to unknown columns that mostly hold phone numbers.
 
-    After a relative's column, or beside a known phone column, the numbers may be somebody else's and stay remarks.
+    Numbers that may belong to somebody else stay in the remarks. This is the case after an emergency contact's column,
+    and usually when the list already has a phone column.
     """
     guessed = dict(roles)
     for column, role in roles.items():

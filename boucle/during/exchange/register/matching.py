@@ -1,4 +1,7 @@
-"""Decide whether two rows of the register describe one person. In doubt they stay two, so that both are called."""
+"""Decide whether an imported row and a register entry describe the same person.
+
+When in doubt, they are treated as two people, so that both are called.
+"""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -18,14 +21,14 @@ MAX_AGE_GAP = 3  # years between two lists
 
 @dataclass(frozen=True)
 class Home:
-    """An address as the geocoder reads it."""
+    """A parsed address."""
 
     words: frozenset[str]
     house: tuple[str, str]  # number and suffix
     flat: frozenset[str]
 
     def is_same(self, other: "Home") -> bool:
-        """Return whether two addresses are equal, or one only adds a town or a floor."""
+        """Return whether two addresses are the same, even if only one gives the town or the floor."""
         fewer, more = sorted((self.words, other.words), key=len)
         has_same_street = fewer == more or (len(fewer) > 1 and fewer <= more)
         return has_same_street and self.house == other.house and not self.is_other_flat(other)
@@ -36,6 +39,8 @@ class Home:
 
 @dataclass(frozen=True)
 class Profile:
+    """The facts about a person that are compared to detect duplicates."""
+
     name: str
     numbers: frozenset[str]
     home: Home
@@ -46,7 +51,7 @@ class Profile:
         return sum(other.values.get(label, value) != value for label, value in self.values.items())
 
     def is_somebody_else(self, other: "Profile") -> bool:
-        """Return whether two namesakes differ in something that does not change from one list to the next."""
+        """Return whether two people with the same name differ in title, date of birth or age."""
         if self.titles and other.titles and self.titles != other.titles:
             return True
         births, ages = (
@@ -58,7 +63,7 @@ class Profile:
         )
 
     def differs_in_file(self, other: "Profile") -> bool:
-        """Return whether anything tells apart two namesakes of one file."""
+        """Return whether two rows of the same file, with the same name, differ in a remark, title, age or flat."""
         return self.is_somebody_else(other) or self.count_differences(other) > 0 or self.home.is_other_flat(other.home)
 
     def find_value(self, label: str, value: str) -> str:
@@ -86,10 +91,11 @@ def build_profile(person: ListedPerson, country: str) -> Profile:
 
 
 def find_match(row: Profile, namesakes: Mapping[int, Profile], in_file: Mapping[int, Sequence[Profile]]) -> int | None:
-    """Return the key of the entry that a row describes. `in_file` has the rows of this file that each entry has taken.
+    """Return the id of the register entry that `row` describes, or None.
 
-    Two rows of one file with different phone numbers are never merged, because reaching one person would then mark both
-    as safe.
+    `namesakes` holds the entries with the same name. `in_file` maps an entry to the rows of the current file that
+    already matched it. Two rows of one file with different phone numbers are never merged, because reaching one person
+    would then mark both as safe.
     """
     ranks = {}
     for key, entry in namesakes.items():

@@ -16,7 +16,10 @@ PARTICLES = frozenset("le la l de du des d van von der den el al ben da di dos s
 
 
 def build_key(name: str) -> tuple[str, ...]:
-    """Return a name's sorted words. Titles count only beside a lone surname, where they tell spouses apart."""
+    """Return a name's words in sorted order, for comparison.
+
+    The title is left out, unless the name is only a surname. In that case the title distinguishes two spouses.
+    """
     words = sorted(word for word in text.tokenize(name) if word not in TITLES)
     has_given_name = sum(word not in PARTICLES for word in words) > 1
     return tuple(words if has_given_name else words + sorted(find_titles(name)))
@@ -32,7 +35,7 @@ def parse_title(cell: str) -> str:
 
 
 def add_title(name: str, cell: str) -> str:
-    """Put the title from a cell before a lone surname, which spouses share."""
+    """Prefix a name with the title in `cell` if the name is only a surname, so that spouses can be told apart."""
     titled = f"{parse_title(cell)} {name}".strip()
     return titled if name and not find_titles(name) and build_key(titled) != build_key(name) else name
 

@@ -207,14 +207,17 @@ def _add_street(person: ListedPerson, street: str) -> ListedPerson:
 
 
 def _format_cell(cell: str) -> str:
-    """Write a workbook's booleans and dates as its author saw them."""
+    """Format a boolean as yes or no and an ISO date as dd/mm/yyyy. Other cells are only cleaned."""
     if cell in ("true", "false"):
         return _("yes") if cell == "true" else _("no")
     return "/".join(found.groups()[::-1]) if (found := ISO_DATE.fullmatch(cell)) else text.clean_line(cell)
 
 
-def _sort_cells(cells: dict[str, str], roles: dict[str, str], country: str) -> dict[str, list[str]]:
-    """Group a row's values by role. What is not wholly read as a phone number is also kept as a remark."""
+def _group_cells_by_role(cells: dict[str, str], roles: dict[str, str], country: str) -> dict[str, list[str]]:
+    """Group a row's values by column role.
+
+    If a phone cell holds anything besides phone numbers, the whole cell is also kept as a remark.
+    """
     parts: dict[str, list[str]] = {role: [] for role in columns.COLUMN_ROLES}
     for column, cell in cells.items():
         role = roles.get(column, "other")
@@ -256,7 +259,7 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
         for column, cell in raw.items()
         if not PRIVATE_COLUMN.search(text.fold(column)) and roles.get(column) != "ignored"
     }
-    parts = _sort_cells(cells, roles, country)
+    parts = _group_cells_by_role(cells, roles, country)
     name = " ".join(parts["first_name"] + parts["last_name"] + parts["full_name"])
     if not name and not {"full_name", "last_name"} & set(roles.values()):
         name = _guess_unlabelled_name(cells)

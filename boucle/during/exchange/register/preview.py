@@ -1,6 +1,6 @@
-"""Preview a list of people and let staff choose its columns.
+"""Preview an imported list of people, and let staff choose the role of each column.
 
-The list is private, so it is not stored: the preview's form posts the file again.
+The list is private, so it is not stored. Instead, the preview form posts the file again.
 """
 
 import base64
@@ -44,7 +44,7 @@ def get_uploads(request: HttpRequest) -> Any:
 
 
 def get_chosen_roles(request: HttpRequest, targets: Mapping[str, Any] = TARGETS) -> dict[str, str]:
-    """Return the role of each column whose reading the user has changed."""
+    """Return the column roles that the user chose in the preview form."""
     form = ColumnMappingForm(request.POST, mapping=dict.fromkeys(request.POST.getlist("header"), ""), targets=targets)
     return {column: role for column, role in form.get_mapping().items() if role} if form.is_valid() else {}
 

@@ -1,4 +1,4 @@
-"""Merge the remarks of two lists. Nothing is erased, because each service knows different things about a person."""
+"""Merge a person's stored remarks with newly imported ones. No remark is ever dropped."""
 
 import re
 from datetime import date
@@ -11,7 +11,10 @@ EARLIER_MARK = re.compile(r" \[[^\[\]]+ \d\d/\d\d/\d{4}\]$")
 
 
 def merge(stored: str, new: str, stored_on: date) -> str:
-    """Return the new lines, then the stored ones. A stored line is dated if its column has a new value."""
+    """Return the new lines followed by the stored lines.
+
+    If a new line has the same label as a stored line, the stored line is marked as an earlier value and dated.
+    """
     lines = new.splitlines()
     labels = set(map(_get_label, lines)) - {""}
     for line in stored.splitlines():

@@ -11,7 +11,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.exchange.board.views import get_board_territory, private_login_required
+from boucle.during.exchange.board.access import get_board_territory, private_login_required
 from boucle.during.exchange.enums import Access
 from boucle.during.exchange.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.exchange.models.calls import REGISTER_RETENTION
@@ -38,7 +38,7 @@ def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     )
     pages: list[HttpResponse] = []
     if form_actions.run_form_action(
-        form, lambda: pages.append(_handle_file(request, territory, form.cleaned_data["list"]))
+        form, lambda: pages.append(_preview_or_import_file(request, territory, form.cleaned_data["list"]))
     ):
         return pages[0]
     people = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
@@ -59,7 +59,7 @@ def register_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     return render(request, "exchange/register/register.html", context, status=form_actions.get_form_status(form))
 
 
-def _handle_file(request: HttpRequest, territory: Territory, file: Any) -> HttpResponse:
+def _preview_or_import_file(request: HttpRequest, territory: Territory, file: Any) -> HttpResponse:
     if "preview" in request.POST:
         parsed = _parse_file(request, territory, file)
         known = actions.preview_import(territory=territory, user=current_user.get_member(request), people=parsed.people)

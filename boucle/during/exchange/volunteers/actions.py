@@ -97,13 +97,13 @@ def reinstate(*, offer: Offer) -> None:
     notifications.reword_undelivered(Notification.objects.filter(match__offer__in=offers))
 
 
-def can_lift_automatically(offer: Offer) -> bool:
+def can_reinstate_automatically(offer: Offer) -> bool:
     offers = select_offers_by_same_author(offer)
     return not _has_open_report(offers) and not offers.exclude(suspension_reason="").exists()
 
 
 def resume_match(match: Match) -> None:
-    """Restart the match's deadlines after a hold. The caller holds the lock."""
+    """Restart a paused match's deadlines and notify both sides if they had agreed. The caller must hold the lock."""
     if match.standing == MatchStatus.ASKED:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
         if match.agreed_at:
@@ -141,13 +141,17 @@ def _has_open_report(offers: QuerySet[Offer]) -> bool:
 
 
 def _save_suspended_contacts(offers: QuerySet[Offer]) -> None:
-    for digest in {digest for offer in offers for digest in _hash(identity.list_identifiers(offer.contribution))}:
+    for digest in {
+        digest for offer in offers for digest in _hash_identifiers(identity.list_identifiers(offer.contribution))
+    }:
         SuspendedContact.objects.update_or_create(digest=digest, defaults={"created_at": clock.now()})
 
 
 def _list_possible_digests(offer: Offer) -> list[str]:
-    return _hash(identity.list_identifiers(offer.contribution) | identity.list_legacy_identifiers(offer.contribution))
+    return _hash_identifiers(
+        identity.list_identifiers(offer.contribution) | identity.list_legacy_identifiers(offer.contribution)
+    )
 
 
-def _hash(identifiers: set[str]) -> list[str]:
+def _hash_identifiers(identifiers: set[str]) -> list[str]:
     return [salted_hmac("boucle.suspension", each, algorithm="sha256").hexdigest() for each in identifiers]

@@ -8,14 +8,15 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.exchange.board import queries as board_queries
+from boucle.during.exchange.board.access import get_board_territory, private_login_required
 from boucle.during.exchange.board.commands import parse_trust
-from boucle.during.exchange.board.views import get_board_territory, get_user, private_login_required
 from boucle.during.exchange.enums import MatchStatus, TrustLevel
 from boucle.during.exchange.models import Match, Offer
 from boucle.during.exchange.volunteers import actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.views import form_actions
@@ -26,7 +27,7 @@ from boucle.foundation.situations.views import layout
 @private_login_required
 def volunteer_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's volunteers."""
-    territory, user = get_board_territory(request, slug), get_user(request)
+    territory, user = get_board_territory(request, slug), current_user.get_member(request)
     offers = (
         Offer.objects.filter(contribution__territory__outward__outside=territory)
         .annotate(
@@ -51,7 +52,7 @@ def volunteer_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     offer = get_object_or_404(
         Offer.objects.select_related("contribution__territory"), contribution__reference=reference
     )
-    row, user = offer.contribution, get_user(request)
+    row, user = offer.contribution, current_user.get_member(request)
     right = Right.DECIDE if request.method == "POST" else Right.SEE
     accounts_rules.check_right(user, right, territory_id=row.territory_id, theme_id=row.theme_id)
     layout.set_nearest_page_context(request, row.territory)
@@ -78,9 +79,9 @@ def volunteer_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
 def _run_command(request: HttpRequest, offer: Offer) -> None:
     match request.POST.get("do"):
         case "trust":
-            actions.set_trust(offer=offer, user=get_user(request), trust=parse_trust(request.POST))
+            actions.set_trust(offer=offer, user=current_user.get_member(request), trust=parse_trust(request.POST))
         case "suspend":
-            actions.suspend(offer=offer, user=get_user(request), reason=request.POST.get("reason", ""))
+            actions.suspend(offer=offer, user=current_user.get_member(request), reason=request.POST.get("reason", ""))
         case "reinstate":
             actions.reinstate(offer=offer)
         case _:

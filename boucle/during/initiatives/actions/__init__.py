@@ -1,1 +1,1 @@
-"""Write operations on initiatives. Each takes keyword arguments and is atomic."""
+"""Write operations on initiatives."""

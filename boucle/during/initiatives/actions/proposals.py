@@ -1,4 +1,4 @@
-"""Propose, revise and erase an initiative. These wrap the lifecycle's actions to handle photos and emails."""
+"""Propose, confirm, revise and erase an initiative, and purge expired proposals and reports."""
 
 from datetime import timedelta
 from typing import Any
@@ -21,7 +21,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 CONFIRMATION_TIMEOUT = timedelta(days=2)
-URGENT_REPORT_RETENTION = timedelta(days=30)  # counted from when it is handled; it may hold a name and a home address
+URGENT_REPORT_RETENTION = timedelta(days=30)  # after handling; such a report may hold a name and a home address
 
 
 @transaction.atomic
@@ -167,7 +167,7 @@ def purge_expired() -> int:
 
 @transaction.atomic
 def erase_initiative(*, contribution: Contribution, by: lifecycle_rules.Principal) -> None:
-    """Erase a fiche with its reports and claims. Only its author may."""
+    """Erase a fiche with its reports and claims. Only its author may do this."""
     lifecycle_actions.erase(contribution=contribution, by=by)
     contribution.reports.all().delete()
     contribution.claims.all().delete()

@@ -1,1 +1,1 @@
-"""Pure computation: opening hours, photos."""
+"""Evaluate and normalise opening hours, without Django."""

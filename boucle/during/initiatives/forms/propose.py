@@ -48,7 +48,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
         return data
 
     def handle_missing_proof(self) -> None:
-        """Require an email address, so that the user can confirm by email instead of computing a proof of work."""
+        """Require an email address if the form has no proof of work, so that the user can confirm by email."""
         if not self.cleaned_data.get("email"):
             self.add_error(
                 "email",

@@ -25,7 +25,7 @@ class FreeTextForm(DangerForm, GuardedForm):
 
 
 class ReportForm(FreeTextForm):
-    needs_proof = False  # only referents read these forms, and spam is better than a blocked report
+    needs_proof = False  # no proof of work, because a blocked report is worse than spam to referents
     text = TextField(
         label=gettext_lazy("What is wrong"),
         help_text=gettext_lazy("For example: the door is closed on Mondays. Write no name: referents read this."),

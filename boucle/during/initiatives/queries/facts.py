@@ -10,7 +10,7 @@ from boucle.foundation.lifecycle.registry import Fact
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 
-# `side` is the reader's side: a fiche with the side NEED is for people in need, so it offers help.
+# `side` names the intended reader. A NEED fiche is for people who need help, so it offers help.
 SEEKS_HELPERS = Q(side__in=[Side.GIVE, Side.BOTH])
 OFFERS_HELP = Q(side__in=[Side.NEED, Side.BOTH])
 

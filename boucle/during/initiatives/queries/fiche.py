@@ -64,7 +64,10 @@ def is_review_due(verified_at: datetime | None, review_on: date | None) -> bool:
 
 
 def is_hidden(contribution: Contribution) -> bool:
-    """Return whether an archived fiche's content is hidden: it was never published, or was archived as harmful."""
+    """Return whether an archived fiche's content is hidden.
+
+    The content is hidden if the fiche was never published, or was archived for one of HIDDEN_REASONS.
+    """
     last = lifecycle_queries.get_last_transition(contribution)
     return contribution.published_at is None or (last is not None and last.reason in HIDDEN_REASONS)
 
@@ -142,6 +145,6 @@ def _build_author_history_line(contribution: Contribution, transition: Transitio
 
 
 def find_closure_report_time(contribution: Contribution) -> datetime | None:
-    """Return when a visitor last reported the place closed today, unless a referent has dealt with it."""
+    """Return the time of the latest unhandled report that the place is closed today, or None."""
     reports = contribution.reports.filter(is_closed_today=True, handled_at=None, at__date=clock.today())
     return reports.values_list("at", flat=True).first()

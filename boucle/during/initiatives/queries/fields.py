@@ -1,4 +1,4 @@
-"""Serialize the fields that an initiative adds to its contribution."""
+"""Read the fields that an initiative adds to its contribution, for revisions and for the search index."""
 
 from typing import Any
 

@@ -171,10 +171,10 @@ def _format_school_holidays(hours: str, day: date) -> list[str]:
 
 
 def format_uniform_week(rows: list[DayRow], state: OpenBadge | None) -> str:
-    """Return the opening label that is the same on every day, such as `Jour et nuit`.
+    """Return one label for the whole week, such as "Day and night".
 
-    Return "" if the days differ or have opening times. If every day is closed, return the text of the status
-    badge, which gives the next opening.
+    Return "" if the days differ or have opening times. If every day is closed, return the text of the status badge,
+    which gives the next opening.
     """
     status = {row.words for row in rows}
     if len(status) != 1 or rows[0].has_times:

@@ -9,6 +9,7 @@ from django.utils.translation import ngettext
 from boucle.commons.maps.queries import static_map
 from boucle.commons.search.enums import AGES_DAYS, DISTANCES_KM, Sort
 from boucle.commons.search.lists import filters, pagination, projection
+from boucle.commons.search.lists.choices import Choice, build_choices, list_choices
 from boucle.during.initiatives import enums
 from boucle.during.initiatives.queries import fiche, hours, places
 from boucle.foundation.core import clock
@@ -83,29 +84,26 @@ def format_heading(search_filter: filters.Filter) -> str:
 
 
 @dataclass(frozen=True)
-class Origin:
+class OriginLabels:
     """Labels for the point that distances are measured from.
 
-    `name` appears on the map, and `after` follows a distance.
+    `name` labels the point on the map. `after` is the text shown after a distance, such as "from you".
     """
 
     name: str
     after: str
 
 
-def get_origin(search_filter: filters.Filter) -> Origin | None:
-    """Return the labels of the point that distances are measured from.
-
-    They say "you" only if the point is the position of the user's device.
-    """
+def get_origin_labels(search_filter: filters.Filter) -> OriginLabels | None:
+    """Return the labels of the point that distances are measured from, or None if the search has no point."""
     if search_filter.point is None:
         return None
     if search_filter.is_around_me:
-        return Origin(_("you"), _("from you"))
+        return OriginLabels(_("you"), _("from you"))
     if search_filter.is_from_centre and search_filter.place is not None:
         of_place = {"of_place": places.format_of_place(search_filter.place)}
-        return Origin(_("the centre %(of_place)s") % of_place, _("from the centre %(of_place)s") % of_place)
-    return Origin(_("the point given"), _("from the point given"))
+        return OriginLabels(_("the centre %(of_place)s") % of_place, _("from the centre %(of_place)s") % of_place)
+    return OriginLabels(_("the point given"), _("from the point given"))
 
 
 def count_unmapped(page: pagination.ListPage, map_drawing: static_map.StaticMap) -> int:
@@ -122,52 +120,50 @@ def get_sort_label(search_filter: filters.Filter) -> str:
     }[search_filter.sort]
 
 
-def list_theme_choices(search_filter: filters.Filter, situation: Situation | None) -> list[pagination.Choice]:
+def list_theme_choices(search_filter: filters.Filter, situation: Situation | None) -> list[Choice]:
     offered = dict(situations_queries.build_theme_choices(situations_queries.list_offered_themes(situation)))
     if search_filter.theme:
         offered.setdefault(search_filter.theme.slug, search_filter.theme.name)
-    return pagination.list_choices(
-        search_filter.theme.slug if search_filter.theme else "", _("All themes"), offered.items()
-    )
+    return list_choices(search_filter.theme.slug if search_filter.theme else "", _("All themes"), offered.items())
 
 
-def list_audience_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_audience_choices(search_filter: filters.Filter) -> list[Choice]:
     choices = [(audience.name.lower(), str(audience.label)) for audience in enums.Audience]
-    return pagination.list_choices(search_filter.public, _("Everybody"), choices)
+    return list_choices(search_filter.audience, _("Everybody"), choices)
 
 
-def list_side_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_side_choices(search_filter: filters.Filter) -> list[Choice]:
     sides = [(side.value, str(side.label)) for side in (enums.Side.NEED, enums.Side.GIVE)]
-    return pagination.list_choices(search_filter.side, _("To get or to give"), sides)
+    return list_choices(search_filter.side, _("To get or to give"), sides)
 
 
-def list_variety_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_type_choices(search_filter: filters.Filter) -> list[Choice]:
     plurals = [
         (enums.InitiativeType.INITIATIVE.value, _("Initiatives")),
         (enums.InitiativeType.RESOURCE.value, _("Practical resources")),
     ]
-    return pagination.list_choices(search_filter.variety, _("Initiatives and practical resources"), plurals)
+    return list_choices(search_filter.initiative_type, _("Initiatives and practical resources"), plurals)
 
 
-def list_distance_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_distance_choices(search_filter: filters.Filter) -> list[Choice]:
     if search_filter.point is None:
         return []
     choices = [(str(each), _("1 km, on foot") if each == 1 else f"{each}\u00a0km") for each in DISTANCES_KM]
-    return pagination.build_choices(str(search_filter.distance or 0), [*choices, ("0", _("Everywhere here"))])
+    return build_choices(str(search_filter.distance or 0), [*choices, ("0", _("Everywhere here"))])
 
 
-def list_age_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_age_choices(search_filter: filters.Filter) -> list[Choice]:
     choices = [(str(days), ngettext("Since yesterday", "%(days)s days", days) % {"days": days}) for days in AGES_DAYS]
-    return pagination.list_choices(str(search_filter.days or ""), _("Any date of check"), choices)
+    return list_choices(str(search_filter.days or ""), _("Any date of check"), choices)
 
 
-def list_sort_choices(search_filter: filters.Filter) -> list[pagination.Choice]:
+def list_sort_choices(search_filter: filters.Filter) -> list[Choice]:
     possible = [
         sort
         for sort in Sort
         if (sort != Sort.RELEVANCE or search_filter.q) and (sort != Sort.DISTANCE or search_filter.point is not None)
     ]
-    return pagination.build_choices(search_filter.sort, [(sort.value, sort.label) for sort in possible])
+    return build_choices(search_filter.sort, [(sort.value, sort.label) for sort in possible])
 
 
 def list_suggestions(search_filter: filters.Filter) -> list[Suggestion]:
@@ -175,7 +171,7 @@ def list_suggestions(search_filter: filters.Filter) -> list[Suggestion]:
     suggestions = [_suggest_wider_distance(search_filter)] if search_filter.distance else []
     if search_filter.is_open_now:
         suggestions.append(_suggest_without_filter(search_filter, {"ouvert": ""}, _("Remove “open now”")))
-    if search_filter.public:
+    if search_filter.audience:
         suggestions.append(_suggest_without_filter(search_filter, {"public": ""}, _("For everybody")))
     if search_filter.theme is not None:
         suggestions.append(_suggest_without_filter(search_filter, {"theme": ""}, _("In every theme")))

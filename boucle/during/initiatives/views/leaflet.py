@@ -53,13 +53,13 @@ def build_leaflet_response(title: str, chapters: Chapters, path: str, notes: Seq
         "language": (get_language() or "fr")[:2],
         "notes": notes,
         "footer": footer % {"day": formats.date_format(clock.today()), "url": settings.ORIGIN.rstrip("/") + path},
-        "chapters": [{"title": name, "entries": [_serialize(each) for each in rows]} for name, rows in chapters],
+        "chapters": [{"title": name, "entries": [_serialize_entry(each) for each in rows]} for name, rows in chapters],
     }
     response = HttpResponse(documents_exports.render_pdf(TYPST_TEMPLATE, content), content_type="application/pdf")
     return downloads.as_file(response, "leaflet.pdf", inline=True)
 
 
-def _serialize(contribution: Contribution) -> dict[str, Any]:
+def _serialize_entry(contribution: Contribution) -> dict[str, Any]:
     initiative = fields.get_initiative(contribution)
     town = "" if contribution.territory.name in contribution.address else contribution.territory.name
     lines = (

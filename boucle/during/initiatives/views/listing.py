@@ -14,6 +14,7 @@ from boucle.commons.maps.queries import static_map
 from boucle.commons.opendata import exports
 from boucle.commons.search.counts import actions as counts_actions
 from boucle.commons.search.lists import filters, pagination, parser
+from boucle.commons.search.lists.choices import Choice
 from boucle.during.initiatives.queries import listing
 from boucle.foundation.core import page_cache
 from boucle.foundation.guard import rules as guard_rules
@@ -40,12 +41,12 @@ def fiche_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     layout.set_page_context(
         request, territory, search_filter.situation or situations_queries.get_current_situation(territory)
     )
-    known = build_list_context(search_filter, warnings, request.GET)
-    if search_filter.q and not known["rows"]:
+    context = build_list_context(search_filter, warnings, request.GET)
+    if search_filter.q and not context["rows"]:
         counts_actions.record_empty_search(
             territory=territory, q=search_filter.q, address=guard_rules.get_client_ip(request)
         )
-    response = render(request, "initiatives/list.html", known)
+    response = render(request, "initiatives/list.html", context)
     return page_cache.mark_public(response, territory)
 
 
@@ -70,7 +71,7 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
         "rows": listing.number_rows(page.rows, numbered.first),
         "drawing": map_drawing,
         "unmapped": listing.count_unmapped(page, map_drawing) if map_drawing else 0,
-        "origin": listing.get_origin(search_filter),
+        "origin": listing.get_origin_labels(search_filter),
         **{name: getattr(numbered, name) for name in ("first", "next", "previous")},
         "last": numbered.first + len(page.rows) - 1,
         "suggestions": [] if page.rows else listing.list_suggestions(search_filter),
@@ -108,17 +109,17 @@ def _build_prefill_query(search_filter: filters.Filter) -> str:
         "ou": search_filter.ou,
         "theme": search_filter.theme.slug if search_filter.theme else "",
     }
-    known = {name: value for name, value in values.items() if value}
-    return "?" + urlencode(known) if known else ""
+    filled = {name: value for name, value in values.items() if value}
+    return "?" + urlencode(filled) if filled else ""
 
 
-def _build_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
+def _build_filter_choices(search_filter: filters.Filter) -> dict[str, list[Choice]]:
     return {
         "theme": listing.list_theme_choices(search_filter, search_filter.situation),
         "public": listing.list_audience_choices(search_filter),
         "distance": listing.list_distance_choices(search_filter),
         "cote": listing.list_side_choices(search_filter),
-        "genre": listing.list_variety_choices(search_filter),
+        "genre": listing.list_type_choices(search_filter),
         "depuis": listing.list_age_choices(search_filter),
         "tri": listing.list_sort_choices(search_filter),
     }

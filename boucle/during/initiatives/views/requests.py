@@ -51,7 +51,7 @@ def fiche_requests(request: HttpRequest, reference: str) -> HttpResponseBase:
         raise Http404
     rules.check_decide(contribution, user)
     if request.method == "POST":
-        return _handle_decision(request, contribution, user)
+        return _decide_and_redirect(request, contribution, user)
     reports, claims = requests.list_pending_for_fiche(contribution)
     if claims or any(each.sender_id for each in reports):
         lifecycle_actions.access_contacts(contribution=contribution, reader=user)
@@ -64,7 +64,7 @@ def fiche_requests(request: HttpRequest, reference: str) -> HttpResponseBase:
     return render(request, "initiatives/requests_fiche.html", context)
 
 
-def _handle_decision(request: HttpRequest, contribution: Contribution, user: User) -> HttpResponseBase:
+def _decide_and_redirect(request: HttpRequest, contribution: Contribution, user: User) -> HttpResponseBase:
     try:
         notices.success(request, _apply_decision(request, contribution, user))
     except lifecycle_rules.NotAllowedError as error:

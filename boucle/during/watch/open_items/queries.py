@@ -10,7 +10,7 @@ from django.db.models import Count, Prefetch, Q, QuerySet
 from django.urls import reverse
 
 from boucle.before.plans.activation import open_items
-from boucle.during.exchange import queries as exchange_queries
+from boucle.during.exchange.queries import open_items as exchange_open_items
 from boucle.during.initiatives.queries import open_items as initiatives_open_items
 from boucle.during.watch.alerts import open_items as alerts_open_items
 from boucle.during.watch.models import Escalation
@@ -86,7 +86,7 @@ def _list_sources() -> list[ItemSource]:
         signals,
         *proposals_queries.list_item_sources(),
         *proposals_queries.list_worsening_sources(),
-        *exchange_queries.list_item_sources(),
+        *exchange_open_items.list_item_sources(),
         *initiatives_open_items.list_report_sources(),
         *alerts_open_items.list_item_sources(),
         *subscribers_open_items.list_item_sources(),

@@ -9,7 +9,8 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from boucle.during.exchange import queries as exchange_queries
+from boucle.during.exchange.queries.callees import select_callees_to_reach
+from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.during.watch.models import Signal
 from boucle.during.watch.resources import queries as resources_queries
 from boucle.during.watch.signals import queue
@@ -199,8 +200,8 @@ def _build_route_arguments(situation: Situation) -> dict[str, int | str]:
 def _count_waiting(situation: Situation) -> dict[str, int]:
     inside = [situation.territory_id]
     signals = Signal.objects.filter(queue.OPEN, queue.UNREAD | queue.URGENT, room=situation.pk)
-    needs = exchange_queries.select_open_needs().filter(match_within(inside, "contribution__territory"))
-    callees = exchange_queries.select_callees_to_reach().filter(match_within(inside, "campaign__territory"))
+    needs = select_open_needs().filter(match_within(inside, "contribution__territory"))
+    callees = select_callees_to_reach().filter(match_within(inside, "campaign__territory"))
     return count_together(
         {
             "watch:signals": signals,

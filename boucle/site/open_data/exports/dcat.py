@@ -1,6 +1,6 @@
-"""The DCAT-AP catalogue, following the rules of data.gouv.fr's harvester.
+"""Build the DCAT-AP catalogue, following the rules of data.gouv.fr's harvester.
 
-See docs/how-to/publish-open-data.md. Import this module on use: rdflib is large.
+See docs/how-to/publish-open-data.md. Import this module only when it is needed, because rdflib is large.
 """
 
 from collections.abc import Sequence
@@ -20,8 +20,8 @@ from boucle.site.open_data.exports import files
 from boucle.site.open_data.queries import datasets
 from boucle.site.open_data.queries.shared import build_url
 
-# Identifiers derive from this, the territory's code and the dataset's key. If one changed, portals would list the
-# dataset twice.
+# A dataset's identifier is derived from this UUID, the territory's code and the dataset's key. Never change any of
+# them: portals would list the dataset twice.
 NAMESPACE = UUID("3d1b6f0e-5a57-4c0b-9d55-0c6f3b8a7e21")
 EU = Namespace("http://publications.europa.eu/resource/authority/")
 HYDRA = Namespace("http://www.w3.org/ns/hydra/core#")
@@ -128,7 +128,7 @@ class Catalogue:
         )
 
     def serialize(self, syntax: str) -> bytes:
-        # The context is inline, because harvests fail when a remote one is unreachable.
+        # The JSON-LD context is inline, because harvesting fails when a remote context is unreachable.
         options: dict[str, Any] = {"context": PREFIXES} if syntax == "json-ld" else {}
         return bytes(self.graph.serialize(format=syntax, encoding="utf-8", **options))
 

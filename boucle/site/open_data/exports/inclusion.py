@@ -1,4 +1,4 @@
-"""Initiatives in the data·inclusion schema, version 1: one service and one structure for each."""
+"""Export initiatives in the data·inclusion schema, version 1. Each becomes one service and one structure."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -31,14 +31,18 @@ CONTACT_MODES = {
 Values = dict[str, Any]
 
 
-def _read_initiatives(territory: Territory) -> Iterator[Values]:
-    """Skip calls for volunteers, which are not services, and other licences, which the schema cannot state."""
-    for row in contributions.read("initiative", territory, Selection()):
+def _iter_exportable_initiatives(territory: Territory) -> Iterator[Values]:
+    """Yield the initiatives that the schema can describe.
+
+    Calls for volunteers are skipped, because they are not services. Rows that are not under OPEN_LICENCE are skipped,
+    because the schema has no licence field.
+    """
+    for row in contributions.iter_rows("initiative", territory, Selection()):
         if row.values["side"] != Side.GIVE and row.values["licence"] == OPEN_LICENCE:
             yield row.values
 
 
-def _describe(territory: Territory, values: Values, name: str) -> Values:
+def _build_common_fields(territory: Territory, values: Values, name: str) -> Values:
     source = f"boucle-{territory.code}".lower()
     is_commune = INSEE_CODE.fullmatch(values["territory"])
     name = name.rstrip(".")[:MAX_NAME_LENGTH]
@@ -60,17 +64,17 @@ def _describe(territory: Territory, values: Values, name: str) -> Values:
 
 
 def list_structures(territory: Territory) -> Iterator[Values]:
-    for values in _read_initiatives(territory):
+    for values in _iter_exportable_initiatives(territory):
         name = values["organisation"] or values["title"]
-        yield {**_describe(territory, values, name), "site_web": values["website"] or None}
+        yield {**_build_common_fields(territory, values, name), "site_web": values["website"] or None}
 
 
 def list_services(territory: Territory) -> Iterator[Values]:
     rows = Theme.objects.values_list("slug", "inclusion", "parent__inclusion")
     themes = {slug: own or inherited for slug, own, inherited in rows}
-    for values in _read_initiatives(territory):
+    for values in _iter_exportable_initiatives(territory):
         service, text, theme = (
-            _describe(territory, values, values["title"]),
+            _build_common_fields(territory, values, values["title"]),
             values["text"],
             themes.get(values["theme"]),
         )

@@ -21,7 +21,7 @@ class ItemsForm(forms.Form):
     after = forms.CharField(required=False)
 
     def clean_limit(self) -> int:
-        """The standard says to lower a limit that is too high, not to refuse it."""
+        """Cap the limit at MAX_LIMIT. The standard forbids rejecting a limit that is too high."""
         return min(int(self.cleaned_data["limit"] or DEFAULT_LIMIT), MAX_LIMIT)
 
     def clean_bbox(self) -> Box | None:

@@ -1,4 +1,4 @@
-"""The collections, one per open territory and layer, and their features."""
+"""Look up OGC collections and their features. Each open territory has one collection per map layer."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -35,11 +35,11 @@ def find_collection(identifier: str) -> Collection | None:
 def iter_features(
     collection: Collection, selection: Selection, period: Period = (None, None)
 ) -> Iterator[tuple[Row, Mapping[str, Any] | None]]:
-    """Yield the matching rows with their geometry. A layer of points also has the rows without a location."""
+    """Yield the matching rows with their geometry. Point layers also include the rows that have no location."""
     dimension = collection.layer.dimension
     for row in collection.dataset.read(collection.territory, selection):
         geometry = engine.get_geometry(row, dimension)
         is_in_layer = geometry is not None or dimension == 0
         is_in_box = selection.box is None or engine.is_in_box(geometry, selection.box)
-        if is_in_layer and is_in_box and (period == (None, None) or engine.overlaps(row.period, period)):
+        if is_in_layer and is_in_box and (period == (None, None) or engine.periods_overlap(row.period, period)):
             yield row, geometry

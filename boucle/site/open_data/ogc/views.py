@@ -43,9 +43,9 @@ def _endpoint(*parameters: str) -> Callable[[View], View]:
                     raise BadRequest("f: json")
                 response = view(request, **arguments)
             except BadRequest as error:
-                response = _respond_error(400, "InvalidParameterValue", str(error))
+                response = _build_error_response(400, "InvalidParameterValue", str(error))
             except Http404:
-                response = _respond_error(404, "NotFound", _("There is no such collection or feature."))
+                response = _build_error_response(404, "NotFound", _("There is no such collection or feature."))
             response["Access-Control-Allow-Origin"] = "*"
             return response
 
@@ -54,15 +54,15 @@ def _endpoint(*parameters: str) -> Callable[[View], View]:
     return decorate
 
 
-def _respond_error(status: int, code: str, description: str) -> HttpResponse:
+def _build_error_response(status: int, code: str, description: str) -> HttpResponse:
     return HttpResponse(encode_json({"code": code, "description": description}), content_type=JSON, status=status)
 
 
-def _respond(content: Any, media_type: str = JSON, territory: Territory | None = None) -> HttpResponse:
+def _build_json_response(content: Any, media_type: str = JSON, territory: Territory | None = None) -> HttpResponse:
     return page_cache.mark_public(HttpResponse(encode_json(content), content_type=media_type), territory)
 
 
-def _link(request: HttpRequest, rel: str, media_type: str, route: str, *args: str) -> dict[str, str]:
+def _build_link(request: HttpRequest, rel: str, media_type: str, route: str, *args: str) -> dict[str, str]:
     return {
         "rel": rel,
         "type": media_type,
@@ -74,41 +74,45 @@ def _link(request: HttpRequest, rel: str, media_type: str, route: str, *args: st
 def landing_page(request: HttpRequest) -> HttpResponse:
     """Link to the API's definition, conformance classes and collections."""
     links = [
-        _link(request, "self", JSON, "ogc"),
-        _link(request, "service-desc", OPENAPI, "ogc_api"),
-        _link(request, "conformance", JSON, "ogc_conformance"),
-        _link(request, "data", JSON, "ogc_collections"),
+        _build_link(request, "self", JSON, "ogc"),
+        _build_link(request, "service-desc", OPENAPI, "ogc_api"),
+        _build_link(request, "conformance", JSON, "ogc_conformance"),
+        _build_link(request, "data", JSON, "ogc_collections"),
     ]
     description = _("Open shelters, closed roads and zones, resources and initiatives, as live map layers.")
-    return _respond({"title": settings.BOUCLE["NAME"], "description": description, "links": links})
+    return _build_json_response({"title": settings.BOUCLE["NAME"], "description": description, "links": links})
 
 
 @_endpoint()
 def api_definition(request: HttpRequest) -> HttpResponse:
     """Serve the OpenAPI document of the OGC API."""
     url = request.build_absolute_uri(reverse("open_data:ogc"))
-    return _respond(exports.build_openapi(url, default_limit=forms.DEFAULT_LIMIT, max_limit=forms.MAX_LIMIT), OPENAPI)
+    return _build_json_response(
+        exports.build_openapi(url, default_limit=forms.DEFAULT_LIMIT, max_limit=forms.MAX_LIMIT), OPENAPI
+    )
 
 
 @_endpoint()
 def conformance(request: HttpRequest) -> HttpResponse:
     """List the conformance classes."""
-    return _respond({"conformsTo": CONFORMANCE})
+    return _build_json_response({"conformsTo": CONFORMANCE})
 
 
 @_endpoint()
 def collection_list(request: HttpRequest) -> HttpResponse:
     """List the map layers of every open territory."""
     found = (each for place in territories_queries.list_open_territories() for each in queries.list_collections(place))
-    links = [_link(request, "self", JSON, "ogc_collections")]
-    return _respond({"links": links, "collections": [_describe_collection(request, each) for each in found]})
+    links = [_build_link(request, "self", JSON, "ogc_collections")]
+    return _build_json_response(
+        {"links": links, "collections": [_describe_collection(request, each) for each in found]}
+    )
 
 
 @_endpoint()
 def collection_detail(request: HttpRequest, name: str) -> HttpResponse:
     """Describe a map layer."""
     collection = or_404(queries.find_collection(name))
-    return _respond(_describe_collection(request, collection), JSON, collection.territory)
+    return _build_json_response(_describe_collection(request, collection), JSON, collection.territory)
 
 
 def _describe_collection(request: HttpRequest, collection: queries.Collection) -> dict[str, Any]:
@@ -123,9 +127,9 @@ def _describe_collection(request: HttpRequest, collection: queries.Collection) -
             {"extent": {"spatial": {"bbox": [[box.west, box.south, box.east, box.north]], "crs": CRS84}}} if box else {}
         ),
         "links": [
-            _link(request, "self", JSON, "ogc_collection", collection.id),
-            _link(request, "items", GEOJSON, "ogc_items", collection.id),
-            _link(request, "license", "text/html", "page", collection.territory.slug),
+            _build_link(request, "self", JSON, "ogc_collection", collection.id),
+            _build_link(request, "items", GEOJSON, "ogc_items", collection.id),
+            _build_link(request, "license", "text/html", "page", collection.territory.slug),
         ],
     }
 
@@ -155,7 +159,7 @@ def feature_list(request: HttpRequest, name: str) -> HttpResponse:
     elif not selection.after:
         page["numberMatched"] = len(found)  # optional, and slow to count when there are more pages
     page["features"] = [files.build_feature(*each) for each in found[:limit]]
-    return _respond(page, GEOJSON, collection.territory)
+    return _build_json_response(page, GEOJSON, collection.territory)
 
 
 @_endpoint()
@@ -164,7 +168,7 @@ def feature_detail(request: HttpRequest, name: str, identifier: str) -> HttpResp
     collection = or_404(queries.find_collection(name))
     row, geometry = or_404(next(queries.iter_features(collection, Selection(id=identifier)), None))
     links = [
-        _link(request, "self", GEOJSON, "ogc_item", collection.id, row.values["id"]),
-        _link(request, "collection", JSON, "ogc_collection", collection.id),
+        _build_link(request, "self", GEOJSON, "ogc_item", collection.id, row.values["id"]),
+        _build_link(request, "collection", JSON, "ogc_collection", collection.id),
     ]
-    return _respond({**files.build_feature(row, geometry), "links": links}, GEOJSON, collection.territory)
+    return _build_json_response({**files.build_feature(row, geometry), "links": links}, GEOJSON, collection.territory)

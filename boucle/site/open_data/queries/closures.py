@@ -40,8 +40,8 @@ def _list_in_force(territory: Territory) -> list[Notice]:
     return [notice for notice in rows if not notices_queries.is_over(notice)]
 
 
-def read(territory: Territory, selection: Selection) -> Iterator[Row]:
-    return engine.select(map(_build_row, _list_in_force(territory)), selection)
+def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
+    return engine.filter_rows(map(_build_row, _list_in_force(territory)), selection)
 
 
 def _build_row(notice: Notice) -> Row:
@@ -53,7 +53,7 @@ def _build_row(notice: Notice) -> Row:
         "kind": zone.kind if zone else ZoneKind.ROAD.value,
         "title": public.title,
         "text": public.text,
-        **shared.describe_place(public.territory, public.address, public.lat, public.lon),
+        **shared.serialize_place(public.territory, public.address, public.lat, public.lon),
         "since": since,
         "until": notice.until,
         "verified_at": public.verified_at,

@@ -1,4 +1,7 @@
-"""Datasets made of one kind of contribution. They read the list pages' index, so they hold the same rows."""
+"""Read the datasets that hold one kind of contribution.
+
+They use the search index, so they have the same rows as the list pages.
+"""
 
 from collections.abc import Iterator
 from datetime import timedelta
@@ -31,22 +34,26 @@ def list_fields(kind: str) -> list[Field]:
     return [Field(column.name, column.meaning, column.type) for column in found.values()]
 
 
-def read(kind: str, territory: Territory, selection: Selection) -> Iterator[Row]:
-    """Yield the rows, freshest first. With a box, the rows without a point follow, and have a one-number position."""
+def iter_rows(kind: str, territory: Territory, selection: Selection) -> Iterator[Row]:
+    """Yield the rows, most recently verified first.
+
+    If the selection has a box, the rows without coordinates come last. The position of such a row is `(id,)`, whereas
+    other rows have `(rank, id)`.
+    """
     everything = Filter(territory, kind=kind)
     if selection.id:
-        yield from _load(everything, dict.fromkeys(_find_ids(kind, territory, selection.id), ()))
+        yield from _load_rows(everything, dict.fromkeys(_find_ids(kind, territory, selection.id), ()))
         return
-    box = _widen(selection.box)
+    box = _add_box_margin(selection.box)
     if len(selection.after) != 1:
         yield from _read_index(everything.changed(box=box), selection)
     below = selection.after[0] if len(selection.after) == 1 else MAX_KEY
     while box and (ids := sorting.fetch_without_point(everything, below, selection.size)):
-        yield from _load(everything, {pk: (pk,) for pk in ids})
+        yield from _load_rows(everything, {pk: (pk,) for pk in ids})
         below = ids[-1]
 
 
-def _widen(box: Box | None) -> Box | None:
+def _add_box_margin(box: Box | None) -> Box | None:
     if box is None or box.west > box.east:
         return None  # the index cannot cross the antimeridian
     return Box(box.south - BOX_MARGIN, box.west - BOX_MARGIN, box.north + BOX_MARGIN, box.east + BOX_MARGIN)
@@ -56,7 +63,7 @@ def _read_index(search_filter: Filter, selection: Selection) -> Iterator[Row]:
     after = Cursor(Sort.FRESHNESS, selection.after[0], selection.after[1]) if selection.after else None
     while True:
         batch = pagination.fetch_batch(search_filter, after, selection.size)
-        yield from _load(search_filter, {found.id: found for found in batch.found})
+        yield from _load_rows(search_filter, {found.id: found for found in batch.found})
         if not batch.has_next:
             return
         after = batch.next_cursor(Sort.FRESHNESS)
@@ -69,7 +76,7 @@ def _find_ids(kind: str, territory: Territory, identifier: str) -> list[int]:
         return []
 
 
-def _load(search_filter: Filter, positions: dict[int, Position]) -> Iterator[Row]:
+def _load_rows(search_filter: Filter, positions: dict[int, Position]) -> Iterator[Row]:
     for record in records.load_records(search_filter, list(positions)):
         values = columns.serialize_record(record)
         first, last = values.get("starts_on"), values.get("ends_on")
@@ -84,14 +91,14 @@ def select_public(kind: str, territory: Territory) -> QuerySet[Contribution]:
 
 
 def summarize(kind: str, territory: Territory) -> Summary:
-    return _summarize(territory, kind)
+    return _summarize_cached(territory, kind)
 
 
 @cache_by_revision
-def _summarize(territory: Territory, kind: str) -> Summary:
+def _summarize_cached(territory: Territory, kind: str) -> Summary:
     rows = select_public(kind, territory)
     groups = rows.filter(state=State.PUBLISHED).values_list("licence").annotate(Count("pk"), Min("published_at"))
-    # The history also dates removals.
+    # Use the transitions, so that removing a row also counts as a change.
     changes = Transition.objects.filter(contribution__in=rows).order_by("-at").values_list("at", flat=True)
     return Summary(
         count=sum(count for _licence, count, _at in groups),

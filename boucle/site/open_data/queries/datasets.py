@@ -78,29 +78,31 @@ CLOSURE_LAYERS = (
 )
 
 
-def _describe(key: str, route: str, source: Any, **options: Any) -> Dataset:
-    return Dataset(key, *TEXTS[key], route, source.FIELDS, source.read, source.summarize, **options)
+def _build_dataset(key: str, route: str, source: Any, **options: Any) -> Dataset:
+    return Dataset(key, *TEXTS[key], route, source.FIELDS, source.iter_rows, source.summarize, **options)
 
 
-def _describe_kind(key: str, route: str, kind: str, **options: Any) -> Dataset:
-    read, summarize = partial(contributions.read, kind), partial(contributions.summarize, kind)
+def _build_contribution_dataset(key: str, route: str, kind: str, **options: Any) -> Dataset:
+    read, summarize = partial(contributions.iter_rows, kind), partial(contributions.summarize, kind)
     return Dataset(key, *TEXTS[key], route, contributions.list_fields(kind), read, summarize, **options)
 
 
-def _as_points(key: str) -> tuple[Layer]:
+def _build_point_layers(key: str) -> tuple[Layer]:
     return (Layer(key, TEXTS[key][0]),)
 
 
 @cache
 def get_datasets() -> Mapping[str, Dataset]:
     datasets = (
-        _describe_kind("initiatives", "initiatives:list", "initiative", is_live=True, layers=_as_points("initiatives")),
-        _describe("shelters", "site:territory", shelters, is_live=True, layers=_as_points("shelters")),
-        _describe("closures", "watch:notices", closures, is_live=True, layers=CLOSURE_LAYERS),
-        _describe("resources", "plans:list", resources, layers=_as_points("resources")),
-        _describe_kind("lessons", "lessons:list", "lesson"),
-        _describe_kind("library", "library:list", "sheet"),
-        _describe("results", "consultations:list", results),
+        _build_contribution_dataset(
+            "initiatives", "initiatives:list", "initiative", is_live=True, layers=_build_point_layers("initiatives")
+        ),
+        _build_dataset("shelters", "site:territory", shelters, is_live=True, layers=_build_point_layers("shelters")),
+        _build_dataset("closures", "watch:notices", closures, is_live=True, layers=CLOSURE_LAYERS),
+        _build_dataset("resources", "plans:list", resources, layers=_build_point_layers("resources")),
+        _build_contribution_dataset("lessons", "lessons:list", "lesson"),
+        _build_contribution_dataset("library", "library:list", "sheet"),
+        _build_dataset("results", "consultations:list", results),
     )
     return {dataset.key: dataset for dataset in datasets}
 

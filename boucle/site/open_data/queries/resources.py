@@ -35,10 +35,10 @@ def _select_entries(territory: Territory) -> list[QuerySet[Any]]:
     return [model.objects.filter(presets.IS_PUBLIC, is_here).order_by("pk") for model in (Refuge, Means)]
 
 
-def read(territory: Territory, selection: Selection) -> Iterator[Row]:
+def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
     related = ("section__plan__territory", "section__contribution")
     entries = (entry for rows in _select_entries(territory) for entry in rows.select_related(*related))
-    return engine.select(map(_build_row, entries), selection)
+    return engine.filter_rows(map(_build_row, entries), selection)
 
 
 def _build_row(entry: Refuge | Means) -> Row:
@@ -51,7 +51,7 @@ def _build_row(entry: Refuge | Means) -> Row:
         "id": f"{prefix}-{entry.pk}",
         "category": category,
         "name": entry.name,
-        **shared.describe_place(plan.territory, address, entry.lat, entry.lon),
+        **shared.serialize_place(plan.territory, address, entry.lat, entry.lon),
         **{name: getattr(entry, name, None) for name in OWN_FIELDS},
         "plan": plan.name,
         "url": shared.build_url("plans:section", entry.section.contribution.reference),
@@ -62,6 +62,6 @@ def _build_row(entry: Refuge | Means) -> Row:
 def summarize(territory: Territory) -> Summary:
     tables = _select_entries(territory)
     starts = [at for rows in tables for at in rows.values_list("section__plan__opened_at", flat=True)]
-    moments = (Max("section__contribution__verified_at"), Max("section__entry_changes__at"))
-    changes = [at for rows in tables for moment in moments if (at := rows.aggregate(at=moment)["at"])]
+    aggregates = (Max("section__contribution__verified_at"), Max("section__entry_changes__at"))
+    changes = [at for rows in tables for aggregate in aggregates if (at := rows.aggregate(at=aggregate)["at"])]
     return Summary(len(starts), min(starts, default=None), max([*starts, *changes], default=None))

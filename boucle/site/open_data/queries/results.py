@@ -1,6 +1,6 @@
-"""The result tables of closed consultations, one cell per row.
+"""The dataset of consultation results, with one row for each table cell of a closed consultation's report.
 
-They come from the public reports, which already leave out the groups that are too small to stay anonymous.
+The cells come from the public reports, which already leave out groups that are too small to stay anonymous.
 """
 
 from collections import Counter
@@ -42,9 +42,9 @@ def _select_closed(territory: Territory) -> QuerySet[Consultation]:
     return Consultation.objects.filter(contribution__in=public, stage__in=(Stage.CLOSED, Stage.DECIDED))
 
 
-def read(territory: Territory, selection: Selection) -> Iterator[Row]:
+def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
     closed = _select_closed(territory).select_related("contribution").order_by("pk")
-    return engine.select((row for each in closed for row in _list_rows(territory, each)), selection)
+    return engine.filter_rows((row for each in closed for row in _list_rows(territory, each)), selection)
 
 
 def _list_rows(territory: Territory, consultation: Consultation) -> Iterator[Row]:
@@ -70,7 +70,10 @@ def _list_rows(territory: Territory, consultation: Consultation) -> Iterator[Row
 
 @cache_by_revision
 def _list_cells(territory: Territory, consultation: Consultation) -> tuple[Cell, ...]:
-    """Use the site's language whoever asks, because the identifiers derive from the headings."""
+    """Return the cells of the consultation's report.
+
+    The site's default language is always used, because row identifiers are derived from the headings.
+    """
     cells: list[Cell] = []
     with translation.override(settings.LANGUAGE_CODE):
         for section in builders.build_method_report(consultation).sections:

@@ -1,4 +1,4 @@
-"""Fields that several datasets have."""
+"""Fields and helpers that several datasets share."""
 
 from typing import Any
 
@@ -20,7 +20,7 @@ PLACE = (
 )
 
 
-def describe_place(territory: Territory, address: str, lat: float | None, lon: float | None) -> dict[str, Any]:
+def serialize_place(territory: Territory, address: str, lat: float | None, lon: float | None) -> dict[str, Any]:
     return {"territory": territory.code, "territory_name": territory.name, "address": address, "lat": lat, "lon": lon}
 
 

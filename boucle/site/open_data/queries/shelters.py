@@ -26,8 +26,8 @@ FIELDS = (
 )
 
 
-def read(territory: Territory, selection: Selection) -> Iterator[Row]:
-    return engine.select(_list_rows(territory), selection)
+def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
+    return engine.filter_rows(_list_rows(territory), selection)
 
 
 def _list_rows(territory: Territory) -> Iterator[Row]:
@@ -35,7 +35,7 @@ def _list_rows(territory: Territory) -> Iterator[Row]:
         values = {
             "id": f"shelter-{shelter.pk}",
             "name": shelter.name,
-            **shared.describe_place(shelter.territory, shelter.address, shelter.lat, shelter.lon),
+            **shared.serialize_place(shelter.territory, shelter.address, shelter.lat, shelter.lon),
             **{name: getattr(shelter, name) for name in ("phone", "access", "capacity", "occupancy", "free_places")},
             "is_full": shelter.is_full,
             "opened_at": shelter.opened_at,
@@ -47,6 +47,6 @@ def _list_rows(territory: Territory) -> Iterator[Row]:
 def summarize(territory: Territory) -> Summary:
     shelters = select_real_shelters(territory)
     opened = list(shelters.filter(closed_at=None).values_list("opened_at", flat=True))
-    moments = ("opened_at", "closed_at", "households__arrived_at", "households__left_at", "fiche__verified_at")
-    latest = shelters.aggregate(*map(Max, moments)).values()
+    timestamp_fields = ("opened_at", "closed_at", "households__arrived_at", "households__left_at", "fiche__verified_at")
+    latest = shelters.aggregate(*map(Max, timestamp_fields)).values()
     return Summary(len(opened), min(opened, default=None), max(filter(None, latest), default=None))

@@ -49,7 +49,7 @@ def dataset_list(request: HttpRequest, slug: str) -> HttpResponse:
 @require_safe
 def download_dataset(request: HttpRequest, slug: str, key: str, extension: str) -> HttpResponseBase:
     """Download a dataset as CSV, xlsx, GeoJSON or JSON."""
-    # Also for a commune inside an open territory, so that a neighbouring site can follow just that commune.
+    # A commune inside an open territory is accepted too, so that a neighbouring site can import only its data.
     territory, dataset = or_404(layout.find_covered_territory(slug)), or_404(datasets.get_datasets().get(key))
     format_ = or_404(files.FORMATS.get(extension))
     if extension == "geojson" and not dataset.layers:
@@ -61,7 +61,7 @@ def download_dataset(request: HttpRequest, slug: str, key: str, extension: str) 
     # Reading the first row now turns an early failure into an HTTP error rather than an empty file.
     chunks = format_.write(dataset, chain(list(islice(rows, 1)), rows))
     charset = "; charset=utf-8" if extension == "csv" else ""
-    return _stream(chunks, format_.media_type + charset, f"{slug}-{key}.{extension}")
+    return _build_download_response(chunks, format_.media_type + charset, f"{slug}-{key}.{extension}")
 
 
 @require_safe
@@ -71,10 +71,10 @@ def download_inclusion(request: HttpRequest, slug: str, table: str) -> HttpRespo
     if territory.country != "FR":
         raise Http404
     items = or_404(inclusion.TABLES.get(table))(territory)
-    return _stream(files.stream_array(items), "application/json", f"{table}.json")
+    return _build_download_response(files.stream_array(items), "application/json", f"{table}.json")
 
 
-def _stream(chunks: Iterator[bytes], media_type: str, name: str) -> HttpResponseBase:
+def _build_download_response(chunks: Iterator[bytes], media_type: str, name: str) -> HttpResponseBase:
     headers = {"Access-Control-Allow-Origin": "*", "Cache-Control": "public, max-age=0, must-revalidate"}
     return downloads.as_file(StreamingHttpResponse(chunks, content_type=media_type, headers=headers), name)
 

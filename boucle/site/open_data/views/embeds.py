@@ -22,13 +22,13 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import layout
 
 View = Callable[..., HttpResponse]
-# The library's annotations accept only views without URL arguments.
-allow_any_parent: Callable[[View], View] = cast(Any, csp_replace({"frame-ancestors": ["*"]}))
+# The cast is needed because the type hints of `csp_replace` accept only views without URL arguments.
+allow_framing: Callable[[View], View] = cast(Any, csp_replace({"frame-ancestors": ["*"]}))
 
 
 @require_safe
 @xframe_options_exempt
-@allow_any_parent
+@allow_framing
 def alert_banner(request: HttpRequest, slug: str) -> HttpResponse:
     """Show a territory's alerts and official warnings, for an iframe."""
     territory = layout.set_nearest_page_context(request, or_404(layout.find_covered_territory(slug)))
@@ -42,7 +42,7 @@ def alert_banner(request: HttpRequest, slug: str) -> HttpResponse:
 
 @require_safe
 @xframe_options_exempt
-@allow_any_parent
+@allow_framing
 def initiative_list(request: HttpRequest, slug: str) -> HttpResponse:
     """Show the list of initiatives and its map, for an iframe. It takes the list page's filters."""
     territory = layout.get_open_territory_or_404(slug)

@@ -1,4 +1,4 @@
-"""Who publishes each dataset, and at which URLs."""
+"""The publishers of the map datasets, and their download URLs."""
 
 from collections.abc import Sequence
 from urllib.parse import urlencode
@@ -41,13 +41,13 @@ def list_urls(dataset: Dataset, communes: Sequence[Territory], box: tiles.Box | 
     elif dataset == Dataset.RISKS:
         urls = [*map(RISKS_URL.format, french)]
     elif dataset == Dataset.ADDRESSES:
-        urls = [*map(BAN_URL.format, departments), *map(BEST_URL.format, set(map(_get_region, belgian)))]
+        urls = [*map(BAN_URL.format, departments), *map(BEST_URL.format, set(map(_get_belgian_region, belgian)))]
     else:
         urls = [_build_overpass_url(box)] if box and _get_area(box) <= MAX_STREET_AREA else []
     return sorted(urls) if len(urls) <= MAX_REQUESTS[dataset] else []
 
 
-def _get_region(nis_code: str) -> str:
+def _get_belgian_region(nis_code: str) -> str:
     if nis_code.startswith("21"):
         return "bru"
     return "wal" if nis_code.startswith(("25", "5", "6", "8", "9")) else "vlg"

@@ -44,7 +44,7 @@ def download_backup(request: HttpRequest, name: str) -> FileResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 @administrator_required
 def administrator_list(request: HttpRequest) -> HttpResponse:
-    """Give or take the administrator role. Nobody changes their own, so one administrator always remains."""
+    """Grant or revoke the administrator role. Users cannot change their own role, so one administrator remains."""
     others = User.objects.filter(is_active=True).exclude(pk=request.user.pk or 0).order_by("-is_staff", "name", "email")
     if request.method == "POST":
         member = or_404(others.filter(pk=get_post_int(request, "member")).first())

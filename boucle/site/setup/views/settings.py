@@ -30,7 +30,7 @@ from boucle.foundation.sms.backends.base import GatewayError
 from boucle.site.setup import forms, queries
 
 
-def _finish(request: HttpRequest, form: forms.SettingsForm) -> str:
+def _confirm_saved(request: HttpRequest, form: forms.SettingsForm) -> str:
     messages.success(request, _("The settings are saved."))
     return "site:setup"
 
@@ -38,13 +38,13 @@ def _finish(request: HttpRequest, form: forms.SettingsForm) -> str:
 def _save_logo(request: HttpRequest, form: forms.SettingsForm) -> str:
     if form.cleaned_data["logo"]:
         save_logo(logo=form.cleaned_data["logo"])
-    return _finish(request, form)
+    return _confirm_saved(request, form)
 
 
 def _keep_current_host(request: HttpRequest, form: forms.SettingsForm) -> str:
     """Keep accepting the host in use, so that a mistyped URL does not lock the administrator out."""
     save_settings(values={stored_settings.HOSTS: split_domain_port(request.META.get("HTTP_HOST", ""))[0]})
-    return _finish(request, form)
+    return _confirm_saved(request, form)
 
 
 def _test_email(request: HttpRequest, form: forms.SettingsForm) -> str:
@@ -53,7 +53,7 @@ def _test_email(request: HttpRequest, form: forms.SettingsForm) -> str:
         result = mail_check.send_test_email(to=to, timeout=TEST_EMAIL_TIMEOUT_SECONDS)
     except MailServerError as error:
         save_settings(values={queries.EMAIL_TESTED: ""})
-        reason = form.name_fields(f"{error.what}. {error.mend}")
+        reason = form.replace_variables_with_labels(f"{error.what}. {error.mend}")
         messages.error(request, _("The settings are saved, but the test failed. %(reason)s") % {"reason": reason})
         return request.path
     save_settings(values={queries.EMAIL_TESTED: "1"})
@@ -64,13 +64,13 @@ def _test_email(request: HttpRequest, form: forms.SettingsForm) -> str:
 
 def _connect_gateway(request: HttpRequest, form: forms.SettingsForm) -> str:
     if not backends.get_backend_name():
-        return _finish(request, form)
+        return _confirm_saved(request, form)
     outcome.resume_sending()
     try:
         backends.get_backend().register_webhook()
     except GatewayError as error:
         message = _("The gateway will not report deliveries or replies: %(reason)s.")
-        messages.warning(request, message % {"reason": form.name_fields(str(error))})
+        messages.warning(request, message % {"reason": form.replace_variables_with_labels(str(error))})
     messages.success(request, _("The settings are saved. Now send a test SMS."))
     return "sms:status"
 
@@ -79,7 +79,7 @@ def _connect_gateway(request: HttpRequest, form: forms.SettingsForm) -> str:
 class Page:
     title: Any  # lazy
     form_class: type[forms.SettingsForm]
-    after_save: Callable[[HttpRequest, forms.SettingsForm], str] = _finish  # returns where to go next
+    after_save: Callable[[HttpRequest, forms.SettingsForm], str] = _confirm_saved  # returns where to go next
     button: Any = gettext_lazy("Save")  # noqa: RUF009  # immutable
 
 

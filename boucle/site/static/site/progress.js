@@ -1,4 +1,4 @@
-// Refreshes the rows whose status is marked data-busy, and leaves the others alone, where a file may be chosen.
+// Poll the page and refresh the rows marked data-busy. Other rows are untouched, so a file chosen in one is not lost.
 "use strict";
 setInterval(async () => {
   const busy = document.querySelectorAll("[data-busy]");

@@ -14,7 +14,7 @@
     return folded.match(/[\p{L}\p{N}]+/gu) || [];
   }
 
-  // Each word must begin a word of the page. A plural also matches its singular.
+  // Show the rows in which every query word is the start of a word. A plural also matches its singular.
   function filter() {
     var words = split(input.value).map(function (word) { return new RegExp(' ' + word.replace(/(...)([sx])$/, '$1($2| |$$)')); });
     var found = rows.filter(function (row, index) {
@@ -47,7 +47,7 @@
     window.boucleMap(holder, holder.firstElementChild, function (tools) {
       shown = tools;
       pins = tools.L.featureGroup().addTo(tools.map);
-      // The map's styles load beside its script, and give it its height.
+      // The map has no height until its stylesheet has loaded, so redraw it when it is resized.
       new ResizeObserver(function () { tools.map.invalidateSize(); filter(); }).observe(tools.place);
     }, function () { holder.hidden = true; });
   });

@@ -10,11 +10,11 @@ for (const button of document.querySelectorAll("[data-copy]")) {
   });
 }
 for (const text of document.querySelectorAll("[data-count]")) {
-  const told = document.getElementById(text.dataset.count);
-  const tell = () => {
-    told.hidden = false;
+  const counter = document.getElementById(text.dataset.count);
+  const updateCounter = () => {
+    counter.hidden = false;
     const count = [...text.value].length;
-    told.textContent = `${count} ${count > 1 ? told.dataset.many : told.dataset.one}`;
+    counter.textContent = `${count} ${count > 1 ? counter.dataset.many : counter.dataset.one}`;
   };
-  text.addEventListener("input", tell);
+  text.addEventListener("input", updateCounter);
 }

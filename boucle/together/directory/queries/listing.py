@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.commons.maps.queries import static_map
-from boucle.commons.search.lists import filters, pagination, projection
+from boucle.commons.search.lists import filters, projection
+from boucle.commons.search.lists.choices import Choice, list_choices
 from boucle.foundation.actors.enums import Role, Side
 from boucle.foundation.actors.models import Subject
 from boucle.foundation.situations import queries as situations_queries
@@ -66,9 +67,7 @@ def list_profile_facets(actor: Any, themes: dict[str, list[str]]) -> list[Profil
     return [facet for facet in facets if facet.text or facet.themes]
 
 
-def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[pagination.Choice]]:
+def get_filter_choices(search_filter: filters.Filter) -> dict[str, list[Choice]]:
     offered = [(theme.slug, theme.name) for theme in situations_queries.list_root_themes()]
-    sides = {
-        name: pagination.list_choices(search_filter.extra(name), _("any theme"), offered) for name in SIDE_BY_PARAM
-    }
-    return {"role": pagination.list_choices(search_filter.extra("role"), _("Everybody"), Role.choices), **sides}
+    sides = {name: list_choices(search_filter.extra(name), _("any theme"), offered) for name in SIDE_BY_PARAM}
+    return {"role": list_choices(search_filter.extra("role"), _("Everybody"), Role.choices), **sides}

@@ -1,18 +1,18 @@
 // Single-key shortcuts for moderation. They are ignored inside fields, and users can turn them off.
 (() => {
   "use strict";
-  const STORE = "boucle-keys";
+  const STORAGE_KEY = "boucle-keys";
   const root = document.documentElement;
   const section = document.querySelector("[data-shortcuts]");
   let isOn = true;
 
-  const remembered = () => {
-    try { return localStorage.getItem(STORE) !== "off"; } catch { return true; }
+  const loadPreference = () => {
+    try { return localStorage.getItem(STORAGE_KEY) !== "off"; } catch { return true; }
   };
-  const remember = () => {
-    try { localStorage.setItem(STORE, isOn ? "on" : "off"); } catch { /* a browser may keep nothing */ }
+  const savePreference = () => {
+    try { localStorage.setItem(STORAGE_KEY, isOn ? "on" : "off"); } catch { /* storage is unavailable */ }
   };
-  const show = () => {
+  const renderState = () => {
     root.classList.toggle("keys", isOn);
     if (!section) return;
     section.hidden = false;
@@ -41,9 +41,9 @@
   });
   section?.querySelector("[data-shortcuts-switch]").addEventListener("click", () => {
     isOn = !isOn;
-    remember();
-    show();
+    savePreference();
+    renderState();
   });
-  isOn = remembered();
-  show();
+  isOn = loadPreference();
+  renderState();
 })();

@@ -33,19 +33,21 @@ name_stems = lru_cache(4096)(engine.stem_text)
 
 
 class IndexLookup:
+    """A cache of the themes, territories and situations needed to index contributions. Call `load` first."""
+
     def __init__(self) -> None:
         self.themes = {theme.pk: theme for theme in Theme.objects.all()}
         self.theme_stems = {id_: name_stems(f"{theme.name_fr} {theme.name_en}") for id_, theme in self.themes.items()}
         self.outward: dict[int, list[int]] = {}
         self.stems: dict[int, str] = {}
-        self.middles: dict[int, tuple[float, float] | None] = {}
+        self.commune_centres: dict[int, tuple[float, float] | None] = {}
         self.large: set[int] = set()  # departments and regions, which get suffixed stems
         self.situations: dict[int, set[int]] = {}  # territories in which each situation has a lane
-        # Theme keys are not cached here, because every commune × theme pair would not fit in memory.
+        # Cached (lane, territory) pairs. Adding themes to this cache would use too much memory.
         self.lanes: dict[tuple[str, int, int | None, bool], list[tuple[int, int]]] = {}
 
     def load(self, contributions: Collection[Contribution]) -> None:
-        self.load_nestings({contribution.territory_id for contribution in contributions} - self.outward.keys())
+        self.load_ancestors({contribution.territory_id for contribution in contributions} - self.outward.keys())
         self.load_territories(
             {outside for contribution in contributions for outside in self.outward[contribution.territory_id]}
             - self.stems.keys()
@@ -55,7 +57,7 @@ class IndexLookup:
             - self.situations.keys()
         )
 
-    def load_nestings(self, ids: Iterable[int]) -> None:
+    def load_ancestors(self, ids: Iterable[int]) -> None:
         for id_ in ids:
             self.outward[id_] = []
         nestings = Within.objects.filter(inside__in=list(ids)).order_by("inside", "distance", "outside")
@@ -68,7 +70,7 @@ class IndexLookup:
             if territory.level in vocabulary.LARGE_LEVELS:
                 self.large.add(territory.pk)
             is_point = territory.level == Level.COMMUNE and territory.lat is not None and territory.lon is not None
-            self.middles[territory.pk] = (territory.lat or 0.0, territory.lon or 0.0) if is_point else None
+            self.commune_centres[territory.pk] = (territory.lat or 0.0, territory.lon or 0.0) if is_point else None
 
     def load_situations(self, ids: Iterable[int]) -> None:
         for situation in Situation.objects.filter(pk__in=list(ids)).order_by():
@@ -103,7 +105,7 @@ class IndexLookup:
         return themes
 
     def get_tile(self, contribution: Contribution) -> int:
-        return engine.compute_index_tile(contribution.tile, self.middles.get(contribution.territory_id))
+        return engine.compute_index_tile(contribution.tile, self.commune_centres.get(contribution.territory_id))
 
     def get_name_stems(self, contribution: Contribution) -> str:
         themes = [self.theme_stems[theme] for theme in self.list_theme_ids(contribution.theme_id)[1:]]

@@ -1,4 +1,7 @@
-"""Erase a need or an offer. Erasure is delayed while an emergency or a report about it is unresolved."""
+"""Erase a need or an offer.
+
+Erasure is delayed while an emergency or a report is unresolved, and while a match can still be reported.
+"""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -19,21 +22,21 @@ REPORT_PERIOD = timedelta(days=30)
 
 
 @dataclass(frozen=True)
-class Hold:
-    """A reason to delay an erasure."""
+class ErasureHold:
+    """The reasons to delay an erasure."""
 
     is_urgent: bool
     is_reported: bool
     reportable_until: datetime | None
 
 
-def find_erasure_hold(item: Need | Offer) -> Hold | None:
+def find_erasure_hold(item: Need | Offer) -> ErasureHold | None:
     now = clock.now()
     ends = item.matches.exclude(agreed_at=None).values_list("ended_at", flat=True)
     until = max(((end or now) + REPORT_PERIOD for end in ends), default=now)
     is_urgent, is_reported = isinstance(item, Need) and item.is_urgent, item.matches.filter(is_reported=True).exists()
     return (
-        Hold(is_urgent, is_reported, until if until > now else None)
+        ErasureHold(is_urgent, is_reported, until if until > now else None)
         if is_urgent or is_reported or until > now
         else None
     )

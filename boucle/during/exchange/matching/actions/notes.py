@@ -5,7 +5,7 @@ from datetime import timedelta
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_need_as_urgent, format_with_side
+from boucle.during.exchange.actions import flag_need_as_urgent, prefix_with_author_role
 from boucle.during.exchange.engine import scams
 from boucle.during.exchange.enums import Event, MatchStatus
 from boucle.during.exchange.matching.actions import notifications, reports, workflow
@@ -37,7 +37,7 @@ def send_note(
     grade = detector.grade_text(cleaned)
     if declares_danger or grade == Grade.DANGER:
         alarm = cleaned or _("Somebody is in danger (no details given).")
-        flag_need_as_urgent(need=match.need, text=format_with_side(alarm, is_helper=is_helper))
+        flag_need_as_urgent(need=match.need, text=prefix_with_author_role(alarm, is_helper=is_helper))
     if is_helper and match.agreed_at and scams.is_suspicious(core_text.fold(cleaned[:MAX_NOTE_LENGTH])):
         reports.report_note(match=match, text=cleaned[:MAX_NOTE_LENGTH])
         raise NotAllowedError(

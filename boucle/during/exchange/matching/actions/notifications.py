@@ -70,7 +70,11 @@ def notify_resumed(match: Match, *, to_helper: bool) -> None:
 
 
 def ask_outcome(match: Match, *, to_helper: bool) -> None:
-    """Ask whether the help took place: once per deadline, and again after a hold, which withdraws the question."""
+    """Ask one side whether the help took place.
+
+    The question is sent once per deadline. Pausing the match cancels the question, so it is sent again after each
+    pause.
+    """
     holds = match.notifications.filter(event=Event.PAUSED).count()
     mark = str(match.need.due_at.date()) + (f"+{holds}" if holds else "")
     notify_match(match, Event.CHECK, to_helper=to_helper, mark=mark)
@@ -109,10 +113,10 @@ def notify_closed(need: Need) -> None:
 
 
 def dismiss_callbacks(need: Need, *, for_helper: bool, events: tuple[Event, ...] = tuple(Event)) -> None:
-    """Remove one side's notifications of these events from the calls that staff must make.
+    """Mark one side's notifications of these `events` as obsolete, and cancel their queued emails.
 
-    Safety warnings are kept. So is the cancellation of a match that the person was counting on. The lifting of a
-    warning gives way only to a later hold or to the end of the match.
+    Safety warnings are always kept. A cancellation notice is kept if it is for the volunteer, or if both sides had
+    agreed to the match. A notice that the match has resumed is kept unless `events` includes PAUSED.
     """
     is_expected = Q(is_for_helper=True) | Q(match__agreed_at__isnull=False)
     superseded = need.notifications.filter(is_for_helper=for_helper, event__in=events).exclude(event=Event.PAUSED)
@@ -135,7 +139,7 @@ def dismiss_after_closing(need: Need) -> None:
 
 
 def reword_undelivered(notifications: QuerySet[Notification]) -> None:
-    """Update the undelivered notifications among these, and their queued emails and SMS, to the current state."""
+    """Update the text of undelivered notifications and their queued emails to the match's current state."""
     pending = notifications.filter(match__isnull=False, letter__sent_at=None, called_at=None, is_obsolete=False)
     for each in pending.select_related(*wording.RELATED):
         text = wording.format_current_text(each)
@@ -162,10 +166,10 @@ def _supersede(notifications: QuerySet[Notification]) -> None:
 
 @transaction.atomic
 def record_call(*, need: Need, ids: list[int], user: User, is_reached: bool, attempts_seen: int | None = None) -> None:
-    """Record one call or visit about these notifications.
+    """Record one call or visit about the notifications in `ids`.
 
-    A requester's unanswered calls are counted per person. `attempts_seen` is the count that the form showed, so that a
-    form submitted twice counts once.
+    A requester's unanswered calls are counted across all of their needs. `attempts_seen` is the count that the form
+    showed, so that a form submitted twice counts once.
     """
     need = lock_need(need)
     calls = need.notifications.filter(pk__in=ids)

@@ -6,11 +6,12 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.enums import ACTIVE_STATUSES, Event, MatchStatus, Stage
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import CircleNote, Match, Note, Notification, SuspendedContact
 from boucle.during.exchange.policy.queries import list_auto_matchable
+from boucle.during.exchange.queries.callbacks import select_callbacks
+from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions.contact import compute_retention_date
 from boucle.foundation.lifecycle.models import Contact
@@ -30,7 +31,7 @@ def process_matches() -> int:
     asked = sum(workflow.auto_match(need) is not None for need in list_auto_matchable())
     _notify_overdue()
     notifications.reword_undelivered(Notification.objects.all())  # a deadline may have passed
-    return moved + asked + _extend_contact_retention() + _purge_expired()
+    return moved + asked + _update_contact_retention() + _purge_expired()
 
 
 def _notify_overdue() -> None:
@@ -38,8 +39,8 @@ def _notify_overdue() -> None:
 
     Needs flagged for danger are skipped, because an abuser may be reading the requester's messages.
     """
-    late = queries.select_open_needs().filter(stage=Stage.WAITING, danger_text="", due_at__lte=clock.now())
-    # Skip residents' reports that became needs because no crisis room was open. Their authors expect no volunteer.
+    late = select_open_needs().filter(stage=Stage.WAITING, danger_text="", due_at__lte=clock.now())
+    # Skip incident reports, which are stored as needs when no crisis room is open. Their authors expect no volunteer.
     for need in late.exclude(needs_review=True, contribution__theme=None):
         notifications.notify_overdue(need)
 
@@ -58,7 +59,7 @@ def _remind_or_expire(match: Match) -> bool:
     silent = [side for side, answer in ((False, match.needy_agrees), (True, match.helper_agrees)) if answer is None]
     informed = [side for side in silent if not _has_pending_callback(match, is_helper=side)]
     if clock.now() >= match.answer_by:
-        # A proposal does not expire until somebody has called the requester, so the volunteer who agreed is not lost.
+        # If the volunteer has agreed, keep the proposal open until staff have phoned the requester.
         if match.helper_agrees and not informed:
             return False
         if match.helper_agrees and match.notifications.filter(called_at__gt=clock.now() - match.answer_delay).exists():
@@ -88,7 +89,7 @@ def _follow_up(match: Match) -> bool:
             notifications.remind_weekly_visit(match)
         return False
     # Do not treat the requester as unresponsive if nobody has tried to call them.
-    untried = queries.select_callbacks().filter(match=match, is_for_helper=False, unanswered=0)
+    untried = select_callbacks().filter(match=match, is_for_helper=False, unanswered=0)
     if match.checked_at and now >= match.checked_at + FOLLOW_UP_TIMEOUT and not untried.exists():
         workflow.end_match(match, _("no answer"))
         return True
@@ -99,14 +100,14 @@ def _follow_up(match: Match) -> bool:
 
 
 def _has_pending_callback(match: Match, *, is_helper: bool) -> bool:
-    return queries.select_callbacks().filter(match=match, is_for_helper=is_helper).exists()
+    return select_callbacks().filter(match=match, is_for_helper=is_helper).exists()
 
 
-def _extend_contact_retention() -> int:
-    """Postpone the purge of the contact details that staff may still need."""
+def _update_contact_retention() -> int:
+    """Suspend the purge of contact details that staff still need, and set a new purge date for the others."""
     active = Match.objects.filter(Q(standing__in=ACTIVE_STATUSES) | Q(is_reported=True))
     is_needed = (
-        Q(contribution__in=queries.select_open_needs().values("pk"))
+        Q(contribution__in=select_open_needs().values("pk"))
         | Q(contribution__in=active.values("need"))
         | Q(contribution__in=active.values("offer"))
     )
@@ -126,5 +127,5 @@ def _purge_expired() -> int:
         CircleNote.objects.filter(at__lt=now - CIRCLE_NOTE_RETENTION),
         SuspendedContact.objects.filter(created_at__lt=now - SUSPENSION_RETENTION),
     )
-    blanked = old.exclude(pk__in=queries.select_callbacks().values("pk")).update(text="")
+    blanked = old.exclude(pk__in=select_callbacks().values("pk")).update(text="")
     return blanked + sum(rows.delete()[0] for rows in expired)

@@ -4,7 +4,7 @@ from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.during.exchange.actions import flag_need_as_urgent, format_with_side
+from boucle.during.exchange.actions import flag_need_as_urgent, prefix_with_author_role
 from boucle.during.exchange.enums import ACTIVE_STATUSES, Event
 from boucle.during.exchange.matching.actions import notifications, workflow
 from boucle.during.exchange.models import Match
@@ -26,7 +26,7 @@ def report_match(*, match: Match, is_helper: bool, text: str = "") -> Match:
     """
     description = core_text.clean(text)[:MAX_REPORT_LENGTH]
     if description and detector.may_be_in_danger(description):
-        flag_need_as_urgent(need=match.need, text=format_with_side(description, is_helper=is_helper))
+        flag_need_as_urgent(need=match.need, text=prefix_with_author_role(description, is_helper=is_helper))
     return _save_report(match, is_helper, description, author=_("Volunteer") if is_helper else _("Requester"))
 
 
@@ -77,6 +77,6 @@ def decide_report(*, match: Match, keeps_apart: bool, user: User | None = None) 
             volunteers_actions.suspend(offer=locked.offer, user=user, reason=_("Report upheld"))
     elif locked.offer.suspended_at is None:
         volunteers_actions.resume_match(locked)
-    elif volunteers_actions.can_lift_automatically(locked.offer):
+    elif volunteers_actions.can_reinstate_automatically(locked.offer):
         volunteers_actions.reinstate(offer=locked.offer)
     return locked

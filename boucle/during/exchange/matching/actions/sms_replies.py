@@ -7,11 +7,11 @@ from typing import Any
 
 from django.db.models import Q
 
-from boucle.during.exchange import queries
 from boucle.during.exchange.actions import flag_need_as_urgent, lock_need, save_need_fields
 from boucle.during.exchange.enums import Event, MatchStatus
 from boucle.during.exchange.matching.actions import workflow
 from boucle.during.exchange.models import Match, Need, Notification, SmsReply
+from boucle.during.exchange.queries.needs import select_open_needs
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
@@ -69,7 +69,7 @@ def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
 
 def _iter_involvements(number: str) -> Iterator[tuple[Need, Contact, bool]]:
     """Yield (need, contact, is_helper) for each open need whose requester or volunteer has this phone number."""
-    needs, matches = queries.select_open_needs().order_by(), Match.objects.active()
+    needs, matches = select_open_needs().order_by(), Match.objects.active()
     contacts = Contact.objects.authors().exclude(phone="").select_related("contribution__territory").order_by("-pk")
     requesters = contacts.filter(contribution__need__in=needs)
     volunteers = contacts.filter(contribution__offer__matches__in=matches).distinct()

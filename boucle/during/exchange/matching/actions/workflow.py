@@ -35,7 +35,7 @@ def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str =
     Manual and automatic matching both go through this function.
     """
     locked = lock_need(need)
-    # So that two dispatchers cannot fill the same slot.
+    # Lock the offer, so that two dispatchers cannot fill the same slot.
     offer = Offer.objects.select_for_update(of=("self",)).get(pk=offer.pk)
     _check_proposal(locked, offer, user)
     _check_summary(locked, offer, summary)
@@ -98,7 +98,7 @@ def auto_match(need: Need) -> Match | None:
             continue
         try:
             return propose_match(need=need, offer=candidate.offer, user=None)
-        except NotAllowedError:  # lost a race
+        except NotAllowedError:  # a safety check failed, or the need or the offer was matched meanwhile
             continue
     return None
 
@@ -179,7 +179,10 @@ def _schedule_next_visit(need: Need) -> None:
 
 
 def end_match(match: Match, reason: str) -> Match:
-    """End a match that gave no help, set its need back to waiting, and notify staff. The caller must hold the lock."""
+    """End a match that gave no help, and put its need back to waiting.
+
+    The need is flagged for staff, and each side that had agreed is notified. The caller must hold the lock.
+    """
     match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
     match.save()
     need = match.need
@@ -208,8 +211,12 @@ def end_if_untrusted(match: Match) -> bool:
 
 
 @transaction.atomic
-def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
-    """Check the running match again and notify its volunteer, who must agree again to a new time or place."""
+def update_match_after_revision(*, need: Need, has_new_terms: bool) -> None:
+    """Update a need's active match after the need has changed.
+
+    The match ends if the volunteer's verification level is now too low. If `has_new_terms` is true, the volunteer must
+    agree again. Otherwise the volunteer is only notified.
+    """
     if need.due_at > clock.now():
         notifications.dismiss_callbacks(need, for_helper=False, events=(Event.OVERDUE,))
     match = need.matches.active().first()
@@ -231,7 +238,7 @@ def handle_need_change(*, need: Need, has_new_terms: bool) -> None:
 
 
 def _reset_consent(match: Match) -> None:
-    """Ask both sides to agree to the match again.
+    """Ask the volunteer to agree to the match again.
 
     `agreed_at` is kept, because the two sides already know each other's details and may still report each other.
     """

@@ -2,40 +2,39 @@
 (function () {
   'use strict';
   var form = document.getElementById('proposer');
-  var said = document.getElementById('dit');
+  var statusLine = document.getElementById('dit');
   if (!form) return;
 
-  function names() {
+  function listFields() {
     return Array.prototype.filter.call(form.elements, function (field) {
       return field.name && field.type !== 'hidden' && field.type !== 'file' && field.name !== 'website';
     });
   }
 
-  // Draft
-  var keep = document.getElementById('garder');
-  var place = form.dataset.draft ? 'boucle:' + form.dataset.draft : '';
-  function restore(kept) {
-    names().forEach(function (field) {
-      if (!(field.name in kept)) return;
-      if (field.type === 'checkbox' || field.type === 'radio') field.checked = kept[field.name].indexOf(field.value) >= 0;
-      else field.value = kept[field.name][0] || '';
+  var saveButton = document.getElementById('garder');
+  var storageKey = form.dataset.draft ? 'boucle:' + form.dataset.draft : '';
+  function restore(values) {
+    listFields().forEach(function (field) {
+      if (!(field.name in values)) return;
+      if (field.type === 'checkbox' || field.type === 'radio') field.checked = values[field.name].indexOf(field.value) >= 0;
+      else field.value = values[field.name][0] || '';
     });
-    said.textContent = form.dataset.found;
+    statusLine.textContent = form.dataset.found;
   }
   try {
-    if (keep && place && window.localStorage) {
-      keep.hidden = false;
-      keep.addEventListener('click', function () {
-        var kept = {};
-        names().forEach(function (field) {
-          kept[field.name] = kept[field.name] || [];
-          if ((field.type !== 'checkbox' && field.type !== 'radio') || field.checked) kept[field.name].push(field.value);
+    if (saveButton && storageKey && window.localStorage) {
+      saveButton.hidden = false;
+      saveButton.addEventListener('click', function () {
+        var values = {};
+        listFields().forEach(function (field) {
+          values[field.name] = values[field.name] || [];
+          if ((field.type !== 'checkbox' && field.type !== 'radio') || field.checked) values[field.name].push(field.value);
         });
-        localStorage.setItem(place, JSON.stringify(kept));
-        said.textContent = form.dataset.kept;
+        localStorage.setItem(storageKey, JSON.stringify(values));
+        statusLine.textContent = form.dataset.kept;
       });
-      var draft = localStorage.getItem(place);
+      var draft = localStorage.getItem(storageKey);
       if (draft && !form.querySelector('.alarm')) restore(JSON.parse(draft));
     }
-  } catch (error) { if (keep) keep.hidden = true; }
+  } catch (error) { if (saveButton) saveButton.hidden = true; }
 })();

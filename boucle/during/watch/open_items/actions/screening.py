@@ -6,7 +6,7 @@ from django.core.cache import cache
 from django.db import transaction
 
 from boucle.during.exchange import actions as exchange_actions
-from boucle.during.exchange import queries as exchange_queries
+from boucle.during.exchange.queries.screening import list_recent_texts
 from boucle.during.watch import actions
 from boucle.during.watch.classification import classifier
 from boucle.during.watch.models import Message, Room
@@ -27,7 +27,7 @@ def screen_recent_texts() -> int:
     if not detector.has_model() or cache.get(FAILED_KEY):
         return 0
     unread = Message.objects.filter(is_unread=True, is_urgent=False).order_by("-id").values_list("pk", "text")
-    texts = exchange_queries.list_recent_texts(clock.now() - MAX_AGE)
+    texts = list_recent_texts(clock.now() - MAX_AGE)
     texts += [(f"message:{pk}", text) for pk, text in unread[:MAX_MESSAGES]]
     _screened.intersection_update(texts)
     batch = [each for each in texts if each not in _screened][:BATCH_SIZE]

@@ -1,4 +1,4 @@
-"""Load a dataset's files, keeping only the communes of the open territories. A failure changes nothing."""
+"""Import a dataset's files, keeping only the communes of the open territories. A failed import changes nothing."""
 
 import json
 from collections.abc import Callable, Iterator, Sequence
@@ -18,24 +18,24 @@ from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import KnownRisk
 from boucle.site.setup.datasets.queries import UPLOAD_FORMATS, select_communes
 
-MAX_JSON_BYTES = 100_000_000  # it is parsed in memory
-OVERPASS_ERROR = b"<remark> runtime error"  # ends an incomplete response, whose status is still 200
+MAX_JSON_BYTES = 100_000_000  # JSON files are parsed in memory
+OVERPASS_ERROR = b"<remark> runtime error"  # Overpass ends an incomplete response with this, but returns 200
 
 Progress = Callable[[str], None]
 
 
 def load(*, dataset: Dataset, paths: Sequence[Path], on_progress: Progress) -> str:
-    """Return a summary of what was loaded. Raises NotAllowedError with the cause."""
+    """Import the files and return a summary for the user. Raise NotAllowedError if they cannot be imported."""
     try:
         return LOADERS[dataset](paths, on_progress)
     except (addresses_actions.NoKnownCommuneError, loader.OutsideTerritoryError) as error:
-        raise _build_elsewhere_error() from error
+        raise _build_no_commune_error() from error
     except (AddressFileError, extract.InvalidExtractError, ValueError, KeyError, TypeError, RecursionError) as error:
         message = _("The file is incomplete or in another format. Expected: %(formats)s.")
         raise NotAllowedError(message % {"formats": UPLOAD_FORMATS[dataset]}) from error
 
 
-def _build_elsewhere_error() -> NotAllowedError:
+def _build_no_commune_error() -> NotAllowedError:
     return NotAllowedError(_("The file has nothing about the communes of this site."))
 
 
@@ -50,7 +50,7 @@ def _load_borders(paths: Sequence[Path], on_progress: Progress) -> str:
     ids = set(select_communes().values_list("pk", flat=True))
     report = territories_actions.import_outlines(features=features, only_ids=ids)
     if not report.drawn:
-        raise _build_elsewhere_error()
+        raise _build_no_commune_error()
     return _format_coverage(len(report.drawn))
 
 
@@ -72,7 +72,7 @@ def _load_risks(paths: Sequence[Path], on_progress: Progress) -> str:
         if commune in ids and hazard
     }
     if not risks:
-        raise _build_elsewhere_error()
+        raise _build_no_commune_error()
     commune_ids = {risk.territory_id for risk in risks.values()}
     with transaction.atomic():
         KnownRisk.objects.filter(territory__in=commune_ids).delete()

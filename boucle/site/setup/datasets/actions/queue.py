@@ -1,4 +1,4 @@
-"""Queue the loading of a dataset, and run it in the worker with its progress."""
+"""Queue dataset imports, and run them in the worker while recording their progress."""
 
 import logging
 import re
@@ -30,7 +30,7 @@ MAX_FILE_BYTES = 1_000_000_000
 DOWNLOAD_SECONDS = 3600
 PROGRESS_SECONDS = 2
 UPLOAD_WAIT = timedelta(hours=1)
-SUFFIX = re.compile(r"(\.(osm|pbf|geojson|json|csv|gz|bz2|zip))+$")  # the readers of streets rely on it
+SUFFIX = re.compile(r"(\.(osm|pbf|geojson|json|csv|gz|bz2|zip))+$")  # the street importer picks its format by suffix
 
 
 def get_upload_folder() -> Path:
@@ -65,7 +65,7 @@ def _delete_upload(name: str) -> None:
 
 
 @dataclass
-class _Progress:
+class _ProgressRecorder:
     dataset: str
     next_at: float = 0
 
@@ -85,7 +85,7 @@ def run_next_load() -> bool:
     load = min(here, key=lambda each: Dataset.values.index(each.dataset), default=None)
     if load is None or not queued.filter(pk=load.pk).update(status=LoadStatus.RUNNING, updated_at=clock.now()):
         return False
-    dataset, progress = Dataset(load.dataset), _Progress(load.dataset)
+    dataset, progress = Dataset(load.dataset), _ProgressRecorder(load.dataset)
     try:
         with archive.temporary_folder(Path(settings.DATA)) as folder:
             paths = [get_upload_folder() / load.upload] if load.upload else _download_all(dataset, folder, progress)
@@ -102,11 +102,15 @@ def run_next_load() -> bool:
 
 
 def _is_claimable(load: DatasetLoad) -> bool:
-    """Leave an upload to the server that received it. If none comes for it, let it fail here, with a message."""
+    """Return whether this server should run a load that has an uploaded file.
+
+    Only the server that received the file can read it. After UPLOAD_WAIT, any server claims the load, so that it fails
+    with a message instead of staying queued.
+    """
     return (get_upload_folder() / load.upload).exists() or clock.now() - load.updated_at > UPLOAD_WAIT
 
 
-def _download_all(dataset: Dataset, folder: Path, progress: _Progress) -> list[Path]:
+def _download_all(dataset: Dataset, folder: Path, progress: _ProgressRecorder) -> list[Path]:
     urls = publishers.list_urls(dataset, list(queries.select_communes()), loader.get_served_area())
     if not urls:
         raise NotAllowedError(_("This territory is too large for a download: upload a file."))
@@ -117,7 +121,7 @@ def _download_all(dataset: Dataset, folder: Path, progress: _Progress) -> list[P
     return paths
 
 
-def _download(url: str, file: IO[bytes], position: str, progress: _Progress) -> None:
+def _download(url: str, file: IO[bytes], position: str, progress: _ProgressRecorder) -> None:
     def write(chunk: bytes) -> None:
         file.write(chunk)
         progress(_("Downloading file %(number)s: %(size)d MB…") % {"number": position, "size": file.tell() // 10**6})

@@ -1,61 +1,48 @@
-"""Query the needs, reports, callbacks and welfare calls that staff must still act on."""
+"""List the needs, reports, messages, callbacks and welfare calls that staff must act on, as open items."""
 
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import Any
 
-from django.db.models import BigIntegerField, Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.exchange.enums import (
-    OPEN_STAGES,
     OUTCOMES_TO_CALL,
-    SAFE_OUTCOMES,
     Event,
-    Outcome,
     Stage,
 )
 from boucle.during.exchange.models import (
     CallAttempt,
     Callee,
     Campaign,
-    CircleNote,
     Match,
     Need,
     Note,
     Notification,
-    SmsReply,
 )
 from boucle.during.exchange.models.notifications import MAX_UNANSWERED_CALLBACKS
+from boucle.during.exchange.queries.callbacks import select_callbacks
+from boucle.during.exchange.queries.callees import (
+    OPEN_CALLEE,
+    URGENT_CALLEE,
+    select_callees_to_reach,
+)
+from boucle.during.exchange.queries.needs import (
+    DEADLINE_WARNING,
+    EARLY_WARNING,
+    SNOOZE,
+    annotate_warnings,
+    get_unattended_since,
+    select_open_needs,
+)
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
-from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.messages.models import MAX_PENDING
-from boucle.foundation.situations.enums import PUBLIC_NATURES
 
-EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
-# A claim stops an item's reminders only for this long, because its owner may be called away.
-URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
-URGENT_CALLEE = Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=F("urgent_after"))
-OPEN_CALLEE = Q(campaign__ended_at=None) & ~Q(outcome__in=SAFE_OUTCOMES)
-CALLEE_RANK = Case(
-    When(outcome=Outcome.EMERGENCY, then=0),
-    When(URGENT_CALLEE, then=1),
-    When(outcome=Outcome.VISIT, then=2),
-    When(outcome__in=OUTCOMES_TO_CALL, then=3),
-    default=4,
-)
-EXERCISE_ID = Case(  # 0 for real calls
-    When(Q(campaign__situation=None) | Q(campaign__situation__nature__in=PUBLIC_NATURES), then=0),
-    default=F("campaign__situation"),
-    output_field=BigIntegerField(),
-)
-UNRESOLVED_NEED = Q(stage__in=OPEN_STAGES) & (~Q(contribution__state=State.WITHDRAWN) | Q(urgent_since__isnull=False))
 ALL_ROWS = Q(pk__isnull=False)
 
 
@@ -63,110 +50,15 @@ def list_item_sources() -> list[ItemSource]:
     return [
         _build_need_source(),
         _build_report_source(),
-        _note_source(),
+        _build_note_source(),
         _build_callback_source(),
         _build_welfare_call_source(),
         _build_idle_campaign_source(),
     ]
 
 
-def select_open_needs() -> QuerySet[Need]:
-    """Return the open needs: emergencies first (even withdrawn ones), then by deadline, with possible spam last."""
-    needs = Need.objects.filter(UNRESOLVED_NEED)
-    is_not_urgent = Case(When(urgent_since=None, then=1), default=0)
-    return needs.select_related("contribution", "owner").order_by(is_not_urgent, "needs_review", "due_at", "pk")
-
-
-def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
-    matches = Match.objects.filter(need=OuterRef("pk"))
-    return needs.annotate(
-        is_reported=Exists(matches.filter(is_reported=True)),
-        is_on_hold=Exists(matches.active().filter(offer__suspended_at__isnull=False)),
-        has_unread_sms=Exists(
-            SmsReply.objects.filter(
-                need=OuterRef("pk"),
-                need__attention_at__isnull=False,
-                at__gt=Coalesce("need__acknowledged_at", "need__contribution__created_at"),
-            )
-        ),
-        is_unconfirmed=Exists(matches.active().filter(helper_says=True)),
-    )
-
-
 def _select_reports() -> QuerySet[Match]:
     return Match.objects.filter(is_reported=True).select_related("need__contribution", "need__owner").order_by("pk")
-
-
-def select_callbacks() -> QuerySet[Notification]:
-    """Return the notifications that staff must phone, because no email, SMS or call has delivered them."""
-    has_failed = Q(letter__trouble__gt="") | Q(letter__next_at=None) | Q(created_at__lt=clock.now() - MAX_PENDING)
-    pending = Notification.objects.filter(has_failed, letter__sent_at=None, called_at=None, is_obsolete=False)
-    return pending.select_related("need__contribution", "need__owner", "contact").order_by("due_at", "pk")
-
-
-def select_callees() -> QuerySet[Callee]:
-    return Callee.objects.select_related("campaign", "owner").order_by(CALLEE_RANK, "-unanswered", "pk")
-
-
-def select_callees_to_reach() -> QuerySet[Callee]:
-    """Select each person once: of their open calls in several campaigns, the most worrying, then the latest."""
-    first = _select_same_person().order_by(CALLEE_RANK, F("attention_at").asc(nulls_last=True), "-pk")
-    return select_callees().alias(exercise=EXERCISE_ID).filter(OPEN_CALLEE, pk=Subquery(first.values("pk")[:1]))
-
-
-def select_other_open_calls(callee: Callee) -> QuerySet[Callee]:
-    """Select the same person's open calls in other campaigns. An exercise is kept apart from everything else."""
-    exercise = Callee.objects.filter(pk=callee.pk).annotate(exercise=EXERCISE_ID).values("exercise")
-    calls = select_callees().alias(exercise=EXERCISE_ID).exclude(pk=callee.pk)
-    return calls.filter(OPEN_CALLEE, contact=callee.contact_id, exercise=Subquery(exercise))
-
-
-def _select_same_person() -> QuerySet[Callee]:
-    calls = Callee.objects.alias(exercise=EXERCISE_ID)
-    return calls.filter(OPEN_CALLEE, contact=OuterRef("contact"), exercise=OuterRef("exercise"))
-
-
-def get_unattended_since(need: Need) -> datetime | None:
-    """Return the time of the latest event that staff have not acknowledged, or None."""
-    acknowledged = need.acknowledged_at
-    warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]
-    triggers = [timestamp for timestamp in warnings if timestamp > need.contribution.created_at] + [need.due_at]
-    if acknowledged:
-        triggers = [timestamp for timestamp in triggers if timestamp > acknowledged] or [acknowledged + SNOOZE]
-        if need.urgent_since:
-            triggers.append(acknowledged + URGENT_SNOOZE)
-    if need.attention_at:
-        triggers.append(need.attention_at)
-    return max((timestamp for timestamp in triggers if timestamp <= clock.now()), default=None)
-
-
-def list_recent_texts(since: datetime) -> list[tuple[str, str]]:
-    """Return (key, text) pairs for the optional danger model to check. See `actions.flag_danger_by_key`."""
-    rows = {
-        "need": select_unflagged_needs().filter(text_changed_at__gte=since).values_list("pk", "contribution__text"),
-        "note": select_unflagged_notes().filter(at__gte=since).values_list("pk", "text"),
-        "circle": select_unflagged_circle_notes().filter(at__gte=since).values_list("pk", "text"),
-        "call": select_unflagged_attempts().filter(at__gte=since).values_list("pk", "note"),
-    }
-    return [(f"{kind}:{pk}", text) for kind, texts in rows.items() for pk, text in texts if text]
-
-
-def select_unflagged_needs() -> QuerySet[Need]:
-    is_unreviewed = Q(urgency_lowered_at=None) | Q(urgency_lowered_at__lt=F("text_changed_at"))
-    return Need.objects.filter(is_unreviewed, stage__in=OPEN_STAGES, urgent_since=None)
-
-
-def select_unflagged_notes() -> QuerySet[Note]:
-    is_unreviewed = Q(match__need__urgency_lowered_at=None) | Q(match__need__urgency_lowered_at__lt=F("at"))
-    return Note.objects.filter(is_unreviewed, match__need__urgent_since=None)
-
-
-def select_unflagged_circle_notes() -> QuerySet[CircleNote]:
-    return CircleNote.objects.filter(is_urgent=False)
-
-
-def select_unflagged_attempts() -> QuerySet[CallAttempt]:
-    return CallAttempt.objects.filter(is_reviewed=False).exclude(callee__outcome=Outcome.EMERGENCY)
 
 
 def _build_need_source() -> ItemSource:
@@ -178,7 +70,7 @@ def _build_need_source() -> ItemSource:
         build=lambda need: _build_need_item(
             need,
             key=f"need:{need.pk}",
-            status=_format_match_status(need) or _format_need_status(need),
+            status=_format_warning_status(need) or _format_need_status(need),
             since=need.contribution.created_at,
             due_at=need.deadline,
             is_urgent=need.is_urgent,
@@ -192,7 +84,7 @@ def _build_need_source() -> ItemSource:
     )
 
 
-def _format_match_status(need: Any) -> str:
+def _format_warning_status(need: Any) -> str:
     """Return a warning about a problem that the need's stage does not show, or "".
 
     The need must have been annotated by `annotate_warnings`.
@@ -263,7 +155,7 @@ def _build_report_item(match: Match) -> OpenItem:
     )
 
 
-def _note_source() -> ItemSource:
+def _build_note_source() -> ItemSource:
     """Build the `ItemSource` of unread messages.
 
     Each match gives one item, for the message that must be read soonest.
@@ -293,7 +185,11 @@ def _note_source() -> ItemSource:
 
 
 def _build_callback_source() -> ItemSource:
-    """List one call per person and request, since that call passes on all their messages. Warnings stay apart."""
+    """Build the `ItemSource` of callbacks.
+
+    One call passes on all the messages for a person and a need, so these messages make one item. Each safety warning
+    makes a separate item.
+    """
     news = select_callbacks().exclude(event=Event.PAUSED)
     earlier = news.filter(need=OuterRef("need"), contact=OuterRef("contact"), pk__lt=OuterRef("pk"))
     return ItemSource(
@@ -347,7 +243,7 @@ def _build_welfare_call_source() -> ItemSource:
         territory_field="campaign__territory",
         situation_field="campaign__situation",
         urgent=URGENT_CALLEE,
-        # The one item of a person whom two crises call must appear in both.
+        # A person in several campaigns has a single item, which must appear in the situation of each campaign.
         shared=Q(Exists(Callee.objects.filter(OPEN_CALLEE, contact=OuterRef("contact")).exclude(pk=OuterRef("pk")))),
         unattended=Q(attention_at__lte=clock.now()),
     )

@@ -1,0 +1,32 @@
+"""Sign-in and permission checks shared by the dispatchers' views."""
+
+from collections.abc import Callable
+
+from django.contrib.auth.decorators import login_required
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.views.decorators.cache import never_cache
+
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+def private_login_required(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+    """Require sign-in, and forbid caching of the response."""
+    return never_cache(login_required(view))
+
+
+def get_board_territory(request: HttpRequest, slug: str) -> Territory:
+    """Return the territory with this slug, and set it as the page's territory.
+
+    Raise Http404 if it does not exist, and PermissionDenied if the user may not see its needs.
+    """
+    territory = territories_queries.find_by_slug(slug)
+    if territory is None:
+        raise Http404
+    accounts_rules.check_right(request.user, Right.SEE, territory_id=territory.pk, theme_id=None)
+    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    return territory

@@ -1,0 +1,1 @@
+"""Queries shared by the parts of the exchange app."""
